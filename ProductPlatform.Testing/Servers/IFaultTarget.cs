@@ -9,7 +9,7 @@ public interface IFaultTarget
     /// <summary>Kills the process (SIGKILL) and waits until it has exited.</summary>
     Task KillAsync();
 
-    /// <summary>Suspends the process (SIGSTOP). Its connections stay open.</summary>
+    /// <summary>Suspends the process (SIGSTOP) and waits until it has stopped. Its connections stay open.</summary>
     Task FreezeAsync();
 
     /// <summary>Resumes a suspended process (SIGCONT).</summary>

@@ -38,15 +38,15 @@ public sealed class ServerControl : IFaultTarget
     /// <summary>Kills the server (SIGKILL).</summary>
     public async Task KillAsync()
     {
-        await SignalAsync(ProcessSignal.Kill);
+        ProcessSignals.Send(await ReadProcessIdAsync(), ProcessSignal.Kill);
         await WaitForExitAsync();
     }
 
     /// <summary>Suspends the server (SIGSTOP). Its connections stay open.</summary>
     public async Task FreezeAsync()
     {
-        await SignalAsync(ProcessSignal.Stop);
         _frozen = true;
+        await ProcessSignals.FreezeAsync(await ReadProcessIdAsync());
     }
 
     /// <summary>Resumes the server if it is suspended.</summary>
@@ -54,7 +54,7 @@ public sealed class ServerControl : IFaultTarget
     {
         if (!_frozen)
             return;
-        await SignalAsync(ProcessSignal.Continue);
+        ProcessSignals.Send(await ReadProcessIdAsync(), ProcessSignal.Continue);
         _frozen = false;
     }
 
@@ -84,7 +84,7 @@ public sealed class ServerControl : IFaultTarget
             throw new InvalidOperationException($"{command} of {_resource.Name} failed: {result.Message}");
     }
 
-    private async Task SignalAsync(ProcessSignal signal)
+    private async Task<int> ReadProcessIdAsync()
     {
         var pidFile = _resource switch
         {
@@ -92,7 +92,6 @@ public sealed class ServerControl : IFaultTarget
             NativeRabbitMqResource broker => broker.Files.PidFile,
             _ => throw new NotSupportedException($"{_resource.Name} is not a native server."),
         };
-        var process = (await File.ReadAllTextAsync(pidFile)).Trim();
-        ProcessSignals.Send(int.Parse(process, CultureInfo.InvariantCulture), signal);
+        return int.Parse(await File.ReadAllTextAsync(pidFile), CultureInfo.InvariantCulture);
     }
 }

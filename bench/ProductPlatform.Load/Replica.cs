@@ -86,11 +86,7 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
     }
 
     /// <summary>Sends SIGSTOP. Connections stay open, but nothing responds.</summary>
-    public Task FreezeAsync()
-    {
-        ProcessSignals.Send(_process!.Id, ProcessSignal.Stop);
-        return Task.CompletedTask;
-    }
+    public Task FreezeAsync() => ProcessSignals.FreezeAsync(_process!.Id);
 
     /// <summary>Sends SIGCONT.</summary>
     public Task ResumeAsync()
