@@ -20,14 +20,4 @@ internal sealed record BrokerSession(
     Func<CancellationToken, Task<IConnection>> OpenPublisherAsync,
     CancellationToken Lost,
     CancellationToken Stopping
-)
-{
-    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(2);
-
-    /// <summary>Closes a connection. This ends all operations that wait for the broker.</summary>
-    internal static async ValueTask CloseAsync(IConnection connection)
-    {
-        await connection.AbortAsync(CloseTimeout);
-        await connection.DisposeAsync();
-    }
-}
+);

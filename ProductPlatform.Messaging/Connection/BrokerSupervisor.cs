@@ -114,7 +114,7 @@ internal sealed partial class BrokerSupervisor(
         finally
         {
             status.States[role] = ConnectionState.Disconnected;
-            await BrokerSession.CloseAsync(connection);
+            await connection.CloseWithTimeoutAsync();
         }
     }
 

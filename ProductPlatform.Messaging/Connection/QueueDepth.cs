@@ -13,7 +13,8 @@ public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
     /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
     public async Task<long> CountWaitingAsync(string queue, CancellationToken cancellationToken)
     {
-        await using var connection = await BrokerUnavailableException.ConnectAsync(factory, "queue depth", cancellationToken);
+        var connection = await BrokerUnavailableException.ConnectAsync(factory, "queue depth", cancellationToken);
+        await using var closing = connection.CloseOnDispose();
         return await CountAsync(connection, queue, time, cancellationToken);
     }
 

@@ -10,7 +10,8 @@ internal static class TopologyDeclaration
         CancellationToken cancellationToken
     )
     {
-        await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+        var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+        await using var closing = channel.CloseOnDispose();
         foreach (var exchange in (string[])[Topology.ProductExchange, Topology.LikeExchange, Topology.DeadLetterExchange])
         {
             var type = exchange == Topology.DeadLetterExchange ? ExchangeType.Direct : ExchangeType.Topic;
@@ -47,7 +48,8 @@ internal static class TopologyDeclaration
             try
             {
                 // The broker closes the channel of a rejected declaration.
-                await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+                var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+                await using var closing = channel.CloseOnDispose();
                 await channel.QueueDeclareAsync(queue, durable, false, false, arguments, cancellationToken: cancellationToken);
                 return true;
             }

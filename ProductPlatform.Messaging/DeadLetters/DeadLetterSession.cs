@@ -53,7 +53,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         }
         catch
         {
-            await connection.DisposeAsync();
+            await connection.CloseWithTimeoutAsync();
             throw;
         }
     }
@@ -157,7 +157,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         finally
         {
             await channel.DisposeAsync();
-            await connection.DisposeAsync();
+            await connection.CloseWithTimeoutAsync();
         }
     }
 

@@ -75,7 +75,7 @@ internal sealed class ReplayOutcomes(IConnection connection) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await connection.DisposeAsync();
+        await connection.CloseWithTimeoutAsync();
         _received.Dispose();
     }
 

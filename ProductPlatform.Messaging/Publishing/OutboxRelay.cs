@@ -36,7 +36,8 @@ internal sealed partial class OutboxRelay<TContext>(
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, session.Stopping);
         var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
-        await using var channel = await session.Connection.CreateChannelAsync(confirms, ending.Token);
+        var channel = await session.Connection.CreateChannelAsync(confirms, ending.Token);
+        await using var closing = channel.CloseOnDispose();
         var publisher = new OutboxPublisher(channel, session, environment.ApplicationName, options.Value, metrics);
         while (true)
         {

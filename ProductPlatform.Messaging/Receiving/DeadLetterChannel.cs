@@ -39,7 +39,7 @@ internal sealed class DeadLetterChannel : IAsyncDisposable
         }
         catch
         {
-            await connection.DisposeAsync();
+            await connection.CloseWithTimeoutAsync();
             throw;
         }
     }
@@ -82,7 +82,7 @@ internal sealed class DeadLetterChannel : IAsyncDisposable
     internal ValueTask ReportAsync(string replayQueue, ReplayOutcomeMessage outcome) =>
         _channel.BasicPublishAsync("", replayQueue, mandatory: false, new BasicProperties(), JsonSerializer.SerializeToUtf8Bytes(outcome));
 
-    public ValueTask DisposeAsync() => BrokerSession.CloseAsync(_connection);
+    public ValueTask DisposeAsync() => _connection.CloseWithTimeoutAsync();
 
     private Task SettleAsync(ulong tag, bool multiple, string? problem)
     {

@@ -14,13 +14,17 @@ internal static partial class SingleConsumer
     /// <summary>Waits until this connection holds the lock of the queue. It holds the lock until it closes.</summary>
     internal static async Task WaitAsync(BrokerSession session, string queue, TimeProvider time, ILogger logger)
     {
-        await using var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Stopping);
+        var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Stopping);
+        await using var closing = channel.CloseOnDispose();
         var started = time.GetTimestamp();
         for (var isWaiting = false; ; isWaiting = true)
         {
+            // The client ignores the token while it waits for the answer.
+            var consumers = await channel.ConsumerCountAsync(queue, session.Stopping).WaitAsync(session.Stopping);
+
             // Wait until the queue has no consumer: the broker has then returned all unacknowledged messages. This also avoids many attempts
             // to get the lock, because the broker logs an error for each one that it refuses.
-            if (await channel.ConsumerCountAsync(queue, session.Stopping) == 0 || time.GetElapsedTime(started) > MaxWaitForOthers)
+            if (consumers == 0 || time.GetElapsedTime(started) > MaxWaitForOthers)
             {
                 if (await ExclusiveQueue.TryDeclareAsync(session.Connection, Topology.ConsumerLock(queue), session.Stopping))
                     return;

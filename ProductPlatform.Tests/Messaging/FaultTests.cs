@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Admin.Data;
 using Admin.Data.Products;
 using Main.Data;
 using Main.Worker;
@@ -48,24 +49,57 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
     [Fact]
     public async Task Events_that_a_frozen_broker_did_not_confirm_are_published_again()
     {
-        var api = await _scenario.StartAdminApiAsync(("Messaging:ConfirmTimeout", "00:00:01"));
+        using var log = new FakeLoggerProvider();
+        var api = await _scenario.StartAsync(
+            "Admin.Api",
+            builder =>
+            {
+                builder.AddAdminData();
+                builder.AddAdminPublishing();
+                builder.Logging.AddProvider(log);
+            },
+            ("Messaging:ConfirmTimeout", "00:00:01")
+        );
         await _scenario.StartMainWorkerAsync();
         await CreateProductAsync(api);
-        await WaitForProductsAsync(1);
+        await WaitForConfirmsAsync();
+        log.Collector.Clear();
 
         await _servers.RabbitMq.FreezeAsync();
         await CreateProductAsync(api);
-        await Eventually.IsTrueAsync(
-            async () =>
-                (await api.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["messaging"].Status
-                == HealthStatus.Degraded,
-            "the publisher closes the frozen connection before the heartbeat timeout",
-            TimeSpan.FromSeconds(15)
-        );
+
+        // The reason shows that the confirm timeout ended the session, and not the missing heartbeats.
+        await WaitForWarningAsync(log, $"stays in the outbox: {new TimeoutException().Message}");
+        Assert.Equal(HealthStatus.Degraded, (await CheckMessagingAsync(api)).Status);
         Assert.Equal(1, await Scenario.OutboxDepthAsync(_scenario.OpenAdmin()));
 
         await _servers.RabbitMq.ResumeAsync();
+        await WaitForConfirmsAsync();
         await WaitForProductsAsync(2);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task Services_stop_before_the_shutdown_timeout_while_the_broker_is_frozen()
+    {
+        var api = await _scenario.StartAdminApiAsync();
+        var worker = await _scenario.StartMainWorkerAsync();
+        await CreateProductAsync(api);
+        await WaitForConfirmsAsync();
+        await WaitForProductsAsync(1);
+        var standby = await _scenario.StartMainWorkerAsync();
+        await Eventually.IsTrueAsync(
+            async () => (await CheckMessagingAsync(standby)).Status == HealthStatus.Healthy,
+            "the second worker is connected"
+        );
+
+        await _servers.RabbitMq.FreezeAsync();
+        IHost[] hosts = [api, worker, standby];
+        await Task.WhenAll(hosts.Select(host => host.StopAsync()));
+
+        // After the shutdown timeout, a host stops without waiting for its services.
+        var services = hosts.SelectMany(host => host.Services.GetServices<IHostedService>()).OfType<BackgroundService>();
+        Assert.Empty(services.Where(service => !service.ExecuteTask!.IsCompleted).Select(service => service.GetType().Name));
     }
 
     [Fact]
@@ -75,6 +109,7 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
         var api = await _scenario.StartAdminApiAsync(("Messaging:ConfirmTimeout", "00:00:02"));
         await _scenario.StartMainWorkerAsync();
         await CreateProductAsync(api);
+        await WaitForConfirmsAsync();
         await WaitForProductsAsync(1);
 
         await _servers.RabbitMqCtlAsync("set_vm_memory_high_watermark", "0");
@@ -82,9 +117,7 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
         {
             await CreateProductAsync(api);
             await Eventually.IsTrueAsync(
-                async () =>
-                    (await api.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["messaging"]
-                        is { Status: HealthStatus.Degraded, Description: "blocked by the broker" },
+                async () => await CheckMessagingAsync(api) is { Status: HealthStatus.Degraded, Description: "blocked by the broker" },
                 "the health check reports the blocked connection"
             );
             Assert.Equal(1, await Scenario.OutboxDepthAsync(_scenario.OpenAdmin()));
@@ -100,10 +133,7 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
                 {
                     Assert.False(await standby.TryLeadAsync(CancellationToken.None));
                     var connections = await _servers.RabbitMqCtlAsync("list_connections", "vhost", "state");
-                    Assert.Equal(
-                        "blocked by the broker",
-                        (await api.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["messaging"].Description
-                    );
+                    Assert.Equal("blocked by the broker", (await CheckMessagingAsync(api)).Description);
                     return connections
                             .Split('\n')
                             .Count(line =>
@@ -158,13 +188,7 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
         await _servers.MySql.KillAsync();
         await using var channel = await _scenario.OpenChannelAsync();
         await channel.SendAsync("main", "product_created", """{"id":1,"title":"t","image":"i","likes":0}""", "message 1");
-        await Eventually.IsTrueAsync(
-            () =>
-                Task.FromResult(
-                    log.Collector.PlatformMessages(LogLevel.Warning).Any(text => text.Contains("is unavailable", StringComparison.Ordinal))
-                ),
-            "the consumer waits"
-        );
+        await WaitForWarningAsync(log, "is unavailable");
 
         await worker.StopAsync().WaitAsync(TimeSpan.FromSeconds(8));
         await Eventually.IsTrueAsync(async () => await channel.CountAsync("main") == 1, "the message is back in the queue");
@@ -177,13 +201,28 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
         var api = await _scenario.StartAdminApiAsync();
         for (var i = 0; i < 30; i++)
             await CreateProductAsync(api);
-        await Eventually.IsTrueAsync(async () => await Scenario.OutboxDepthAsync(_scenario.OpenAdmin()) == 0, "the broker confirmed all");
+        await WaitForConfirmsAsync();
 
         await _servers.RabbitMq.KillAsync();
         await _servers.RabbitMq.StartAsync();
         await _scenario.StartMainWorkerAsync();
         await WaitForProductsAsync(30);
     }
+
+    private static async Task<HealthReportEntry> CheckMessagingAsync(IHost host) =>
+        (await host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["messaging"];
+
+    private static Task WaitForWarningAsync(FakeLoggerProvider log, string part) =>
+        Eventually.IsTrueAsync(
+            () =>
+                Task.FromResult(
+                    log.Collector.PlatformMessages(LogLevel.Warning).Any(text => text.Contains(part, StringComparison.Ordinal))
+                ),
+            $"a warning contains '{part}'"
+        );
+
+    private Task WaitForConfirmsAsync() =>
+        Eventually.IsTrueAsync(async () => await Scenario.OutboxDepthAsync(_scenario.OpenAdmin()) == 0, "the broker confirmed all");
 
     private Task WaitForProductsAsync(int count) =>
         Eventually.IsTrueAsync(
