@@ -20,6 +20,7 @@ pipeline {
     environment {
         DOTNET_CLI_TELEMETRY_OPTOUT = '1'
         DOTNET_NOLOGO = '1'
+        REQUIRE_ALL_TESTS = '1'
         NOTIFY_URL = credentials('notify-url')
     }
 

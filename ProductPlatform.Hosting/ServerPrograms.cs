@@ -34,6 +34,14 @@ internal sealed record ServerPrograms(MySqlProgram MySql, RabbitMqProgram Rabbit
     /// The message names the missing packages.</exception>
     public static ServerPrograms Find() => Find(Environment.GetEnvironmentVariable(FoldersVariable), DefaultFolders);
 
+    /// <summary>Whether both servers are installed, or <c>SERVER_PROGRAMS</c> selects some.</summary>
+    public static bool AreAvailable() =>
+        Environment.GetEnvironmentVariable(FoldersVariable) is { Length: > 0 }
+        || (FindMySql(DefaultFolders) is not null && FindRabbitMq(DefaultFolders) is not null);
+
+    /// <summary>Finds a program in PATH or in the usual folders of servers.</summary>
+    public static string? FindProgram(string program) => FindProgram(program, DefaultFolders);
+
     internal static ServerPrograms Find(string? folders, IReadOnlyList<string> defaultFolders)
     {
         var chosen = (folders ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);

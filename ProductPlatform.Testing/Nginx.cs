@@ -5,9 +5,7 @@ namespace ProductPlatform.Testing;
 /// <summary>An nginx process with its own configuration.</summary>
 internal sealed class Nginx : IAsyncDisposable
 {
-    // The PATH of ordinary users often doesn't contain these folders.
-    private static readonly string[] Folders = ["/usr/sbin", "/usr/local/sbin", "/usr/bin", "/usr/local/bin"];
-
+    private readonly string _program = Requires.Program("nginx");
     private ChildProcess? _process;
 
     /// <summary>The folder with the configuration. It is deleted on disposal.</summary>
@@ -44,8 +42,7 @@ internal sealed class Nginx : IAsyncDisposable
         if (_process is null)
         {
             _process = new ChildProcess(
-                Cli.Wrap(Folders.Select(folder => Path.Combine(folder, "nginx")).First(File.Exists))
-                    .WithArguments(["-p", Directory, "-c", Configuration, "-e", Path.Combine(Directory, "error.log")])
+                Cli.Wrap(_program).WithArguments(["-p", Directory, "-c", Configuration, "-e", Path.Combine(Directory, "error.log")])
             );
         }
         else

@@ -22,6 +22,7 @@ internal static partial class ProcessSignals
     /// <exception cref="Win32Exception">The process belongs to another user.</exception>
     internal static void Send(int processId, ProcessSignal signal)
     {
+        Requires.Linux("process signals");
         if (Kill(processId, (int)signal) != 0 && Marshal.GetLastPInvokeError() is not NoSuchProcess and var error)
             throw new Win32Exception(error);
     }

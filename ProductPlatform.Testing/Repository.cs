@@ -12,9 +12,10 @@ internal static partial class Repository
 
     /// <summary>Returns the full paths of files that are not generated.</summary>
     public static IEnumerable<string> Files(string pattern) =>
-        Directory
-            .EnumerateFiles(Root, pattern, SearchOption.AllDirectories)
-            .Where(file => !Generated().IsMatch(Path.GetRelativePath(Root, file)));
+        Directory.EnumerateFiles(Root, pattern, SearchOption.AllDirectories).Where(file => !Generated().IsMatch(GetRelativePath(file)));
+
+    /// <summary>Returns the path of a file below the root, with forward slashes on all systems.</summary>
+    public static string GetRelativePath(string file) => Path.GetRelativePath(Root, file).Replace(Path.DirectorySeparatorChar, '/');
 
     /// <summary>Returns the path of a project's program, in the same build configuration as this library.</summary>
     /// <param name="project">The folder of the project.</param>

@@ -35,6 +35,7 @@ public sealed partial class Visitor : IDisposable
 
         if (from is not null)
         {
+            Requires.Linux("more than one loopback address");
             handler.ConnectCallback = (context, cancellationToken) =>
                 ConnectAsync(IPAddress.Parse(from), context.DnsEndPoint, cancellationToken);
         }

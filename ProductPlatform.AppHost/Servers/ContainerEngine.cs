@@ -16,9 +16,9 @@ internal static class ContainerEngine
     /// <returns>A description of the problem and what to do; null when containers can run.</returns>
     public static async Task<string?> FindProblemAsync(IDistributedApplicationBuilder builder)
     {
-        var configured = builder.Configuration["ASPIRE_CONTAINER_RUNTIME"] ?? builder.Configuration["DOTNET_ASPIRE_CONTAINER_RUNTIME"];
+        var configured = GetConfigured(builder.Configuration);
         string[] arguments = configured is { Length: > 0 } ? ["info", "--container-runtime", configured] : ["info"];
-        var engine = configured is { Length: > 0 } ? configured : "docker";
+        var engine = GetName(builder.Configuration);
         var output = await RunAsync(FindOrchestrator(builder.Configuration), arguments);
         if (output is null)
             return $"{engine} did not respond within {Timeout.TotalSeconds:0} s. Restart the container engine.";
@@ -34,6 +34,12 @@ internal static class ContainerEngine
                 + "Install Docker 25 or later, or set ASPIRE_CONTAINER_RUNTIME=podman.",
         };
     }
+
+    /// <summary>Returns the program of the configured engine, or of Docker.</summary>
+    public static string GetName(IConfiguration configuration) => GetConfigured(configuration) is { Length: > 0 } name ? name : "docker";
+
+    private static string? GetConfigured(IConfiguration configuration) =>
+        configuration["ASPIRE_CONTAINER_RUNTIME"] ?? configuration["DOTNET_ASPIRE_CONTAINER_RUNTIME"];
 
     private static string FindOrchestrator(ConfigurationManager configuration) =>
         // The Aspire CLI contains its own orchestrator.

@@ -10,6 +10,10 @@ internal sealed record PlatformServers(
     IResourceBuilder<IResourceWithConnectionString> Messaging
 )
 {
+    // The versions are fixed, because the stored data must remain usable after an update of the Aspire packages.
+    internal const string MySqlImageTag = "9.7";
+    internal const string RabbitMqImageTag = "4.3";
+
     private const string MainDbName = "maindb";
     private const string AdminDbName = "admindb";
     private const string MessagingName = "messaging";
@@ -44,8 +48,7 @@ internal sealed record PlatformServers(
     {
         var mysql = builder
             .AddMySql("mysql", builder.AddSecret("mysql-password"), await ports.GetConfiguredPortAsync(MySqlPort))
-            // The version is fixed, because the stored data must remain usable after an update of the Aspire package.
-            .WithImageTag("9.7")
+            .WithImageTag(MySqlImageTag)
             .WithDataVolume();
         var messaging = builder
             .AddRabbitMQ(
@@ -53,7 +56,7 @@ internal sealed record PlatformServers(
                 password: builder.AddSecret("messaging-password"),
                 port: await ports.GetConfiguredPortAsync(RabbitMqPort)
             )
-            .WithImageTag("4.3")
+            .WithImageTag(RabbitMqImageTag)
             .WithDataVolume()
             .WithManagementPlugin();
         return new(mysql.AddDatabase(MainDbName), mysql.AddDatabase(AdminDbName), messaging);

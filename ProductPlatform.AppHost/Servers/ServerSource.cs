@@ -8,8 +8,9 @@ internal static class ServerSource
     public const string External = "external";
     private const string Auto = "auto";
 
+    /// <param name="hasPrograms">Whether the native servers are installed. By default, this machine is searched.</param>
     /// <exception cref="DistributedApplicationException">The configuration is invalid. The message says what to do.</exception>
-    public static async Task<string> ChooseAsync(IDistributedApplicationBuilder builder, string[] connections)
+    public static async Task<string> ChooseAsync(IDistributedApplicationBuilder builder, string[] connections, bool? hasPrograms = null)
     {
         // The published application runs on other machines, which may not have the native programs.
         if (builder.ExecutionContext.IsPublishMode)
@@ -30,7 +31,7 @@ internal static class ServerSource
             case External or Auto or "" or null when missing.Count == 0:
                 return External;
             case Auto or "" or null when missing.Count == connections.Length:
-                return await ChooseByDataAsync(builder);
+                return await ChooseByDataAsync(builder, hasPrograms ?? ServerPrograms.AreAvailable());
             case External or Auto or "" or null:
                 throw new DistributedApplicationException(
                     "External servers require all connection strings. Set "
@@ -44,7 +45,7 @@ internal static class ServerSource
     }
 
     /// <summary>Selects the servers with the data of earlier runs. Without data, it prefers containers to native servers.</summary>
-    private static async Task<string> ChooseByDataAsync(IDistributedApplicationBuilder builder)
+    private static async Task<string> ChooseByDataAsync(IDistributedApplicationBuilder builder, bool hasPrograms)
     {
         var folder = DataFolder.Find(builder);
         // The data of containers is in volumes, so a file records that they have been used.
@@ -69,10 +70,17 @@ internal static class ServerSource
             return Containers;
         }
 
-        return File.Exists(containerMarker)
-            ? throw new DistributedApplicationException(
+        if (File.Exists(containerMarker))
+        {
+            throw new DistributedApplicationException(
                 $"The platform's data is in containers, and {problem} Or set Servers to {Native} to start without data."
-            )
-            : Native;
+            );
+        }
+
+        return hasPrograms
+            ? Native
+            : throw new DistributedApplicationException(
+                $"MySQL or RabbitMQ is not installed, and {problem} Or, on Debian or Ubuntu, run eng/install-servers."
+            );
     }
 }

@@ -25,8 +25,8 @@ internal static class DatabaseTls
         if (mode is not (MySqlSslMode.VerifyCA or MySqlSslMode.VerifyFull))
             return null;
 
-        // The driver sends the password before it verifies the certificate, and accepts expired certificates of a known CA. So this
-        // application verifies the certificate. The driver calls its callback only in this mode and without a CA file.
+        // The driver accepts expired certificates of a known CA, so this application verifies the certificate.
+        // The driver calls its callback only in this mode and without a CA file.
         connection.SslMode = MySqlSslMode.Required;
         connection.Remove(nameof(connection.SslCa));
         return new ServerTrust(CaSetting, caFile, anyName: mode == MySqlSslMode.VerifyCA);

@@ -34,7 +34,7 @@ internal sealed class ReplicatedServers : IAsyncDisposable
 
     internal static async Task<ReplicatedServers> StartAsync()
     {
-        var program = ServerPrograms.Find().MySql;
+        var program = Requires.NativeServers().MySql;
         NativeMySqlResource? standby = null;
         var servers = await ServerPair.StartAsync(
             directory: null,

@@ -66,10 +66,10 @@ public sealed class ServerControl : IFaultTarget
             await StartAsync();
     }
 
-    internal Task WaitUntilReadyAsync() =>
+    internal Task WaitUntilReadyAsync(TimeSpan? timeout = null) =>
         _app
             .ResourceNotifications.WaitForResourceHealthyAsync(_resource.Name, WaitBehavior.StopOnResourceUnavailable)
-            .WaitAsync(CommandTimeout);
+            .WaitAsync(timeout ?? CommandTimeout);
 
     private async Task WaitForExitAsync()
     {

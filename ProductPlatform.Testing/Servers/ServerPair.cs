@@ -5,10 +5,11 @@ using System.Text.Json;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
-using CliWrap;
 using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Configuration;
 using MySqlConnector;
+using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting;
 using ProductPlatform.Hosting.MySql;
 using ProductPlatform.Hosting.RabbitMq;
@@ -17,27 +18,33 @@ namespace ProductPlatform.Testing.Servers;
 
 /// <summary>
 /// A MySQL and a RabbitMQ server in a temporary directory, with the same resources as the AppHost. Most tests use <see cref="SharedAsync"/>
-/// with separate databases and virtual hosts. Tests that stop a server use another pair.
+/// with separate databases and virtual hosts. Tests that stop a server use another pair. Where the server programs are
+/// missing, the shared pair runs in containers, and tests that need another pair are skipped.
 /// </summary>
 public sealed class ServerPair : IAsyncDisposable
 {
-    private const string MySqlName = "mysql";
-    private const string BrokerName = "messaging";
+    internal const string MySqlName = "mysql";
+    internal const string BrokerName = "messaging";
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
-    private static readonly Lazy<Task<ServerPair>> Shared = new(() => StartAsync());
+
+    // The first start downloads the images.
+    private static readonly TimeSpan ContainerStartTimeout = TimeSpan.FromMinutes(15);
+    private static readonly Lazy<Task<ServerPair>> Shared = new(StartSharedAsync);
     private static int _numbers;
 
     private readonly DistributedApplication _app;
     private readonly DataFolder _data;
-    private readonly NativeRabbitMqResource _broker;
+    private readonly IBrokerTool _brokerTool;
     private readonly ConcurrentDictionary<Type, Lazy<Task<DatabaseTemplate>>> _templates = new();
     private readonly Queue<string> _virtualHosts = new();
     private readonly SemaphoreSlim _virtualHostsGate = new(1);
     private bool _keepsData;
 
-    private ServerPair(DistributedApplication app, DataFolder data, NativeMySqlResource mySql, NativeRabbitMqResource broker)
+    private ServerPair(DistributedApplication app, DataFolder data, IResource mySql, IResource broker, IBrokerTool brokerTool)
     {
-        (_app, _data, _broker) = (app, data, broker);
+        _app = app;
+        _data = data;
+        _brokerTool = brokerTool;
         MySql = new ServerControl(app, mySql);
         RabbitMq = new ServerControl(app, broker);
     }
@@ -61,23 +68,54 @@ public sealed class ServerPair : IAsyncDisposable
 
     internal static async Task StopSharedAsync()
     {
-        if (Shared.IsValueCreated)
+        if (Shared.IsValueCreated && !Shared.Value.IsFaulted)
             await (await Shared.Value).DisposeAsync();
     }
 
     /// <summary>Starts a separate pair, which the caller disposes. Without a directory, the data is temporary.</summary>
-    public static Task<ServerPair> StartAsync(string? directory = null) =>
-        // Without flushing, tables are created faster. A killed server keeps its data; only a power failure loses them.
-        StartAsync(directory, mySql => mySql.WithArgs("--innodb-flush-method=nosync", "--loose-sync-frm=0"), _ => { });
+    public static Task<ServerPair> StartAsync(string? directory = null) => StartAsync(directory, DisableFlushing, _ => { });
 
     /// <summary>Starts a separate pair with additional configuration.</summary>
-    internal static async Task<ServerPair> StartAsync(
+    internal static Task<ServerPair> StartAsync(
+        string? directory,
+        Action<IResourceBuilder<NativeMySqlResource>> configureMySql,
+        Action<IResourceBuilder<NativeRabbitMqResource>> configureBroker
+    ) => StartNativeAsync(Requires.NativeServers(), directory, configureMySql, configureBroker);
+
+    // Without flushing, tables are created faster. A killed server keeps its data; only a power failure loses them.
+    private static void DisableFlushing(IResourceBuilder<NativeMySqlResource> mySql) =>
+        mySql.WithArgs("--innodb-flush-method=nosync", "--loose-sync-frm=0");
+
+    private static Task<ServerPair> StartSharedAsync() =>
+        OperatingSystem.IsLinux() && ServerPrograms.AreAvailable()
+            ? StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { })
+            : StartContainersAsync();
+
+    private static async Task<ServerPair> StartContainersAsync()
+    {
+        var engine = ContainerEngine.GetName(new ConfigurationBuilder().AddEnvironmentVariables().Build());
+        var builder = PartialAppHost.Create($"--DcpPublisher:ContainerRuntime={engine}", $"--ASPIRE_CONTAINER_RUNTIME={engine}");
+        if (await ContainerEngine.FindProblemAsync(builder) is { } problem)
+        {
+            throw new InvalidOperationException(
+                $"The tests need servers, and {problem} Or, on Debian or Ubuntu, run ./test, which installs them."
+            );
+        }
+
+        var containers = new ServerContainers(builder, engine);
+        var data = DataFolder.Acquire(Directory.CreateTempSubdirectory("productplatform-").FullName);
+        var pair = new ServerPair(builder.Build(), data, containers.MySql, containers.Broker, containers);
+        await pair.StartServersAsync(ContainerStartTimeout);
+        return pair;
+    }
+
+    private static async Task<ServerPair> StartNativeAsync(
+        ServerPrograms programs,
         string? directory,
         Action<IResourceBuilder<NativeMySqlResource>> configureMySql,
         Action<IResourceBuilder<NativeRabbitMqResource>> configureBroker
     )
     {
-        var programs = ServerPrograms.Find();
         var data = DataFolder.Acquire(directory ?? Directory.CreateTempSubdirectory("productplatform-").FullName);
         var builder = PartialAppHost.Create();
         var password = builder.AddParameter("password", RandomNumberGenerator.GetHexString(20), secret: true);
@@ -85,19 +123,24 @@ public sealed class ServerPair : IAsyncDisposable
         var broker = builder.AddNativeRabbitMq(BrokerName, programs.RabbitMq, data, password, LoopbackPort.Find());
         configureMySql(mySql);
         configureBroker(broker);
-        var app = builder.Build();
-        var pair = new ServerPair(app, data, mySql.Resource, broker.Resource) { _keepsData = directory is not null };
+        var tool = new NativeBrokerTool(broker.Resource.Files);
+        var pair = new ServerPair(builder.Build(), data, mySql.Resource, broker.Resource, tool) { _keepsData = directory is not null };
+        await pair.StartServersAsync(StartTimeout);
+        return pair;
+    }
+
+    private async Task StartServersAsync(TimeSpan timeout)
+    {
         try
         {
-            await app.StartAsync().WaitAsync(StartTimeout);
-            await Task.WhenAll(pair.MySql.WaitUntilReadyAsync(), pair.RabbitMq.WaitUntilReadyAsync());
-            pair.MySqlConnectionString = (await app.GetConnectionStringAsync(MySqlName))!;
-            pair.BrokerUri = (await app.GetConnectionStringAsync(BrokerName))!;
-            return pair;
+            await _app.StartAsync().WaitAsync(timeout);
+            await Task.WhenAll(MySql.WaitUntilReadyAsync(timeout), RabbitMq.WaitUntilReadyAsync(timeout));
+            MySqlConnectionString = (await _app.GetConnectionStringAsync(MySqlName))!;
+            BrokerUri = (await _app.GetConnectionStringAsync(BrokerName))!;
         }
         catch
         {
-            await pair.DisposeAsync();
+            await DisposeAsync();
             throw;
         }
     }
@@ -165,7 +208,7 @@ public sealed class ServerPair : IAsyncDisposable
                 }
             )
         );
-        await RabbitMqCtlAsync("import_definitions", definitions);
+        await RabbitMqCtlAsync("import_definitions", await _brokerTool.ShareAsync(definitions));
         foreach (var name in names)
             _virtualHosts.Enqueue(name);
     }
@@ -173,10 +216,7 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Runs <c>rabbitmqctl</c>, for example with <c>close_all_connections</c>, and returns its output.</summary>
     public async Task<string> RabbitMqCtlAsync(params string[] arguments)
     {
-        var result = await Cli.Wrap(_broker.Files.Control)
-            .WithArguments(["--quiet", .. arguments])
-            .WithEnvironmentVariables(_broker.Files.Environment.ToDictionary(pair => pair.Key, pair => (string?)pair.Value))
-            .ExecuteBufferedAsync();
+        var result = await _brokerTool.Control(["--quiet", .. arguments]).ExecuteBufferedAsync();
         return result.StandardOutput;
     }
 

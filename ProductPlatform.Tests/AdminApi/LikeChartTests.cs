@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Likes;
+using Admin.Api.Dashboard.Shared;
 using Admin.Data.Likes;
 using Admin.Data.Products;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -18,7 +19,7 @@ public sealed class LikeChartTests
     [InlineData("Europe/Berlin", "2026-12-02T00:54:00Z", "2026-12-02T01:00:00")]
     public async Task Likes_are_grouped_by_hour_and_day_in_the_users_time_zone(string zone, string utc, string hour)
     {
-        var viewer = TimeZoneInfo.FindSystemTimeZoneById(zone);
+        var viewer = ZoneTime.Find(zone)!;
         var time = new FakeTimeProvider(DateTimeOffset.Parse(utc, CultureInfo.InvariantCulture));
         await using var scenario = await Scenario.CreateAsync();
         await using var db = scenario.OpenAdmin();

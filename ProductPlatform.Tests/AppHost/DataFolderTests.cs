@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Aspire.Hosting;
 using ProductPlatform.Hosting;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.AppHost;
 
@@ -33,6 +34,7 @@ public sealed class DataFolderTests : IDisposable
     [Fact]
     public void Other_users_cannot_read_the_data()
     {
+        Requires.Linux("file modes");
         using var folder = DataFolder.Acquire(Path.Combine(_path, "data"));
 
         Assert.Equal(
@@ -69,6 +71,7 @@ public sealed class DataFolderTests : IDisposable
 
     private static Process Start(string command)
     {
+        Requires.Linux("/proc");
         var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", $"{command}\nexit 0"]))!;
         // The kernel sets the command line shortly after Start has returned.
         Assert.True(SpinWait.SpinUntil(() => File.ReadAllText($"/proc/{process.Id}/cmdline").Length > 0, TimeSpan.FromMinutes(1)));

@@ -1,6 +1,7 @@
 using Aspire.Hosting;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting;
+using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.AppHost;
@@ -60,7 +61,21 @@ public sealed class ServerSourceTests
             $"--DataDirectory={data.Folder}"
         );
 
-        Assert.Equal(expected, await ServerSource.ChooseAsync(builder, Connections));
+        Assert.Equal(expected, await ServerSource.ChooseAsync(builder, Connections, hasPrograms: true));
+    }
+
+    [Fact]
+    public async Task A_stopped_engine_is_reported_if_the_servers_are_not_installed()
+    {
+        using var stopped = new FakeOrchestrator("""{"installed":true,"running":false,"error":"Cannot connect"}""");
+        using var data = new Programs();
+        var builder = PartialAppHost.Create($"--DcpPublisher:CliPath={stopped.Path}", $"--DataDirectory={data.Folder}");
+
+        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() =>
+            ServerSource.ChooseAsync(builder, Connections, hasPrograms: false)
+        );
+
+        Assert.Contains("cannot be used (Cannot connect). Start it", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -159,6 +174,7 @@ public sealed class ServerSourceTests
     {
         public FakeOrchestrator(string engine)
         {
+            Requires.Linux("shell scripts");
             File.WriteAllText(Path, $"#!/bin/sh\ncat <<'END'\n{{\"version\":\"0.26.6\",\"containers\":{engine}}}\nEND\n");
             if (!OperatingSystem.IsWindows())
                 File.SetUnixFileMode(Path, UnixFileMode.UserRead | UnixFileMode.UserExecute);

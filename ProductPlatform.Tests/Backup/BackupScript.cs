@@ -20,8 +20,10 @@ internal static class BackupScript
         Scenario scenario,
         (string Name, string Value)[] settings,
         params string[] arguments
-    ) =>
-        await Cli.Wrap("/bin/bash")
+    )
+    {
+        Requires.Program("mariadb-dump", "mysqldump");
+        return await Cli.Wrap("/bin/bash")
             .WithArguments([Script, .. arguments])
             .WithEnvironmentVariables(environment =>
             {
@@ -33,6 +35,7 @@ internal static class BackupScript
             })
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync();
+    }
 
     /// <returns>The path of the backup.</returns>
     internal static async Task<string> CreateAsync(Scenario scenario, string folder, string? programs = null)

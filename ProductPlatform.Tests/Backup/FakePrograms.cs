@@ -1,10 +1,12 @@
+using ProductPlatform.Testing;
+
 namespace ProductPlatform.Tests.Backup;
 
 /// <summary>A folder of programs that replace the system's programs to simulate errors.</summary>
 internal sealed class FakePrograms
 {
     /// <summary>The path of the real dump program.</summary>
-    internal static readonly string Dump = ((string[])["/usr/bin/mariadb-dump", "/usr/bin/mysqldump"]).First(File.Exists);
+    internal static string Dump => Requires.Program("mariadb-dump", "mysqldump");
 
     internal FakePrograms(string folder) => Folder = Directory.CreateDirectory(Path.Combine(folder, "programs")).FullName;
 
@@ -12,6 +14,7 @@ internal sealed class FakePrograms
 
     internal FakePrograms Add(string name, string script)
     {
+        Requires.Linux("shell scripts");
         var path = Path.Combine(Folder, name);
         File.WriteAllText(path, $"#!/bin/bash\n{script}\n");
         if (!OperatingSystem.IsWindows())

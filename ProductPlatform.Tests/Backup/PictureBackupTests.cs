@@ -57,7 +57,7 @@ public sealed class PictureBackupTests : IDisposable
     /// <summary>Returns the output, or the error message.</summary>
     private async Task<string> RunAsync(params string[] arguments)
     {
-        var result = await Cli.Wrap("/bin/bash")
+        var result = await Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(Repository.Root, "deploy", "backup"), .. arguments])
             .WithEnvironmentVariables(environment =>
                 environment

@@ -18,6 +18,7 @@ public sealed class BenchTests(ITestOutputHelper output)
         var results = Directory.CreateTempSubdirectory("productplatform-").FullName;
         try
         {
+            Requires.NativeServers();
             var result = await Cli.Wrap("dotnet")
                 .WithArguments([Repository.Program("bench/ProductPlatform.Load"), "bench", "--quick", "--results", results])
                 // Collect coverage only for the test process.

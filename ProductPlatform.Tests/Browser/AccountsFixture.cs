@@ -22,7 +22,8 @@ public sealed class AccountsFixture : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await _chrome.DisposeAsync();
+        if (_chrome is not null)
+            await _chrome.DisposeAsync();
         await Dashboard.DisposeAsync();
     }
 

@@ -32,7 +32,8 @@ public sealed class BrowserFixture : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await _chrome.DisposeAsync();
+        if (_chrome is not null)
+            await _chrome.DisposeAsync();
         await _app.DisposeAsync();
     }
 

@@ -60,7 +60,7 @@ internal sealed class Chrome : IAsyncDisposable
     /// <summary>Stops the process after the last test.</summary>
     internal static async Task StopSharedAsync()
     {
-        if (!Shared.IsValueCreated)
+        if (!Shared.IsValueCreated || Shared.Value.IsFaulted)
             return;
         var (playwright, browser) = await Shared.Value;
         await browser.DisposeAsync();
@@ -120,14 +120,13 @@ internal sealed class Chrome : IAsyncDisposable
 
     private static async Task<(IPlaywright Playwright, IBrowser Browser)> LaunchAsync()
     {
+        var program = Requires.Program(Programs);
         Assertions.SetDefaultExpectTimeout(TimeoutMilliseconds);
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(
             new BrowserTypeLaunchOptions
             {
-                ExecutablePath =
-                    Programs.FirstOrDefault(File.Exists)
-                    ?? throw new InvalidOperationException("Install chromium: eng/install-servers tests"),
+                ExecutablePath = program,
                 // Chromium's sandbox doesn't work for root, the usual user in containers.
                 Args = ["--no-sandbox", "--disable-dev-shm-usage"],
             }

@@ -19,7 +19,8 @@ public sealed class StorefrontFixture : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await _chrome.DisposeAsync();
+        if (_chrome is not null)
+            await _chrome.DisposeAsync();
         await _main.DisposeAsync();
     }
 

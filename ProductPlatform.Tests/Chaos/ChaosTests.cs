@@ -17,6 +17,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
 
     private async Task RunAsync(params string[] arguments)
     {
+        Requires.NativeServers();
         var result = await Cli.Wrap("dotnet")
             .WithArguments([Repository.Program("bench/ProductPlatform.Load"), .. arguments])
             // Collect coverage only for the test process.

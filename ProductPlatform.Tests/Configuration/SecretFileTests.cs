@@ -42,6 +42,7 @@ public sealed class SecretFileTests : IDisposable
     [Fact]
     public async Task Secrets_that_Kubernetes_replaces_are_read_again()
     {
+        Requires.Linux("the symbolic links of Kubernetes");
         await WriteAsync("..1", "old");
         File.SetLastWriteTimeUtc(Path.Combine(_directory.FullName, "..1", "ConnectionStrings__maindb"), Yesterday);
         File.CreateSymbolicLink(Path.Combine(_directory.FullName, "..data"), "..1");

@@ -1,3 +1,4 @@
+using System.Data;
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
@@ -39,6 +40,7 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
         var failure = await Assert.ThrowsAsync<MySqlException>(() => transaction.CommitAsync());
 
         Assert.Equal((0, false), (failure.Number, failure.IsTransient));
+        Assert.Equal(ConnectionState.Broken, connection.State);
         AssertLost(failure);
         Assert.Equal(1L, await ScalarAsync("SELECT COUNT(*) FROM t WHERE id = 3"));
     }
@@ -62,6 +64,30 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
         proxy.CloseConnections();
 
         AssertLost(await Assert.ThrowsAnyAsync<Exception>(async () => await connection.BeginTransactionAsync()));
+    }
+
+    [Fact]
+    public async Task A_broken_connection_loses_its_lock_and_the_context_replaces_it()
+    {
+        await using var proxy = new DatabaseProxy((int)new MySqlConnectionStringBuilder(_database).Port);
+        // With this limit, the context can't continue if the broken connection keeps its place in the pool.
+        var address = $"{proxy.Through(_database)};MaximumPoolSize=1";
+        await using var db = new MainDbContext(
+            new DbContextOptionsBuilder<MainDbContext>().UseMySql(address, DatabaseExtensions.Dialect).Options
+        );
+        var connection = db.Database.GetDbConnection();
+        var held = new DatabaseLock(db, "test");
+        await held.OpenAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
+        Assert.True(await held.AcquireAsync(TimeSpan.Zero, CancellationToken.None));
+        proxy.CloseConnections();
+
+        AssertLost(await Assert.ThrowsAsync<MySqlException>(() => held.AcquireAsync(TimeSpan.Zero, CancellationToken.None)));
+
+        Assert.Equal(ConnectionState.Broken, connection.State);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => connection.OpenAsync());
+        await Assert.ThrowsAsync<LockConnectionLostException>(() => held.AcquireAsync(TimeSpan.Zero, CancellationToken.None));
+        await held.ReleaseAsync(CancellationToken.None);
+        Assert.Equal(2, await db.Database.ExecuteSqlAsync($"UPDATE t SET value = 1"));
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class LandedMigrationsTests
                     && !file.EndsWith(".Designer.cs", StringComparison.Ordinal)
                 )
                 .Order(StringComparer.Ordinal)
-                .Select(async file => $"{Hash(await File.ReadAllTextAsync(file))} {Path.GetRelativePath(Repository.Root, file)}")
+                .Select(async file => $"{Hash(await File.ReadAllTextAsync(file))} {Repository.GetRelativePath(file)}")
         );
 
         var changed = listed.Except(present);

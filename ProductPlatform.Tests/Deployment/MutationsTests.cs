@@ -61,7 +61,7 @@ public sealed class MutationsTests : IDisposable
     }
 
     private static Task<BufferedCommandResult> CheckAsync(string checkout) =>
-        Cli.Wrap("/bin/bash")
+        Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(checkout, "eng", "mutations"), "--check"])
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync()

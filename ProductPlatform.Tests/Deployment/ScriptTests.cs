@@ -1,5 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Deployment;
 
@@ -13,6 +14,7 @@ public sealed class ScriptTests : IDisposable
     [Fact]
     public async Task The_upgrade_test_requires_the_last_release_in_the_clone()
     {
+        Requires.Program("git");
         var (origin, clone) = (Path.Combine(_directory, "origin"), Path.Combine(_directory, "clone"));
         Directory.CreateDirectory(Path.Combine(origin, "eng"));
         foreach (var file in (string[])["test-upgrade", "dotnet"])
@@ -23,7 +25,7 @@ public sealed class ScriptTests : IDisposable
         await GitAsync("-C", origin, "commit", "--quiet", "--allow-empty", "--message", "Change");
         await GitAsync("clone", "--quiet", "--depth", "1", $"file://{origin}", clone);
 
-        var result = await Cli.Wrap("/bin/bash")
+        var result = await Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(clone, "eng", "test-upgrade")])
             .WithEnvironmentVariables(environment => environment.Set("LAST_RELEASE", "HEAD^"))
             .WithValidation(CommandResultValidation.None)
@@ -50,7 +52,7 @@ public sealed class ScriptTests : IDisposable
     public async Task The_build_fails_if_images_have_vulnerabilities()
     {
         await File.WriteAllTextAsync(Path.Combine(_directory, "trivy"), "#!/bin/sh\nfor last; do :; done\n[ \"$last\" != vulnerable ]\n");
-        await Cli.Wrap("chmod").WithArguments(["+x", Path.Combine(_directory, "trivy")]).ExecuteAsync();
+        await Cli.Wrap(Requires.Program("chmod")).WithArguments(["+x", Path.Combine(_directory, "trivy")]).ExecuteAsync();
 
         Assert.Equal(0, (await RunAsync("scan-image", ["good", "better"], ("PATH", $"{_directory}:/usr/bin:/bin"))).ExitCode);
         Assert.NotEqual(0, (await RunAsync("scan-image", ["vulnerable", "good"], ("PATH", $"{_directory}:/usr/bin:/bin"))).ExitCode);
@@ -78,7 +80,7 @@ public sealed class ScriptTests : IDisposable
     }
 
     private Task<BufferedCommandResult> RunAsync(string script, string[] arguments, params (string Name, string? Value)[] environment) =>
-        Cli.Wrap("/bin/bash")
+        Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(Deployments.Folder, "ci", script), .. arguments])
             .WithWorkingDirectory(_directory)
             .WithEnvironmentVariables(environment.ToDictionary(variable => variable.Name, variable => variable.Value))

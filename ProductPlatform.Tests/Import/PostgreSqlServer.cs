@@ -19,6 +19,9 @@ internal sealed class PostgreSqlServer : IAsyncDisposable
 
     internal static async Task<PostgreSqlServer> StartAsync()
     {
+        Requires.Linux("PostgreSQL");
+        if (!Directory.Exists("/usr/lib/postgresql"))
+            throw Requires.NotInstalled("PostgreSQL");
         var server = new PostgreSqlServer();
         try
         {

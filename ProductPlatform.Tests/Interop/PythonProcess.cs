@@ -1,6 +1,7 @@
 using System.Text.Json;
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Interop;
 
@@ -39,6 +40,12 @@ internal static class PythonProcess
     }
 
     /// <summary>Uses Debian's interpreter, because another one in PATH would not find Debian's pika.</summary>
-    private static Command Python(string script, params string[] arguments) =>
-        Cli.Wrap("/usr/bin/python3").WithArguments([Path.Combine(AppContext.BaseDirectory, "Interop", script), .. arguments]);
+    private static Command Python(string script, params string[] arguments)
+    {
+        var python = Requires.Program("/usr/bin/python3");
+        if (!Directory.Exists("/usr/lib/python3/dist-packages/pika"))
+            throw Requires.NotInstalled("pika");
+
+        return Cli.Wrap(python).WithArguments([Path.Combine(AppContext.BaseDirectory, "Interop", script), .. arguments]);
+    }
 }

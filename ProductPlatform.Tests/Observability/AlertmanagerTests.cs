@@ -18,6 +18,7 @@ public sealed class AlertmanagerTests : IDisposable
     [Fact]
     public async Task An_alert_is_sent_to_the_configured_address()
     {
+        Requires.Program("prometheus-alertmanager");
         var (chat, manager) = (LoopbackPort.Find(), LoopbackPort.Find());
         var received = new TaskCompletionSource<JsonElement>();
         await using var webhook = WebApplication.Create();

@@ -81,7 +81,7 @@ public sealed partial class RuleTests
 
     private static async Task PromtoolAsync(params string[] arguments)
     {
-        var result = await Cli.Wrap("promtool")
+        var result = await Cli.Wrap(Requires.Program("promtool"))
             .WithArguments(arguments)
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync();

@@ -53,6 +53,8 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync()
     {
+        Requires.Program("prometheus");
+        Requires.Program("prometheus-mysqld-exporter");
         var plugins = Path.Combine(_directory, "enabled_plugins");
         await File.WriteAllTextAsync(plugins, "[rabbitmq_prometheus].\n");
         var advanced = Path.Combine(_directory, "advanced.config");
@@ -78,8 +80,10 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
         await Task.WhenAll(_services.Values.Select(service => service.DisposeAsync().AsTask()));
         foreach (var program in _programs)
             await program.DisposeAsync();
-        await _scenario.DisposeAsync();
-        await _servers.DisposeAsync();
+        if (_scenario is not null)
+            await _scenario.DisposeAsync();
+        if (_servers is not null)
+            await _servers.DisposeAsync();
         Directory.Delete(_directory, recursive: true);
     }
 

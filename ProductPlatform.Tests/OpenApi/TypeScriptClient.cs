@@ -1,5 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.OpenApi;
 
@@ -40,7 +41,7 @@ internal static class TypeScriptClient
 
     private static async Task<string> NpmAsync(Dictionary<string, string?> settings, params string[] arguments)
     {
-        var result = await Cli.Wrap("npm")
+        var result = await Cli.Wrap(Requires.Program("npm"))
             .WithArguments(arguments)
             .WithWorkingDirectory(Folder)
             .WithEnvironmentVariables(settings)

@@ -11,7 +11,11 @@ public sealed class BreakableServers : IAsyncLifetime
 
     public async Task InitializeAsync() => _pair = await ServerPair.StartAsync();
 
-    public async Task DisposeAsync() => await _pair.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        if (_pair is not null)
+            await _pair.DisposeAsync();
+    }
 
     internal async Task<ServerPair> TakeAsync()
     {

@@ -5,6 +5,7 @@ using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Platform;
@@ -36,6 +37,7 @@ public sealed class PlatformFixture : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
+        Requires.NativeServers();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.ProductPlatform_AppHost>(
             new DistributedApplicationTestingBuilderOptions { EnableDashboard = true },
             [

@@ -20,6 +20,7 @@ internal sealed class PlatformProcess : IAsyncDisposable
 
     private PlatformProcess(string[] arguments)
     {
+        Requires.NativeServers();
         var start = new ProcessStartInfo(Path.Combine(Repository.Root, "run"))
         {
             ArgumentList = { "--no-build", "--Servers=native", $"--DataDirectory={_data}" },

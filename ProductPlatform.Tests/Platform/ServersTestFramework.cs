@@ -10,7 +10,9 @@ using Xunit.Sdk;
 
 namespace ProductPlatform.Tests.Platform;
 
-/// <summary>Stops the shared servers and the browser after the last test, because xunit 2 has no assembly fixtures.</summary>
+/// <summary>
+/// Adds what xunit 2 lacks: it skips tests that can't run on this machine, and stops the shared servers and the browser after the last test.
+/// </summary>
 public sealed class ServersTestFramework(IMessageSink messages) : XunitTestFramework(messages)
 {
     protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
@@ -38,6 +40,22 @@ public sealed class ServersTestFramework(IMessageSink messages) : XunitTestFrame
         ITestFrameworkExecutionOptions options
     ) : XunitTestAssemblyRunner(assembly, testCases, messages, executionMessages, options)
     {
+        protected override async Task<RunSummary> RunTestCollectionsAsync(
+            IMessageBus messageBus,
+            CancellationTokenSource cancellationTokenSource
+        )
+        {
+            // On a build server, a missing program must not hide tests.
+            if (Environment.GetEnvironmentVariable("REQUIRE_ALL_TESTS") == "1")
+                return await base.RunTestCollectionsAsync(messageBus, cancellationTokenSource);
+
+            using var skipping = new SkippingMessageBus(messageBus);
+            var summary = await base.RunTestCollectionsAsync(skipping, cancellationTokenSource);
+            summary.Failed -= skipping.Skipped;
+            summary.Skipped += skipping.Skipped;
+            return summary;
+        }
+
         protected override async Task BeforeTestAssemblyFinishedAsync()
         {
             await Browser.Chrome.StopSharedAsync();

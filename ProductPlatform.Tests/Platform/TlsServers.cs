@@ -44,7 +44,8 @@ public sealed class TlsServers : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await Servers.DisposeAsync();
+        if (Servers is not null)
+            await Servers.DisposeAsync();
         Directory.Delete(_directory, recursive: true);
     }
 }

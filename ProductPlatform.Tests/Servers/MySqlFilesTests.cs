@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using ProductPlatform.Hosting;
 using ProductPlatform.Hosting.MySql;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Servers;
 
@@ -15,7 +15,7 @@ public sealed class MySqlFilesTests
         await File.WriteAllBytesAsync(table, []);
         try
         {
-            var files = new MySqlFiles(ServerPrograms.Find().MySql, directory);
+            var files = new MySqlFiles(Requires.NativeServers().MySql, directory);
 
             await files.PrepareAsync("password", [], NullLogger.Instance, CancellationToken.None);
 

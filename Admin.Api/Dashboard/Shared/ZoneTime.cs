@@ -6,17 +6,25 @@ namespace Admin.Api.Dashboard.Shared;
 internal static class ZoneTime
 {
     /// <summary>Finds a time zone by any name. A browser can send an old one (Asia/Calcutta) that the system doesn't know.</summary>
-    internal static TimeZoneInfo? Find(string name)
-    {
-        var names = TzdbDateTimeZoneSource.Default;
-        if (TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) || !names.CanonicalIdMap.TryGetValue(name, out var current))
-            return zone;
-
-        return names
-            .Aliases[current]
-            .Prepend(current)
+    internal static TimeZoneInfo? Find(string name) =>
+        GetNames(name)
             .Select(other => TimeZoneInfo.TryFindSystemTimeZoneById(other, out var found) ? found : null)
             .FirstOrDefault(found => found is not null);
+
+    /// <summary>Returns the names that a system can have for a time zone, with the most exact one first.</summary>
+    internal static IEnumerable<string> GetNames(string name)
+    {
+        yield return name;
+        var names = TzdbDateTimeZoneSource.Default;
+        if (!names.CanonicalIdMap.TryGetValue(name, out var current))
+            yield break;
+
+        foreach (var other in names.Aliases[current].Prepend(current))
+            yield return other;
+
+        // Without ICU, Windows knows only its own names.
+        if (names.TzdbToWindowsIds.TryGetValue(current, out var windowsName))
+            yield return windowsName;
     }
 
     internal static DateTime ToLocal(DateTime utc, TimeZoneInfo zone) =>

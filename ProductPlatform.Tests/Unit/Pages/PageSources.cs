@@ -70,7 +70,7 @@ internal sealed partial class PageSources(string project, string languages, stri
     }
 
     private IEnumerable<string> FilesOf(string pattern) =>
-        Repository.Files(pattern).Where(file => file.StartsWith(_root + "/", StringComparison.Ordinal));
+        Repository.Files(pattern).Where(file => file.StartsWith(_root + Path.DirectorySeparatorChar, StringComparison.Ordinal));
 
     [GeneratedRegex(
         """

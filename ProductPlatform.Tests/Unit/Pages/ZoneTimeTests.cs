@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Shared;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Unit.Pages;
 
@@ -12,7 +13,14 @@ public sealed class ZoneTimeTests
     [InlineData("Europe/Berlin", "2026-07-01T22:30:00Z", "2026-07-01T22:00:00Z")]
     [InlineData("Etc/UTC", "2026-07-01T22:30:00Z", "2026-07-01T00:00:00Z")]
     public void A_day_starts_at_midnight_in_the_time_zone(string zone, string now, string expected) =>
-        Assert.Equal(Parse(expected), ZoneTime.GetStartOfDay(Parse(now), TimeZoneInfo.FindSystemTimeZoneById(zone)));
+        Assert.Equal(Parse(expected), ZoneTime.GetStartOfDay(Parse(now), ZoneTime.Find(zone)!));
+
+    [Theory]
+    [InlineData("Europe/Berlin", "W. Europe Standard Time")]
+    [InlineData("Asia/Kolkata", "India Standard Time")]
+    [InlineData("Asia/Calcutta", "India Standard Time")]
+    [InlineData("America/Los_Angeles", "Pacific Standard Time")]
+    public void The_name_of_Windows_is_tried_last(string name, string expected) => Assert.Equal(expected, ZoneTime.GetNames(name).Last());
 
     /// <summary>Ubuntu 24.04 and Debian 13 have only the current names, unless tzdata-legacy is installed.</summary>
     [Theory]
@@ -21,6 +29,7 @@ public sealed class ZoneTimeTests
     [InlineData("US/Pacific", "America/Los_Angeles")]
     public void An_old_name_of_a_time_zone_is_found(string old, string current)
     {
+        Requires.Linux("time zone files");
         var zones = Directory.CreateTempSubdirectory("zones");
         var region = Path.GetDirectoryName(old)!;
         // Keep all other time zones, because other tests use them concurrently.

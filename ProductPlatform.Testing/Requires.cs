@@ -1,0 +1,39 @@
+using ProductPlatform.Hosting;
+
+namespace ProductPlatform.Testing;
+
+/// <summary>Skips the current test if this machine lacks something. Fixtures and other code that tests share can call it too.</summary>
+internal static class Requires
+{
+    /// <summary>With this variable, Linux runs only the tests that other systems run.</summary>
+    private const string PortableVariable = "ONLY_PORTABLE_TESTS";
+
+    /// <param name="feature">What the test uses, for example "process signals".</param>
+    internal static void Linux(string feature)
+    {
+        if (!OperatingSystem.IsLinux() || Environment.GetEnvironmentVariable(PortableVariable) == "1")
+            throw new MissingRequirementException($"Linux for {feature}");
+    }
+
+    /// <summary>Returns the path of a Linux program that <c>eng/install-servers</c> installs.</summary>
+    /// <param name="names">Its alternative names or full paths, with the preferred one first.</param>
+    internal static string Program(params string[] names)
+    {
+        var program = Path.GetFileName(names[0]);
+        Linux(program);
+        return names.Select(ServerPrograms.FindProgram).FirstOrDefault(path => path is not null) ?? throw NotInstalled(program);
+    }
+
+    /// <summary>Returns the server programs, for tests that configure, stop or kill a server.</summary>
+    internal static ServerPrograms NativeServers()
+    {
+        Linux("servers that it can configure and stop");
+        return ServerPrograms.AreAvailable() ? ServerPrograms.Find() : throw NotInstalled("MariaDB and RabbitMQ as programs");
+    }
+
+    internal static MissingRequirementException NotInstalled(string program) =>
+        new($"{program}, which 'eng/install-servers tests' installs");
+}
+
+/// <summary>The test can't run on this machine. The test framework reports it as skipped, with this message as the reason.</summary>
+internal sealed class MissingRequirementException(string requirement) : Exception($"This test needs {requirement}.");

@@ -1,0 +1,76 @@
+using ProductPlatform.Hosting;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Build;
+
+/// <summary>Tests how the first restore chooses between the packages and their stand-ins.</summary>
+public sealed class PackageChoiceTests : IDisposable
+{
+    private readonly SmallCheckout _checkout = new();
+
+    public void Dispose() => _checkout.Dispose();
+
+    [Fact]
+    public async Task Available_packages_replace_the_choice_of_an_earlier_version()
+    {
+        _checkout.Write("offline/.choice", "offline\n");
+        foreach (var package in SmallCheckout.PackagesWithStandIns)
+            _checkout.Publish(package);
+
+        Assert.Equal("nuget", await ChooseAsync());
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData(null)]
+    [InlineData("0.1.0")]
+    public async Task One_missing_package_or_version_selects_the_stand_ins(string? servedVersion)
+    {
+        foreach (var package in SmallCheckout.PackagesWithStandIns.Skip(1))
+            _checkout.Publish(package);
+        if (servedVersion is not null)
+            _checkout.Publish(SmallCheckout.PackagesWithStandIns[0], servedVersion);
+
+        Assert.Equal("offline", await ChooseAsync());
+    }
+
+    [Fact]
+    public async Task An_unavailable_source_is_reported_and_no_choice_is_stored()
+    {
+        _checkout.UseSources(packages: $"http://127.0.0.1:{LoopbackPort.Find()}/index.json");
+
+        var (exitCode, output) = await _checkout.RunAsync("dotnet", "restore", SmallCheckout.Project);
+
+        Assert.Equal(1, exitCode);
+        Assert.Contains("The check of the NuGet source failed", output, StringComparison.Ordinal);
+        Assert.Contains("NU1301", output, StringComparison.Ordinal);
+        Assert.Null(_checkout.Choice);
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData("", true, true)]
+    [InlineData("allow", false, true)]
+    [InlineData("refuse", true, false)]
+    [InlineData("unknown", false, false)]
+    public async Task Stand_ins_are_reported_before_an_image_is_built(string setting, bool isReported, bool continues)
+    {
+        Requires.Linux("shell scripts");
+
+        // The next step of the script calls git. This function ends the script there.
+        var (_, output) = await _checkout.RunAsync(
+            "bash",
+            "-c",
+            $"git() {{ echo continues >&2; return 1; }}; STAND_INS={setting}; . deploy/images/build"
+        );
+
+        Assert.Equal(isReported, output.Contains("accept the stand-ins with STAND_INS=allow", StringComparison.Ordinal));
+        Assert.Equal(continues, output.Contains("continues", StringComparison.Ordinal));
+    }
+
+    private async Task<string> ChooseAsync()
+    {
+        await _checkout.SucceedAsync("dotnet", "restore", SmallCheckout.Project);
+        return await _checkout.SucceedAsync("dotnet", "msbuild", SmallCheckout.Project, "-getProperty:AspirePackages");
+    }
+}
