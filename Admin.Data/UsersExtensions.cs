@@ -30,6 +30,7 @@ public static class UsersExtensions
             .AddEntityFrameworkStores<AdminDbContext>();
         services.AddScoped<AuditLog>();
         services.AddScoped<DemoData>();
+        services.AddScoped<SampleRemoval>();
         services.AddScoped<Accounts>();
         services.AddScoped<PasswordVerifier>();
         services.AddScoped<Sessions>();

@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Rest.Products;
+using Admin.Data.Seeding;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;
 using ProductPlatform.Messaging.Connection;
@@ -8,8 +9,14 @@ using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Api.Dashboard;
 
-internal sealed class IndexModel(AdminDbContext db, ProductList products, LikesOverTime likes, HealthCheckService checks, QueueDepth depth)
-    : PageModel
+internal sealed class IndexModel(
+    AdminDbContext db,
+    ProductList products,
+    LikesOverTime likes,
+    HealthCheckService checks,
+    QueueDepth depth,
+    SampleRemoval samples
+) : PageModel
 {
     private const int RecentCount = 10;
     private const int EditedCount = 6;
@@ -23,6 +30,9 @@ internal sealed class IndexModel(AdminDbContext db, ProductList products, LikesO
 
     /// <summary>Whether to offer the user, who may have signed in with a link, to choose a password.</summary>
     internal bool OffersPassword { get; private set; }
+
+    /// <summary>Whether sample data exists and the user is allowed to remove it.</summary>
+    internal bool OffersSampleRemoval { get; private set; }
 
     /// <summary>Null without permission for dead letters.</summary>
     internal HealthReport? Health { get; private set; }
@@ -59,6 +69,8 @@ internal sealed class IndexModel(AdminDbContext db, ProductList products, LikesO
     {
         OffersPassword =
             Request.Cookies[Preference.PasswordNoticeCookie] is null && await db.HasInitialPasswordAsync(User.Id(), cancellationToken);
+        if (User.Can(Permissions.DeleteProducts) && User.Can(Permissions.DeleteUsers))
+            OffersSampleRemoval = !(await samples.FindAsync(cancellationToken)).IsEmpty;
         if (SeesSystem)
         {
             Health = await checks.CheckHealthAsync(cancellationToken);

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard;
 
-/// <summary>Opens a link that works once: the user chooses a password, or is signed in by the link of a development start.</summary>
+/// <summary>Opens a link that works once: the user chooses a password, or is signed in by the link on the AppHost's console.</summary>
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class WelcomeModel(

@@ -5,7 +5,7 @@ public enum AccountLinkKind
     /// <summary>Lets the user choose a password, for an invitation or a forgotten password.</summary>
     NewPassword,
 
-    /// <summary>Signs the user in. Only used in Development.</summary>
+    /// <summary>Signs the user in. The AppHost shows it on its console.</summary>
     SignIn,
 }
 

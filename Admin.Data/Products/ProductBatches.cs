@@ -41,6 +41,20 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
         return new Deletion(count, now);
     }
 
+    /// <summary>Deletes and returns the products that meet a condition. The caller saves the context in its transaction.</summary>
+    internal async Task<List<Product>> DeleteWhereAsync(
+        IReadOnlyCollection<int> ids,
+        Func<Product, bool> condition,
+        string actor,
+        CancellationToken cancellationToken
+    )
+    {
+        var products = (await LockAsync(ids, cancellationToken)).Where(condition).ToList();
+        products.ForEach(new ProductJournal(db, actor, Now).Delete);
+        await ProductJournal.SaveAsync(db, cancellationToken);
+        return products;
+    }
+
     /// <summary>Changes the products that meet a condition, in transactions of up to 200 products.</summary>
     private async Task<int> ChangeEachAsync(
         IEnumerable<int> ids,

@@ -6,30 +6,13 @@ public sealed record DemoDataResult(int Users, int Products, int Deleted);
 /// <summary>The demonstration data for development: 100 users and 12 products.</summary>
 public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBatches batches, TimeProvider time)
 {
-    private const string Actor = "seed";
-
-    private static readonly string[] FirstNames = "Ada Alan Barbara Donald Edsger Frances Grace John Katherine Tim".Split(' ');
-    private static readonly string[] LastNames = "Allen Backus Dijkstra Hamilton Hopper Johnson Knuth Liskov Lovelace Turing".Split(' ');
-
-    private static readonly (string Title, string Picture)[] Products =
-    [
-        ("Stoneware mug", "mug"),
-        ("Desk lamp", "lamp"),
-        ("Oak chair", "chair"),
-        ("Dotted notebook", "notebook"),
-        ("Studio headphones", "headphones"),
-        ("City bicycle", "bicycle"),
-        ("Rubber plant", "plant"),
-        ("Film camera", "camera"),
-        ("Wall clock", "clock"),
-        ("Canvas backpack", "backpack"),
-        ("Cast-iron teapot", "teapot"),
-        ("Travel guitar", "guitar"),
-    ];
-
-    /// <summary>Adds 100 users if the database has no users, and 12 products if it never had a product.</summary>
+    /// <summary>Fills a new database: 100 users if it has no users, and 12 products if it never had a product.</summary>
     public async Task SeedEmptyAsync(CancellationToken cancellationToken)
     {
+        // A database with staff is in use. Removed samples must not return, even after their history has expired.
+        if (await db.Users.AnyAsync(user => user.IsStaff, cancellationToken))
+            return;
+
         if (!await db.Users.AnyAsync(cancellationToken))
             await AddUsersAsync(cancellationToken);
 
@@ -46,7 +29,7 @@ public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBa
     public async Task<DemoDataResult> ResetAsync(CancellationToken cancellationToken)
     {
         var ids = await db.Products.Select(product => product.Id).ToListAsync(cancellationToken);
-        var deletion = await batches.DeleteAsync(ids, Actor, cancellationToken);
+        var deletion = await batches.DeleteAsync(ids, Samples.Actor, cancellationToken);
         return await AddMissingAsync(cancellationToken) with { Deleted = deletion.Count };
     }
 
@@ -55,17 +38,15 @@ public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBa
         var present = await db.Users.Select(user => user.UserName).ToHashSetAsync(cancellationToken);
         List<User> missing =
         [
-            .. from last in LastNames
-            from first in FirstNames
-            let name = $"{first}.{last}".ToLowerInvariant()
-            where !present.Contains(name)
+            .. from sample in Samples.Users
+            where !present.Contains(sample.UserName)
             select new User
             {
                 // These users have no password, so they can't sign in.
-                Name = $"{first} {last}",
-                Email = $"{name}@example.com",
-                UserName = name,
-                NormalizedUserName = name.ToUpperInvariant(),
+                Name = sample.Name,
+                Email = sample.Email,
+                UserName = sample.UserName,
+                NormalizedUserName = sample.UserName.ToUpperInvariant(),
                 SecurityStamp = Guid.NewGuid().ToString("N"),
                 DateJoined = time.GetUtcNow().UtcDateTime,
             },
@@ -78,9 +59,9 @@ public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBa
     private async Task<int> AddProductsAsync(CancellationToken cancellationToken)
     {
         var present = await db.Products.Select(product => product.Title).ToHashSetAsync(cancellationToken);
-        var missing = Products.Where(product => !present.Contains(product.Title)).ToList();
-        foreach (var (title, picture) in missing)
-            await products.CreateAsync(title, $"/pictures/{picture}.svg", 0, Actor, cancellationToken);
+        var missing = Samples.Products.Where(product => !present.Contains(product.Title)).ToList();
+        foreach (var sample in missing)
+            await products.CreateAsync(sample.Title, sample.Image, 0, Samples.Actor, cancellationToken);
 
         return missing.Count;
     }

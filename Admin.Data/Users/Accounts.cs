@@ -22,7 +22,7 @@ public sealed class Accounts(AdminDbContext db, UserManager<User> users, Passwor
             async token =>
             {
                 // The lock lasts until the commit, so that two superusers can't remove each other's rights at the same time.
-                await db.Database.SqlQuery<int>($"SELECT id AS Value FROM users WHERE is_superuser FOR UPDATE").ToListAsync(token);
+                await LockAsync(db, token);
                 var before = await HasSuperuserAsync(token);
                 var result = await change();
                 if (result.Succeeded && before && !await HasSuperuserAsync(token))
@@ -38,6 +38,10 @@ public sealed class Accounts(AdminDbContext db, UserManager<User> users, Passwor
             },
             cancellationToken
         );
+
+    /// <summary>Makes other changes of accounts wait until the current transaction ends.</summary>
+    internal static Task LockAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        db.Database.SqlQuery<int>($"SELECT id AS Value FROM users WHERE is_superuser FOR UPDATE").ToListAsync(cancellationToken);
 
     /// <summary>Adds a user. The password is optional.</summary>
     /// <param name="hash">The hash of the password if it was computed before the transaction.</param>

@@ -21,6 +21,7 @@ internal static partial class StoredText
             Translatable("token {0}"),
             Translatable("products"),
             Translatable("changes"),
+            Translatable("sample users"),
             Translatable("sign-in page"),
             Translatable("command line"),
             Translatable("too many failures"),
@@ -74,6 +75,8 @@ internal static partial class StoredText
             Translatable("{0} products and {1} users added"),
             Translatable("{0} added"),
             Translatable("{0} changed"),
+            Translatable("1 deleted"),
+            Translatable("{0} deleted"),
         }.Select(english => new Phrase(english)),
     ];
 

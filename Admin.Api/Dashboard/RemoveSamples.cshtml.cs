@@ -1,0 +1,20 @@
+using Admin.Data.Seeding;
+
+namespace Admin.Api.Dashboard;
+
+/// <summary>Shows the sample data, and removes it after the user has confirmed.</summary>
+[Authorize(Policy = Permissions.DeleteProducts)]
+[Authorize(Policy = Permissions.DeleteUsers)]
+internal sealed class RemoveSamplesModel(SampleRemoval removal) : PageModel
+{
+    internal UnchangedSamples Samples { get; private set; } = null!;
+
+    public async Task OnGetAsync(CancellationToken cancellationToken) => Samples = await removal.FindAsync(cancellationToken);
+
+    public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
+    {
+        var removed = await removal.RemoveAsync(User.Name(), ClientAddress.From(HttpContext), cancellationToken);
+        TempData.Add(removed.IsEmpty ? Flash.Warn(T("There is no sample data to remove.")) : Flash.Done(T("The sample data was removed.")));
+        return RedirectToPage("/Index");
+    }
+}

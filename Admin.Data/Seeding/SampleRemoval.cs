@@ -1,0 +1,99 @@
+using Admin.Data.Audit;
+
+namespace Admin.Data.Seeding;
+
+/// <summary>Sample products and users that nobody has changed.</summary>
+public sealed record UnchangedSamples(IReadOnlyList<Product> Products, IReadOnlyList<int> UserIds)
+{
+    public bool IsEmpty => Products.Count == 0 && UserIds.Count == 0;
+}
+
+/// <summary>Finds and removes the data of <see cref="DemoData"/>. Everything that a person has added or changed stays.</summary>
+public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, AuditLog audit)
+{
+    public async Task<UnchangedSamples> FindAsync(CancellationToken cancellationToken) =>
+        new(await FindProductsAsync(cancellationToken), await FindUsersAsync(cancellationToken));
+
+    /// <summary>Removes the samples in one transaction and returns them. Likes that sample users gave to other products stay.</summary>
+    /// <param name="address">The client's IP address, for the audit log.</param>
+    public Task<UnchangedSamples> RemoveAsync(string actor, string? address, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                var users = await RemoveUsersAsync(token);
+                var products = await RemoveProductsAsync(actor, token);
+                if (users.Count > 0)
+                    audit.Add(AuditKind.UserDeleted, actor, address, "sample users", $"{users.Count} deleted");
+                await db.SaveChangesAsync(token);
+                return new UnchangedSamples(products, users);
+            },
+            cancellationToken
+        );
+
+    private async Task<List<Product>> RemoveProductsAsync(string actor, CancellationToken cancellationToken)
+    {
+        var found = await FindProductsAsync(cancellationToken);
+        var deleted = await batches.DeleteWhereAsync([.. found.Select(product => product.Id)], IsUnchanged, actor, cancellationToken);
+        var ids = deleted.Select(product => product.Id).ToList();
+        await db.LikePeriods.Where(period => ids.Contains(period.ProductId)).ExecuteDeleteAsync(cancellationToken);
+        return deleted;
+    }
+
+    private async Task<List<int>> RemoveUsersAsync(CancellationToken cancellationToken)
+    {
+        await Accounts.LockAsync(db, cancellationToken);
+        var ids = await FindUsersAsync(cancellationToken);
+        await db.Users.Where(user => ids.Contains(user.Id)).ExecuteDeleteAsync(cancellationToken);
+        return ids;
+    }
+
+    private async Task<List<Product>> FindProductsAsync(CancellationToken cancellationToken)
+    {
+        var titles = Samples.Products.Select(sample => sample.Title).ToList();
+        var images = Samples.Products.Select(sample => sample.Image).ToList();
+        var candidates = await db
+            .Products.AsNoTracking()
+            .Where(product => titles.Contains(product.Title) && images.Contains(product.Image))
+            .Where(product => !db.ProductHistory.Any(entry => entry.ProductId == product.Id && entry.Actor != Samples.Actor))
+            .Select(product => new { Product = product, HasHistory = db.ProductHistory.Any(entry => entry.ProductId == product.Id) })
+            .ToListAsync(cancellationToken);
+        return
+        [
+            .. from candidate in candidates
+            let product = candidate.Product
+            join sample in Samples.Products on (product.Title, product.Image) equals (sample.Title, sample.Image)
+            // After the history has expired, only the ID distinguishes a sample from a copy that a person has made.
+            where IsUnchanged(product) && (candidate.HasHistory || product.Id == sample.Id)
+            orderby product.Id
+            select product,
+        ];
+    }
+
+    // The version can't show this, because 'resync' also increases it.
+    private static bool IsUnchanged(Product product) => product.UpdatedAt == product.CreatedAt;
+
+    private async Task<List<int>> FindUsersAsync(CancellationToken cancellationToken)
+    {
+        var emails = Samples.Users.Select(sample => sample.Email).ToList();
+        var candidates = await db
+            .Users.AsNoTracking()
+            .Where(user => emails.Contains(user.Email!))
+            .Where(user => user.IsActive && !user.IsStaff && !user.IsSuperuser && user.PasswordHash == null && user.LastLogin == null)
+            .Where(user => user.Groups.Count == 0 && user.Permissions.Count == 0)
+            .ToListAsync(cancellationToken);
+        if (candidates.Count == 0)
+            return [];
+
+        var editedSubjects = await db
+            .AuditLog.Where(entry => entry.Kind == AuditKind.UserAdded || entry.Kind == AuditKind.UserChanged)
+            .Select(entry => entry.Subject)
+            .ToHashSetAsync(cancellationToken);
+        return
+        [
+            .. from user in candidates
+            join sample in Samples.Users on user.Email equals sample.Email
+            where user.Name == sample.Name && user.UserName == sample.UserName && !editedSubjects.Contains($"user {user.UserName}")
+            select user.Id,
+        ];
+    }
+}
