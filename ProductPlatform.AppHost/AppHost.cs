@@ -12,7 +12,7 @@ try
     ports = await Ports.ChooseAsync(builder);
     // Adds MySQL with maindb and admindb, and RabbitMQ. They are containers, native programs or external servers (configuration key
     // Servers).
-    servers = await PlatformServers.AddAsync(builder, ports);
+    servers = await DataSet.AddServersAsync(builder, ports);
 }
 catch (DistributedApplicationException exception)
 {

@@ -28,6 +28,10 @@ public static class HttpDefaults
             // Mobile connections can pause for many seconds. The default closes them after 5 seconds.
             kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(bytesPerSecond: 100, gracePeriod: TimeSpan.FromSeconds(30));
         });
+        // A program that is built but not published has its styles and scripts in the project's folders. By default, the framework looks
+        // there only in Development. The call has no effect on a published program.
+        if (!builder.Environment.IsDevelopment())
+            builder.WebHost.UseStaticWebAssets();
         // In Development, the framework would add a fallback route for GET requests to any path. A route without GET would then return 404
         // instead of 405, and an unknown path 405 instead of 404.
         builder.Configuration["DisableStaticAssetNotFoundRuntimeFallback"] = "true";

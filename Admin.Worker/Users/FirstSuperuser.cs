@@ -6,9 +6,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Admin.Worker.Users;
 
 /// <summary>
-/// Manages the user <c>admin</c> in Development. The AppHost generates its password, <c>admin-password</c>, and passes it to this process.
+/// Manages the user <c>admin</c> in Development and under the AppHost, which generates its password, <c>admin-password</c>.
 /// The account is created if no superuser exists. If the setting changes, the account gets the new password. A password that the user has
-/// chosen is kept until then. Outside Development, an operator creates the first superuser.
+/// chosen is kept until then. In a deployment, an operator creates the first superuser.
 /// </summary>
 internal sealed partial class FirstSuperuser(
     AdminDbContext db,
@@ -17,6 +17,7 @@ internal sealed partial class FirstSuperuser(
     AccountLinks links,
     AuditLog audit,
     IPasswordHasher<User> hasher,
+    IPasswordValidator<User> rules,
     IConfiguration configuration,
     IHostEnvironment environment,
     IServiceProvider services,
@@ -25,16 +26,19 @@ internal sealed partial class FirstSuperuser(
 {
     private const string UserName = "admin";
 
+    /// <summary>The key of the sign-in link. Only a running AppHost sets it; deployments have none.</summary>
+    private string? SignInKey => configuration["Admin:SignInKey"] is { Length: > 0 } key ? key : null;
+
     internal async Task ApplyAsync(CancellationToken cancellationToken)
     {
         await ApplyPasswordAsync(cancellationToken);
         await StoreLinkAsync(cancellationToken);
     }
 
-    /// <summary>Stores the link with which the AppHost lets a developer sign in once.</summary>
+    /// <summary>Stores the link with which the AppHost lets its user sign in once.</summary>
     private async Task StoreLinkAsync(CancellationToken cancellationToken)
     {
-        if (configuration["Admin:SignInKey"] is not { Length: > 0 } key || !environment.IsDevelopment())
+        if (SignInKey is not { } key)
             return;
 
         var superuser = await db
@@ -51,7 +55,7 @@ internal sealed partial class FirstSuperuser(
         if (configuration["Admin:Password"] is not { Length: > 0 } password)
             return;
 
-        if (!environment.IsDevelopment())
+        if (!environment.IsDevelopment() && SignInKey is null)
         {
             Log.OutsideDevelopment(logger);
             return;
@@ -59,7 +63,19 @@ internal sealed partial class FirstSuperuser(
 
         const string email = "admin@localhost";
         if (!await accounts.HasSuperuserAsync(cancellationToken))
+        {
+            await CheckRulesAsync(
+                new User
+                {
+                    Name = UserName,
+                    UserName = UserName,
+                    Email = email,
+                },
+                password
+            );
             await AccountCommands.AddSuperuserAsync(services, UserName, email, password, checkPassword: false, cancellationToken);
+        }
+
         if (await users.FindByNameAsync(UserName) is not { IsSuperuser: true, IsStaff: true, IsActive: true, PasswordHash: not null } admin)
         {
             Log.NoSuchSuperuser(logger, UserName);
@@ -76,6 +92,7 @@ internal sealed partial class FirstSuperuser(
         var hash = isPassword ? admin.PasswordHash : hasher.HashPassword(admin, password);
         if (!isPassword && applied is not null)
         {
+            await CheckRulesAsync(admin, password);
             await ChangeAsync(hash, cancellationToken);
             return;
         }
@@ -83,6 +100,19 @@ internal sealed partial class FirstSuperuser(
         if (!isPassword)
             Log.PasswordKept(logger, UserName);
         await db.StoreInitialPasswordAsync(admin.Id, hash, cancellationToken);
+    }
+
+    /// <summary>Refuses a weak password, except in Development.</summary>
+    private async Task CheckRulesAsync(User admin, string password)
+    {
+        if (environment.IsDevelopment() || await rules.ValidateAsync(users, admin, password) is not { Succeeded: false } result)
+            return;
+
+        throw new InvalidOperationException(
+            $"Parameters:admin-password is too weak for {environment.EnvironmentName}. "
+                + $"{string.Join(' ', result.Errors.Select(error => error.Description))} "
+                + "Set another password, or remove the setting to generate one."
+        );
     }
 
     /// <summary>Sets the password from the changed setting, as for the database servers, and ends the user's sessions.</summary>

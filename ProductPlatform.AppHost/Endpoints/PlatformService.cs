@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Hosting;
+
 // WithoutHttpsCertificate is an evaluation API in Aspire 13.6.
 #pragma warning disable ASPIRECERTIFICATES001
 
@@ -23,11 +25,18 @@ internal static class PlatformService
         if (ProjectProgram.Find(new TProject()) is { } program)
             service.WithAnnotation(program);
 
+        // Without this, a program that isn't published tells browsers not to cache its styles and scripts.
+        if (!builder.Environment.IsDevelopment())
+            service.WithEnvironment("EnableStaticAssetsDevelopmentCaching", "true");
+
         return service
             // The services don't use HTTPS. Without this, the dashboard would ask for a development certificate.
             .WithoutHttpsCertificate()
             // Resources don't inherit the environment name of the AppHost.
             .WithEnvironment("ASPNETCORE_ENVIRONMENT", builder.Environment.EnvironmentName)
+            .WithEnvironment("DOTNET_ENVIRONMENT", builder.Environment.EnvironmentName)
+            // The AppHost provides the databases. Without an empty name, a service in Production would ask AWS for its default secret.
+            .WithEnvironment("SECRET_NAME", builder.Configuration["SECRET_NAME"] ?? "")
             .WithEnvironment(
                 "Pictures__Folder",
                 builder.Configuration[PictureFolder] ?? Path.Combine(DataFolder.Find(builder), "pictures")

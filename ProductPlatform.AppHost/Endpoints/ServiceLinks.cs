@@ -34,7 +34,12 @@ internal static class ServiceLinks
     /// <summary>Adds a link to the storefront to the staff's dashboard. For deployments, set Storefront:Address.</summary>
     public static void WithStorefront(this IResourceBuilder<ProjectResource> dashboard, IResourceBuilder<ProjectResource> storefront)
     {
-        if (dashboard.ApplicationBuilder.ExecutionContext.IsRunMode)
+        if (!dashboard.ApplicationBuilder.ExecutionContext.IsRunMode)
+            return;
+
+        if (dashboard.ApplicationBuilder.Configuration["Storefront:Address"] is { Length: > 0 } address)
+            dashboard.WithEnvironment("Storefront__Address", address);
+        else
             dashboard.WithEnvironment("Storefront__Address", storefront.GetEndpoint("http"));
     }
 

@@ -17,8 +17,11 @@ internal static class HostSettings
         BypassProxy();
         try
         {
-            var builder = DistributedApplication.CreateBuilder(args);
+            var builder = DistributedApplication.CreateBuilder([.. args.Select(ExpandShortcut)]);
             builder.AddSettings();
+            // The framework reads user secrets only in Development. Elsewhere, each start would replace the generated passwords.
+            if (builder.ExecutionContext.IsRunMode)
+                builder.AddDefaults(ReadStoredParameters());
             // The orchestrator selects the ports of the services long before they listen, so nothing else may select the same ones.
             builder.Configuration["DcpPublisher:ProxylessEndpointPortRangeEnd"] ??= $"{LoopbackPort.MinPort - 1}";
             return builder;
@@ -33,6 +36,12 @@ internal static class HostSettings
         }
     }
 
+    /// <summary>Reads the parameters in the user secrets, which include the generated passwords.</summary>
+    public static IConfiguration ReadStoredParameters() =>
+        new ConfigurationBuilder().AddUserSecrets(typeof(HostSettings).Assembly).Build().GetSection("Parameters");
+
+    private static string ExpandShortcut(string argument) => argument == "--production" ? "--environment=Production" : argument;
+
     /// <summary>Adds the loopback addresses to NO_PROXY. Otherwise, .NET would send local requests to the proxy in HTTP_PROXY.</summary>
     private static void BypassProxy()
     {
@@ -46,12 +55,14 @@ internal static class HostSettings
     /// <summary>Adds appsettings.json from the program's folder. The framework reads only the file in the working directory.</summary>
     private static void AddSettings(this IDistributedApplicationBuilder builder)
     {
-        var settings = new ConfigurationBuilder().SetBasePath(AppContext.BaseDirectory).AddJsonFile("appsettings.json").Build();
+        builder.AddDefaults(new ConfigurationBuilder().SetBasePath(AppContext.BaseDirectory).AddJsonFile("appsettings.json").Build());
+        MoveSecrets(builder.Configuration);
+    }
+
+    private static void AddDefaults(this IDistributedApplicationBuilder builder, IConfiguration settings) =>
         builder.Configuration.AddInMemoryCollection(
             settings.AsEnumerable().Where(setting => setting.Value is not null && builder.Configuration[setting.Key] is null).ToList()
         );
-        MoveSecrets(builder.Configuration);
-    }
 
     /// <summary>Moves secrets from the environment to the configuration, because all started programs inherit the environment.</summary>
     private static void MoveSecrets(ConfigurationManager configuration)

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace ProductPlatform.AppHost.Lifecycle;
 
-/// <summary>The key of the link that signs a developer in to the dashboard once after each start.</summary>
+/// <summary>The key of the link that signs the administrator in to the dashboard once after each start.</summary>
 internal static class SignInLink
 {
     internal static string Key { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration.Json;
 using Microsoft.Extensions.Configuration.UserSecrets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -6,12 +5,13 @@ using Microsoft.Extensions.Hosting;
 
 namespace ProductPlatform.AppHost.Lifecycle;
 
-/// <summary>Shows the progress of the start on the console and, when all services are healthy, their addresses.</summary>
+/// <summary>Shows on the console the progress of the start, the addresses of the healthy services, and programs that fail.</summary>
 internal sealed class StartupReport(
     ProjectResource shop,
     ProjectResource dashboard,
     DistributedApplicationModel model,
     ResourceNotificationService notifications,
+    ResourceLoggerService logs,
     IConfiguration configuration,
     TextWriter output,
     IHostApplicationLifetime lifetime
@@ -24,28 +24,56 @@ internal sealed class StartupReport(
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken, lifetime.ApplicationStopping);
         try
         {
+            if (await ReportStartAsync(stopping.Token))
+                await ReportFailuresAsync(stopping.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // The platform was stopped.
+        }
+    }
+
+    /// <summary>Returns whether the platform has become ready.</summary>
+    private async Task<bool> ReportStartAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
             // The migrations have no health check, because they end.
             var services = model.GetProjectResources().Where(project => project.HasAnnotationOfType<HealthCheckAnnotation>()).ToList();
             var healthy = Task.WhenAll(
                 services.Select(service =>
-                    notifications.WaitForResourceHealthyAsync(service.Name, WaitBehavior.StopOnResourceUnavailable, stopping.Token)
+                    notifications.WaitForResourceHealthyAsync(service.Name, WaitBehavior.StopOnResourceUnavailable, cancellationToken)
                 )
             );
-            await ReportUntilAsync(healthy, stopping.Token);
+            await ReportUntilAsync(healthy, cancellationToken);
             await healthy;
             await output.WriteLineAsync(Describe());
+            return true;
         }
         catch (DistributedApplicationException exception)
         {
             // Resources that depend on a failed one also fail. The first one is the cause.
-            await output.WriteLineAsync(
-                $"The platform is not ready: {DescribeEnded() ?? exception.Message} "
-                    + $"Its console log says why{(GetLoginUrl() is { } login ? $": {login}" : "")}."
-            );
+            var cause = FindEnded().FirstOrDefault() is { } ended ? await DescribeAsync(ended, cancellationToken) : exception.Message;
+            await output.WriteLineAsync($"The platform is not ready: {cause}\nCtrl-C stops the other programs.{DescribeLogs()}");
+            return false;
         }
-        catch (OperationCanceledException)
+    }
+
+    /// <summary>Reports the programs that fail after the start, because nothing restarts them.</summary>
+    private async Task ReportFailuresAsync(CancellationToken cancellationToken)
+    {
+        using var timer = new PeriodicTimer(Interval);
+        List<EndedProgram> reported = [];
+        while (await timer.WaitForNextTickAsync(cancellationToken))
         {
-            // The platform was stopped before it was ready.
+            var failed = FindEnded().Where(ended => ended.ExitCode is not (null or 0)).ToList();
+            foreach (var ended in failed.Except(reported))
+            {
+                var failure = await DescribeAsync(ended, cancellationToken);
+                await output.WriteLineAsync($"{failure}\nStart it again in the Aspire dashboard.{DescribeLogs()}");
+            }
+
+            reported = failed;
         }
     }
 
@@ -55,8 +83,8 @@ internal sealed class StartupReport(
         while (await Task.WhenAny(healthy, Task.Delay(Interval, cancellationToken)) != healthy)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (DescribeEnded() is { } ended)
-                throw new DistributedApplicationException(ended);
+            if (FindEnded().FirstOrDefault() is { } ended)
+                throw new DistributedApplicationException(ended.Summary);
             var starting = string.Join(", ", FindStarting());
             if (starting.Length > 0 && starting != last)
                 await output.WriteLineAsync($"Waiting for {starting}.");
@@ -64,17 +92,20 @@ internal sealed class StartupReport(
         }
     }
 
-    /// <summary>Describes the first required program that has ended; null when all are running.</summary>
-    private string? DescribeEnded() =>
-        (
-            from resource in model.Resources
-            where resource is ExecutableResource or ContainerResource or ProjectResource
-            let snapshot = notifications.TryGetCurrentState(resource.Name, out var current) ? current.Snapshot : null
-            where KnownResourceStates.TerminalStates.Contains(snapshot?.State?.Text)
-            // Successful migrations end with the exit code 0.
-            where resource is not ProjectResource || snapshot!.ExitCode is not (null or 0)
-            select $"{resource.Name} has ended{(snapshot!.ExitCode is { } code ? $" with exit code {code}" : "")}."
-        ).FirstOrDefault();
+    /// <summary>Returns the required programs that have ended.</summary>
+    private IEnumerable<EndedProgram> FindEnded() =>
+        from resource in model.Resources
+        where resource is ExecutableResource or ContainerResource or ProjectResource
+        let snapshot = notifications.TryGetCurrentState(resource.Name, out var current) ? current.Snapshot : null
+        where KnownResourceStates.TerminalStates.Contains(snapshot?.State?.Text)
+        // Successful migrations end with the exit code 0.
+        where resource is not ProjectResource || snapshot!.ExitCode is not (null or 0)
+        select new EndedProgram(resource, snapshot!.ExitCode);
+
+    private async Task<string> DescribeAsync(EndedProgram ended, CancellationToken cancellationToken) =>
+        await ErrorLine.ReadAsync(logs, ended.Resource, cancellationToken) is { } error ? $"{ended.Summary}\n  {error}" : ended.Summary;
+
+    private string DescribeLogs() => GetLoginUrl() is { } login ? $" The console logs are at {login}" : "";
 
     /// <summary>Returns the resources that have started and aren't ready yet.</summary>
     private IEnumerable<string> FindStarting() =>
@@ -95,6 +126,7 @@ internal sealed class StartupReport(
               Dashboard         {dashboard.GetEndpoint("http").Url}/admin
                                 sign in once: {dashboard.GetEndpoint("http").Url}/admin/welcome?key={SignInLink.Key}
                                 or as admin, {DescribePassword()}
+                                (a password that you chose in the dashboard replaces it)
               Aspire dashboard  {GetLoginUrl() ?? "off"}
 
             The platform is ready. Ctrl-C stops it; the data stays.
@@ -102,9 +134,7 @@ internal sealed class StartupReport(
 
     /// <summary>Only a generated password is in the user secrets. A configured one hides it.</summary>
     private string DescribePassword() =>
-        ((IConfigurationRoot)configuration).Providers.Any(provider =>
-            provider is not JsonConfigurationProvider && provider.TryGet("Parameters:admin-password", out _)
-        )
+        configuration["Parameters:admin-password"] is { } password && password != HostSettings.ReadStoredParameters()["admin-password"]
             ? "with the password that you set"
         : ProjectProgram.IsArchive ? $"with the password in {PathHelper.GetSecretsPathFromSecretsId("productplatform-apphost")}"
         : "with the password of: dotnet user-secrets list --project ProductPlatform.AppHost";
@@ -114,6 +144,11 @@ internal sealed class StartupReport(
         && configuration["AppHost:BrowserToken"] is { Length: > 0 } token
             ? $"{dashboard}/login?t={token}"
             : null;
+
+    private sealed record EndedProgram(IResource Resource, int? ExitCode)
+    {
+        public string Summary => $"{Resource.Name} has ended{(ExitCode is { } code ? $" with exit code {code}" : "")}.";
+    }
 }
 
 internal static class StartupReportExtensions

@@ -83,7 +83,7 @@ public sealed class RunTests
 
     private static void AssertUrls(string output, string[] ports) =>
         Assert.Matches(
-            $@"\n  Shop +http://localhost:{ports[1]}\n  Dashboard +http://localhost:{ports[0]}/admin\n +sign in once: http://localhost:{ports[0]}/admin/welcome\?key=[0-9a-f]+\n +or as admin, with the password.*\n  Aspire dashboard +http://localhost:{ports[2]}/login\?t=[0-9a-f]+\n",
+            $@"\n  Shop +http://localhost:{ports[1]}\n  Dashboard +http://localhost:{ports[0]}/admin\n +sign in once: http://localhost:{ports[0]}/admin/welcome\?key=[0-9a-f]+\n +or as admin, with the password that you set\n.*\n  Aspire dashboard +http://localhost:{ports[2]}/login\?t=[0-9a-f]+\n",
             output
         );
 

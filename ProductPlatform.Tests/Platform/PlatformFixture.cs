@@ -35,7 +35,10 @@ public sealed class PlatformFixture : IAsyncLifetime
             DefaultRequestHeaders = { { "x-api-key", App.Services.GetRequiredService<IConfiguration>()["AppHost:DashboardApiKey"] } },
         };
 
-    public async Task InitializeAsync()
+    public Task InitializeAsync() => StartAsync([]);
+
+    /// <summary>Starts the platform with more environment variables for its services and more settings for the AppHost.</summary>
+    internal async Task StartAsync(Dictionary<string, string> environment, params string[] arguments)
     {
         Requires.NativeServers();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.ProductPlatform_AppHost>(
@@ -47,8 +50,15 @@ public sealed class PlatformFixture : IAsyncLifetime
                 $"--Parameters:messaging-password={RandomNumberGenerator.GetHexString(20)}",
                 $"--Parameters:admin-password={RandomNumberGenerator.GetHexString(20)}",
                 $"--Parameters:internal-secret={RandomNumberGenerator.GetHexString(20)}",
+                .. arguments,
             ]
         );
+        foreach (var service in builder.Resources.OfType<ProjectResource>())
+        {
+            foreach (var (name, value) in environment)
+                builder.CreateResourceBuilder(service).WithEnvironment(name, value);
+        }
+
         builder.LogToFile("platform");
         builder.Services.AddSingleton(TextWriter.Null);
         _app = await builder.BuildAsync();

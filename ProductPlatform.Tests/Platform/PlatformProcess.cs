@@ -18,7 +18,7 @@ internal sealed class PlatformProcess : IAsyncDisposable
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Process _process;
 
-    private PlatformProcess(string[] arguments)
+    private PlatformProcess(Dictionary<string, string?> environment, string[] arguments)
     {
         Requires.NativeServers();
         var start = new ProcessStartInfo(Path.Combine(Repository.Root, "run"))
@@ -42,6 +42,8 @@ internal sealed class PlatformProcess : IAsyncDisposable
         // Use the environment, because other processes could inherit it.
         foreach (var (parameter, value) in Secrets)
             start.Environment[$"Parameters__{parameter}"] = value;
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
         foreach (var argument in arguments)
             start.ArgumentList.Add(argument);
         _process = new Process { StartInfo = start, EnableRaisingEvents = true };
@@ -73,9 +75,12 @@ internal sealed class PlatformProcess : IAsyncDisposable
             select (ReadFile(Path.Combine(directory, "cmdline")).Replace('\0', ' '), environment),
         ];
 
-    public static PlatformProcess Start(params string[] arguments)
+    public static PlatformProcess Start(params string[] arguments) => Start([], arguments);
+
+    /// <param name="environment">More environment variables. Null removes a variable.</param>
+    public static PlatformProcess Start(Dictionary<string, string?> environment, string[] arguments)
     {
-        var platform = new PlatformProcess(arguments);
+        var platform = new PlatformProcess(environment, arguments);
         platform._process.Start();
         platform._process.BeginOutputReadLine();
         platform._process.BeginErrorReadLine();

@@ -34,6 +34,16 @@ internal sealed class SecretsServer : IAsyncDisposable
     /// <summary>The number of requests, including rejected ones.</summary>
     internal int Reads => Volatile.Read(ref _reads);
 
+    /// <summary>The environment variables with which the AWS SDK of a process contacts only this server.</summary>
+    internal Dictionary<string, string> ClientVariables =>
+        new()
+        {
+            ["AWS_ENDPOINT_URL"] = Url,
+            ["AWS_ACCESS_KEY_ID"] = AccessKey,
+            ["AWS_SECRET_ACCESS_KEY"] = SecretKey,
+            ["AWS_EC2_METADATA_DISABLED"] = "true",
+        };
+
     internal static async Task<SecretsServer> StartAsync()
     {
         var server = new SecretsServer();
