@@ -18,7 +18,7 @@ internal sealed class AdminWorker : IWorker
 {
     public static string Name => "admin-worker";
 
-    public static string Description => "Admin.Worker consumes the queue 'admin' and maintains Admin's data.";
+    public static string Description => "Admin.Worker consumes the queues 'admin' and 'admin.unlikes' and maintains Admin's data.";
 
     public static string Queue => Topology.AdminQueue;
 
@@ -43,6 +43,7 @@ internal sealed class AdminWorker : IWorker
     public static void AddWork(IHostApplicationBuilder builder)
     {
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Queue);
+        builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
         builder.AddAdminRetention();
         builder.Services.AddHostedService<LikeTotals>();
         builder.Services.AddHostedService<HiddenProductAnnouncer>();

@@ -4,6 +4,7 @@ using ProductPlatform.Database;
 using ProductPlatform.Database.Keys;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging;
+using ProductPlatform.Messaging.Contracts;
 
 namespace Main.Data;
 
@@ -26,5 +27,6 @@ public static class MainDataExtensions
     public static void AddMainKeys(this IHostApplicationBuilder builder) =>
         builder.AddProtectionKeys<MainDbContext>("ProductPlatform.Main");
 
-    public static void AddMainPublishing(this IHostApplicationBuilder builder) => builder.AddPublishing<MainDbContext>();
+    public static void AddMainPublishing(this IHostApplicationBuilder builder) =>
+        builder.AddPublishing<MainDbContext>(Topology.UnlikeBinding);
 }

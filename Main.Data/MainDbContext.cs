@@ -14,6 +14,8 @@ public sealed class MainDbContext(DbContextOptions<MainDbContext> options) : Ser
 
     public DbSet<ProductUser> Likes => Set<ProductUser>();
 
+    public DbSet<RemovedLike> RemovedLikes => Set<RemovedLike>();
+
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)

@@ -18,14 +18,15 @@ public static class MessagingExtensions
     private static readonly Action<Activity, IDictionary<string, object?>> DefaultInjector = RabbitMQActivitySource.ContextInjector;
 
     /// <summary>Adds the relay, which publishes the events in the outbox of <typeparamref name="TContext"/>.</summary>
-    public static void AddPublishing<TContext>(this IHostApplicationBuilder builder)
+    /// <param name="bindings">The bindings that only this service can declare.</param>
+    public static void AddPublishing<TContext>(this IHostApplicationBuilder builder, params IReadOnlyList<QueueBinding> bindings)
         where TContext : DbContext
     {
         builder.AddBroker();
         builder.Services.AddSingleton<OutboxSignal>();
         // Wakes the relay after each commit.
         builder.Services.AddSingleton<IInterceptor>(services => services.GetRequiredService<OutboxSignal>());
-        builder.Services.AddHostedService<OutboxRelay<TContext>>();
+        builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, bindings));
         builder.Services.AddHostedService<OutboxMonitor<TContext>>();
         builder.Services.AddSingleton<ReadyCondition>(services => services.GetRequiredService<BrokerStatus>().WaitForTopologyAsync);
         builder
@@ -41,15 +42,11 @@ public static class MessagingExtensions
         where THandler : class, IBatchHandler<TContext, TEvent>
     {
         builder.AddBroker();
+        builder.AddInboxRetention<TContext>();
         builder.Services.AddSingleton<IBatchHandler<TContext, TEvent>, THandler>();
         builder.Services.AddSingleton<BatchTransaction<TContext, TEvent>>();
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<BatchProcessor<TContext, TEvent>>(services, queue));
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<BatchConsumer<TContext, TEvent>>(services, queue));
-        builder.AddRetention(
-            RetentionRule.Create<TContext>("inbox", "received_at < {0}", GetInboxRetention),
-            RetentionRule.Create<TContext>("inbox_unacknowledged", "applied_at < {0}", GetInboxRetention),
-            RetentionRule.Create<TContext>(CommittedTransaction.Table, "started_at < {0}", _ => CommittedTransaction.Retention)
-        );
     }
 
     public static void AddDeadLetters(this IHostApplicationBuilder builder)
@@ -62,6 +59,20 @@ public static class MessagingExtensions
     /// <summary>Maps the tables <c>outbox</c>, <c>inbox</c> and <c>inbox_unacknowledged</c>.</summary>
     public static ModelBuilder AddMessaging(this ModelBuilder model) =>
         model.ApplyConfiguration(new OutboxModel()).ApplyConfiguration(new InboxModel()).ApplyConfiguration(new UnacknowledgedModel());
+
+    private static void AddInboxRetention<TContext>(this IHostApplicationBuilder builder)
+        where TContext : DbContext
+    {
+        // All consumers of a database share these tables.
+        if (builder.Services.Any(service => service.ImplementationInstance is RetentionRule<TContext> { Table: "inbox" }))
+            return;
+
+        builder.AddRetention(
+            RetentionRule.Create<TContext>("inbox", "received_at < {0}", GetInboxRetention),
+            RetentionRule.Create<TContext>("inbox_unacknowledged", "applied_at < {0}", GetInboxRetention),
+            RetentionRule.Create<TContext>(CommittedTransaction.Table, "started_at < {0}", _ => CommittedTransaction.Retention)
+        );
+    }
 
     private static TimeSpan GetInboxRetention(IServiceProvider services) =>
         services.GetRequiredService<IOptions<MessagingOptions>>().Value.InboxRetention;

@@ -18,6 +18,7 @@ internal static class Consumers
     internal static void AddAdminConsuming(this IHostApplicationBuilder builder)
     {
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Topology.AdminQueue);
+        builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
         builder.AddAdminRetention();
     }
 

@@ -124,7 +124,7 @@ internal sealed class IndexModel(
             return await Task.WhenAll(
                 ((string[])[Topology.AdminQueue, Topology.MainQueue]).Select(async queue => new QueueState(
                     queue,
-                    await depth.CountWaitingAsync(queue, timeout.Token),
+                    await depth.CountWaitingAsync(Topology.WorkerQueues(queue), timeout.Token),
                     await depth.CountWaitingAsync(Topology.DeadQueue(queue), timeout.Token)
                 ))
             );

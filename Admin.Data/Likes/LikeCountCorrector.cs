@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ProductPlatform.Messaging.Connection;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
 
 namespace Admin.Data.Likes;
@@ -16,14 +17,10 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
     /// <summary>The maximum time between two statements of a reconcile. Reading a page of likes from Main takes less.</summary>
     public static readonly TimeSpan Silence = TimeSpan.FromSeconds(60);
 
-    /// <summary>The clocks of Main and Admin may differ. Admin's clock decides when inbox rows are deleted.</summary>
-    private static readonly TimeSpan ClockMargin = TimeSpan.FromHours(1);
-
     private readonly DatabaseLock _lock = new(db, "reconcile");
     private readonly Guid _run = Guid.CreateVersion7();
-
-    /// <summary>The inbox contains every applied like after this time. Older likes count as applied.</summary>
-    private DateTimeOffset Horizon => time.GetUtcNow() - options.Value.InboxRetention + ClockMargin;
+    private readonly InboxHorizon _horizon = new(options.Value, time);
+    private readonly LikeRemover _remover = new(options, time);
 
     /// <summary>
     /// Acquires the right to reconcile this database. Two processes that correct the same difference would correct it twice. The lock
@@ -71,22 +68,27 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
             if (!products.TryGetValue(like.ProductId, out var product))
                 continue;
 
-            product.InMain++;
-            if (IsOld(like) || applied.Contains(like.MessageId!.Value))
+            var exists = like.Removal is null;
+            var isCounted = IsApplied(like.Creation) && (like.Removal is null || !IsApplied(like.Removal));
+            if (exists)
+                product.InMain++;
+            if (isCounted)
                 product.Applied++;
-            else
+            if (exists != isCounted)
                 product.Missing.Add(like);
         }
+
+        bool IsApplied(MainEvent message) => IsOld(message) || applied.Contains(message.MessageId!.Value);
     }
 
-    /// <summary>Returns those of <paramref name="likes"/> that are still not applied.</summary>
+    /// <summary>Returns those of <paramref name="likes"/> whose last event is still not applied.</summary>
     public async Task<List<MainLike>> FindMissingAsync(IEnumerable<MainLike> likes, CancellationToken cancellationToken)
     {
         List<MainLike> missing = [];
         foreach (var chunk in likes.Chunk(ChunkSize))
         {
             var applied = await FindAppliedAsync(chunk, cancellationToken);
-            missing.AddRange(chunk.Where(like => !applied.Contains(like.MessageId!.Value)));
+            missing.AddRange(chunk.Where(like => !applied.Contains(like.LastEvent.MessageId!.Value)));
         }
 
         return missing;
@@ -94,16 +96,13 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
 
     /// <summary>Corrects the count of a product. Messages of the <paramref name="lost"/> likes are ignored if they arrive later.</summary>
     /// <param name="drift">The product's <see cref="ProductLikeCount.Drift"/>.</param>
-    /// <param name="lost">Likes to apply, unless they have been applied in the meantime.</param>
-    /// <param name="old">
-    /// The product's <see cref="IsOld">old</see> likes if the count is too low. One of them was never applied, and it is unknown which. All
-    /// of them are marked as applied, so that none can be applied later.
-    /// </param>
-    public Task<long> CorrectAsync(
+    /// <param name="lost">Likes whose last event is applied now, unless it has been applied in the meantime.</param>
+    /// <param name="old">The result of <see cref="GetOldMessages"/> for all likes of the product.</param>
+    public Task CorrectAsync(
         int productId,
         long drift,
         IReadOnlyList<MainLike> lost,
-        IReadOnlyList<MainLike> old,
+        IReadOnlyList<Guid> old,
         CancellationToken cancellationToken
     ) =>
         db.InTransactionAsync(
@@ -125,38 +124,70 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
                 // Lock the product first, as the consumer does, so that the two wait for each other instead of deadlocking.
                 var locked = db.Database.SqlQuery<int>($"SELECT id AS Value FROM product WHERE id = {productId} FOR UPDATE");
                 if ((await locked.ToListAsync(token)).Count == 0)
-                    return 0;
+                    return false;
 
                 await MarkAppliedAsync(old, token);
-                var change = await MarkAppliedAsync(lost, token) - drift;
-                await db.Database.ExecuteSqlAsync($"UPDATE product SET likes = likes + {change} WHERE id = {productId}", token);
+                var likes = lost.Where(like => like.Removal is null).Select(like => like.MessageId!.Value);
+                var change = await MarkAppliedAsync(likes, token) - drift;
+                await db.Database.ExecuteSqlAsync(
+                    $"UPDATE product SET likes = GREATEST(CAST(likes AS SIGNED) + {change}, CAST(initial_likes AS SIGNED)) WHERE id = {productId}",
+                    token
+                );
+                await RemoveAsync(lost.Where(like => like.Removal is not null), token);
                 await db.CountChangeAsync(token);
-                return change;
+                return true;
             },
             cancellationToken,
             new TransactionOptions { IdleTimeout = Silence }
         );
 
-    /// <summary>Whether a like counts as applied because its inbox row may have been deleted.</summary>
-    public bool IsOld(MainLike like) => !like.Waiting && (like.LikedAt is not { } likedAt || likedAt < Horizon);
+    /// <summary>
+    /// Returns the messages of a like that count as applied only because of their age. If the count is wrong, one such message may never
+    /// have been applied, and it is unknown which. A correction marks all of them as applied, so that none can be applied later.
+    /// </summary>
+    public IEnumerable<Guid> GetOldMessages(MainLike like, long drift) =>
+        like switch
+        {
+            { MessageId: { } id, Removal.MessageId: { } removal } when IsOld(like.Removal) => [id, removal],
+            { MessageId: { } id } when drift < 0 && IsOld(like.Creation) => [id],
+            _ => [],
+        };
+
+    /// <summary>Whether an event counts as applied because its inbox row may have been deleted.</summary>
+    private bool IsOld(MainEvent message) => !message.Waiting && _horizon.IsOld(message.MessageId);
+
+    /// <summary>Applies lost removals as their consumer would. The product must be locked.</summary>
+    private async Task RemoveAsync(IEnumerable<MainLike> removed, CancellationToken cancellationToken)
+    {
+        foreach (var chunk in (await FindMissingAsync(removed, cancellationToken)).Chunk(ChunkSize))
+        {
+            await MarkAppliedAsync(chunk.Select(like => like.LastEvent.MessageId!.Value), cancellationToken);
+            await _remover.HandleAsync(
+                db,
+                [.. chunk.Select(like => new ProductUnliked(like.ProductId, like.MessageId!.Value))],
+                cancellationToken
+            );
+            await db.SaveChangesAsync(cancellationToken);
+        }
+    }
 
     private Task<HashSet<Guid>> FindAppliedAsync(IEnumerable<MainLike> likes, CancellationToken cancellationToken)
     {
-        var ids = likes.Where(like => like.MessageId is not null).Select(like => like.MessageId!.Value).ToList();
+        var ids = likes.SelectMany(like => new[] { like.MessageId, like.Removal?.MessageId }).OfType<Guid>().ToList();
         return db.Set<InboxMessage>()
             .Where(row => ids.Contains(row.MessageId))
             .Select(row => row.MessageId)
             .ToHashSetAsync(cancellationToken);
     }
 
-    /// <returns>The number of likes that were not marked yet.</returns>
-    private async Task<long> MarkAppliedAsync(IEnumerable<MainLike> likes, CancellationToken cancellationToken)
+    /// <returns>The number of messages that were not marked yet.</returns>
+    private async Task<long> MarkAppliedAsync(IEnumerable<Guid> messages, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow().UtcDateTime;
         var marked = 0L;
-        foreach (var chunk in likes.Chunk(ChunkSize))
+        foreach (var chunk in messages.Chunk(ChunkSize))
         {
-            var ids = JsonSerializer.Serialize(chunk.Select(like => like.MessageId));
+            var ids = JsonSerializer.Serialize(chunk);
             marked += await db.Database.ExecuteSqlAsync(
                 $"""
                 INSERT IGNORE INTO inbox (message_id, received_at)

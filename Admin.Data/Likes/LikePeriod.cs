@@ -3,14 +3,14 @@ namespace Admin.Data.Likes;
 /// <summary>The likes of a product in a quarter hour. Rows that earlier versions wrote cover an hour.</summary>
 public sealed class LikePeriod
 {
-    private static readonly TimeSpan Length = TimeSpan.FromMinutes(15);
+    internal static readonly TimeSpan Length = TimeSpan.FromMinutes(15);
 
     /// <summary>The ID of the product, which may have been deleted.</summary>
     public int ProductId { get; init; }
 
     /// <summary>The start of the period in UTC.</summary>
     public DateTime Start { get; init; }
-    public ulong Likes { get; init; }
+    public ulong Likes { get; set; }
 
     /// <summary>Returns the start of the period that contains a UTC time.</summary>
     internal static DateTime GetStart(DateTime time) => new(time.Ticks - time.Ticks % Length.Ticks, DateTimeKind.Utc);

@@ -1,27 +1,21 @@
-using System.Buffers.Binary;
-
 namespace Admin.Data.Likes;
 
-/// <summary>A like in Main's database.</summary>
-/// <param name="MessageId">The message ID of the event; null if the like was imported and has no event.</param>
+/// <summary>An event of Main.</summary>
+/// <param name="MessageId">Null for an imported like, which has no event.</param>
 /// <param name="Waiting">Whether Main has not yet published the event.</param>
-public sealed record MainLike(long Id, int ProductId, Guid? MessageId, bool Waiting)
+public sealed record MainEvent(Guid? MessageId, bool Waiting);
+
+/// <summary>A like in Main's database.</summary>
+/// <param name="Removal">The event of its removal; null if the like still exists.</param>
+public sealed record MainLike(long Id, int ProductId, Guid? MessageId, bool Waiting, MainEvent? Removal)
 {
-    private static readonly long LastTime = DateTimeOffset.MaxValue.ToUnixTimeMilliseconds();
+    public MainEvent Creation => new(MessageId, Waiting);
 
-    /// <summary>The time of the like by Main's clock, read from the message ID (UUID version 7).</summary>
-    public DateTimeOffset? LikedAt
-    {
-        get
-        {
-            if (MessageId is not { Version: 7 } id)
-                return null;
+    /// <summary>The event that makes Admin agree with Main about this like.</summary>
+    public MainEvent LastEvent => Removal ?? Creation;
 
-            // The first 48 bits.
-            var milliseconds = (long)(BinaryPrimitives.ReadUInt64BigEndian(id.ToByteArray(bigEndian: true)) >> 16);
-            return milliseconds <= LastTime ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
-        }
-    }
+    /// <summary>What <see cref="LastEvent"/> adds to Admin's count.</summary>
+    public int Effect => Removal is null ? 1 : -1;
 }
 
 /// <summary>The like counts of a product in Main and in Admin.</summary>
@@ -30,10 +24,10 @@ public sealed record ProductLikeCount(int ProductId, string Title, long Counted)
 {
     public long InMain { get; internal set; }
 
-    /// <summary>The number of Main's likes that Admin has applied.</summary>
+    /// <summary>The number of Main's likes that Admin has applied, without those whose removal it has applied.</summary>
     public long Applied { get; internal set; }
 
-    /// <summary>The likes that Admin has not applied, because their messages are delayed or lost.</summary>
+    /// <summary>The likes whose last event Admin has not applied, because the message is delayed or lost.</summary>
     public List<MainLike> Missing { get; } = [];
 
     /// <summary>The error of the count. Likes whose messages are delayed don't change it.</summary>

@@ -6,24 +6,38 @@ using Polly;
 
 namespace Admin.Worker.InternalApi;
 
-/// <summary>Reads Main's data through the internal API of Main.Worker. Admin never accesses Main's database.</summary>
+/// <summary>The total that the shop shows for a product, and the number of its likes.</summary>
+internal sealed record MainTotal(int ProductId, int Total, int Likes);
+
+/// <summary>Uses Main's data through the internal API of Main.Worker. Admin never accesses Main's database.</summary>
 internal sealed class MainClient(HttpClient http)
 {
     internal const string ServiceName = "main-worker";
 
     private const int PageSize = 10_000;
 
-    /// <summary>Returns all likes, or those of one product, in the order of their IDs.</summary>
+    /// <summary>Returns all likes, or those of one product, including removed ones, in the order of their IDs.</summary>
     internal IAsyncEnumerable<MainLike> GetLikesAsync(int? productId, CancellationToken cancellationToken) =>
         GetPagesAsync(
-            $"internal/likes?limit={PageSize}" + (productId is null ? "" : $"&product={productId}"),
+            $"internal/likes?removed=true&limit={PageSize}" + (productId is null ? "" : $"&product={productId}"),
             (MainLike like) => like.Id,
             cancellationToken
         );
 
     /// <summary>Returns a page of likes with IDs from <paramref name="first"/>.</summary>
     internal Task<List<MainLike>> GetLikesFromAsync(long first, CancellationToken cancellationToken) =>
-        GetAsync<MainLike>($"internal/likes?limit={PageSize}&after={first - 1}", cancellationToken);
+        GetAsync<MainLike>($"internal/likes?removed=true&limit={PageSize}&after={first - 1}", cancellationToken);
+
+    internal IAsyncEnumerable<MainTotal> GetTotalsAsync(CancellationToken cancellationToken) =>
+        GetPagesAsync($"internal/likes/totals?limit={PageSize}", (MainTotal total) => total.ProductId, cancellationToken);
+
+    /// <summary>Makes Main set the total of a product to the number of its likes.</summary>
+    internal Task RecountAsync(int productId, CancellationToken cancellationToken) =>
+        ExplainFailureAsync(async () =>
+        {
+            using var response = await http.PostAsync($"internal/likes/totals/{productId}/recount", content: null, cancellationToken);
+            return response.EnsureSuccessStatusCode().StatusCode;
+        });
 
     /// <summary>Returns all products, including deleted ones, in the order of their IDs.</summary>
     internal IAsyncEnumerable<MainProduct> GetProductsAsync(CancellationToken cancellationToken) =>
@@ -47,11 +61,21 @@ internal sealed class MainClient(HttpClient http)
         }
     }
 
-    private async Task<List<T>> GetAsync<T>(string path, CancellationToken cancellationToken)
+    private async Task<List<T>> GetAsync<T>(string path, CancellationToken cancellationToken) =>
+        await ExplainFailureAsync(() => http.GetFromJsonAsync<List<T>>(path, cancellationToken)) ?? [];
+
+    private async Task<T> ExplainFailureAsync<T>(Func<Task<T>> request)
     {
         try
         {
-            return await http.GetFromJsonAsync<List<T>>(path, cancellationToken) ?? [];
+            return await request();
+        }
+        catch (HttpRequestException exception) when (exception.StatusCode == HttpStatusCode.NotFound)
+        {
+            throw new InvalidOperationException(
+                $"The program at {http.BaseAddress} is not Main.Worker of this version. Finish the upgrade, or set the address with --main-url.",
+                exception
+            );
         }
         catch (HttpRequestException exception) when (exception.StatusCode == HttpStatusCode.Unauthorized)
         {

@@ -6,7 +6,7 @@ using ProductPlatform.Database.Transactions;
 namespace Admin.Worker.Reconcile;
 
 /// <summary>A product whose like count is wrong.</summary>
-/// <param name="Pending">The number of likes whose messages will still arrive.</param>
+/// <param name="Pending">The number of likes and removals whose messages will still arrive.</param>
 /// <param name="Difference">The number of surplus likes in Admin; negative if likes are missing.</param>
 internal sealed record LikeDifference(
     int ProductId,
@@ -18,16 +18,22 @@ internal sealed record LikeDifference(
 );
 
 /// <summary>The result of a comparison.</summary>
-/// <param name="Pending">The number of likes that are not counted yet and not known to be lost.</param>
+/// <param name="Pending">The number of likes and removals that are not applied yet and not known to be lost.</param>
+/// <param name="ShopTotals">The totals in Main that differ from the number of its likes.</param>
 internal sealed record LikeReport(
     int Products,
     long Likes,
     [property: JsonPropertyName("onTheWay")] int Pending,
     IReadOnlyList<LikeDifference> Differences,
-    bool Repaired
-);
+    bool Repaired,
+    IReadOnlyList<MainTotal> ShopTotals
+)
+{
+    /// <summary>The number of products with a wrong number in Admin, in Main or in both.</summary>
+    internal int WrongProducts => Differences.Select(row => row.ProductId).Union(ShopTotals.Select(row => row.ProductId)).Count();
+}
 
-/// <summary>Compares Main's likes with Admin's counts and corrects differences, while both services process requests.</summary>
+/// <summary>Compares Main's likes with its totals and with Admin's counts, and corrects differences while both services run.</summary>
 internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector corrector, MainClient main, LostLikeFinder finder)
 {
     private const int ChunkSize = 1000;
@@ -36,6 +42,11 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
     /// <param name="cancellationToken">Cancels the work. Counts that are already corrected stay corrected.</param>
     internal async Task<LikeReport> RunAsync(bool repair, TimeSpan timeout, CancellationToken cancellationToken)
     {
+        // This comes first, because it fails if Main.Worker is too old to report removed likes.
+        var totals = await main.GetTotalsAsync(cancellationToken).Where(row => row.Total != row.Likes).ToListAsync(cancellationToken);
+        foreach (var total in repair ? totals : [])
+            await main.RecountAsync(total.ProductId, cancellationToken);
+
         if (!await corrector.TryAcquireAsync(cancellationToken))
             throw new InvalidOperationException("Another reconcile is running on this database. Try again when it has finished.");
 
@@ -47,14 +58,14 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
             var lost = lostLikes.ToLookup(like => like.ProductId);
 
             // Likes that are counted but missing in the inbox are no difference: their inbox rows were deleted early.
-            var wrong = products.Where(product => product.Drift != lost[product.ProductId].Count()).ToList();
+            var wrong = products.Where(product => product.Drift != lost[product.ProductId].Sum(like => like.Effect)).ToList();
             foreach (var product in repair ? wrong : [])
             {
                 var id = product.ProductId;
                 var old =
-                    product.Drift < 0
+                    product.Drift != 0
                         ? await main.GetLikesAsync(id, cancellationToken)
-                            .Where(like => like.MessageId is not null && corrector.IsOld(like))
+                            .SelectMany(like => corrector.GetOldMessages(like, product.Drift))
                             .ToListAsync(cancellationToken)
                         : [];
                 await corrector.CorrectAsync(id, product.Drift, [.. lost[id]], old, cancellationToken);
@@ -64,8 +75,9 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
                 products.Count,
                 products.Sum(product => product.InMain),
                 pending,
-                [.. wrong.Select(product => Describe(product, lost[product.ProductId].Count()))],
-                repair
+                [.. wrong.Select(product => Describe(product, [.. lost[product.ProductId]]))],
+                repair,
+                totals
             );
         }
         finally
@@ -88,6 +100,13 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
             new TransactionOptions { Isolation = IsolationLevel.RepeatableRead, IdleTimeout = LikeCountCorrector.Silence }
         );
 
-    private static LikeDifference Describe(ProductLikeCount product, int lost) =>
-        new(product.ProductId, product.Title, product.InMain, product.Counted, product.Missing.Count - lost, product.Drift - lost);
+    private static LikeDifference Describe(ProductLikeCount product, List<MainLike> lost) =>
+        new(
+            product.ProductId,
+            product.Title,
+            product.InMain,
+            product.Counted,
+            product.Missing.Count - lost.Count,
+            product.Drift - lost.Sum(like => like.Effect)
+        );
 }

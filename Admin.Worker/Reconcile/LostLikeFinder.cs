@@ -5,8 +5,8 @@ using ProductPlatform.Messaging.Contracts;
 namespace Admin.Worker.Reconcile;
 
 /// <summary>
-/// Waits for delayed messages to find out which likes are lost. The result only affects the report. A correction is safe in any case: if
-/// the message of a corrected like arrives later, it is a duplicate.
+/// Waits for delayed messages to find out which likes and removals are lost. The result only affects the report. A correction is safe in
+/// any case: if the message of a corrected like arrives later, it is a duplicate.
 /// </summary>
 internal sealed partial class LostLikeFinder(
     LikeCountCorrector corrector,
@@ -58,7 +58,9 @@ internal sealed partial class LostLikeFinder(
         while (remaining.Count > 0)
         {
             var page = await main.GetLikesFromAsync(remaining.Min(), cancellationToken);
-            published.AddRange(page.Where(like => !like.Waiting && remaining.Contains(like.Id)).Select(like => like.Id));
+            published.AddRange(
+                page.Where(like => !like.Waiting && !like.LastEvent.Waiting && remaining.Contains(like.Id)).Select(like => like.Id)
+            );
 
             // The next request starts after this page. Likes that no longer exist in Main are not requested again.
             var last = page.Count == 0 ? long.MaxValue : page[^1].Id;
@@ -72,7 +74,7 @@ internal sealed partial class LostLikeFinder(
     {
         try
         {
-            return await queues.CountWaitingAsync(Topology.AdminQueue, cancellationToken) == 0;
+            return await queues.CountWaitingAsync(Topology.WorkerQueues(Topology.AdminQueue), cancellationToken) == 0;
         }
         catch (BrokerUnavailableException exception)
         {

@@ -23,7 +23,7 @@ internal static class ReconcileCommand
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     internal static Command Create() =>
-        new Command("reconcile", "Compares Admin's like count of each product with the likes in Main.")
+        new Command("reconcile", "Compares each product's like count in Admin and its total in the shop with the likes in Main.")
         {
             Repair,
             Json,
@@ -52,13 +52,13 @@ internal static class ReconcileCommand
                 services,
                 "reconcile --repair",
                 CompareAsync,
-                report => $"{report.Differences.Count} of {report.Products} counts corrected"
+                report => $"{report.WrongProducts} of {report.Products} counts corrected"
             )
             : await CompareAsync();
         await parse.InvocationConfiguration.Output.WriteLineAsync(
             parse.GetValue(Json) ? JsonSerializer.Serialize(report, JsonOptions) : Format(report)
         );
-        return report.Differences.Count == 0 || report.Repaired ? 0 : 2;
+        return report.WrongProducts == 0 || report.Repaired ? 0 : 2;
     }
 
     private static string Format(LikeReport report)
@@ -75,7 +75,15 @@ internal static class ReconcileCommand
             );
         }
 
-        var verdict = (report.Differences.Count, report.Repaired) switch
+        foreach (var row in report.ShopTotals)
+        {
+            text.AppendLine(
+                CultureInfo.InvariantCulture,
+                $"Product {row.ProductId} has {row.Likes} likes, but its total in the shop is {row.Total}."
+            );
+        }
+
+        var verdict = (report.WrongProducts, report.Repaired) switch
         {
             (0, _) => "no differences",
             (var count, true) => $"{count} repaired",

@@ -34,6 +34,7 @@ internal static class ApiErrors
     {
         var detail = context.Response.StatusCode switch
         {
+            StatusCodes.Status403Forbidden => "Requests from other sites are not allowed. Use the pages of the shop.",
             StatusCodes.Status404NotFound => "Not found.",
             StatusCodes.Status405MethodNotAllowed => $"Method \"{context.Request.Method.ToUpperInvariant()}\" not allowed.",
             StatusCodes.Status429TooManyRequests =>

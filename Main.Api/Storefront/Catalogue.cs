@@ -10,9 +10,6 @@ internal sealed record Catalogue(CatalogueQuery Query, int Total, IReadOnlyList<
     /// <summary>Whether no product has the words of the search, so that the list has products with similar words.</summary>
     internal bool IsSimilar { get; private init; }
 
-    /// <summary>Whether the order is based only on the latest likes, because there are too many to count.</summary>
-    internal bool IsByLatestLikes { get; private init; }
-
     internal int Pages => CountPages(Total);
 
     /// <summary>Returns the pages to link: the first, the last and those next to the current one. Null represents omitted pages.</summary>
@@ -56,39 +53,24 @@ internal sealed record Catalogue(CatalogueQuery Query, int Total, IReadOnlyList<
         }
 
         var current = query with { Page = Math.Clamp(query.Page, 1, CountPages(total)) };
-        var shown =
-            query.Sort == Sorting.MostLiked
-                ? await FindMostLikedIdsAsync(db, products, current.Page, cancellationToken)
-                : await NewestIds(products, current.Page).ToListAsync(cancellationToken);
-        return new Catalogue(current, total, await Item.ReadAsync(db, shown, cancellationToken))
+        var shown = query.Sort == Sorting.MostLiked ? MostLikedIds(products, current.Page) : NewestIds(products, current.Page);
+        return new Catalogue(current, total, await Item.ReadAsync(db, await shown.ToListAsync(cancellationToken), cancellationToken))
         {
             IsSimilar = isSimilar && total > 0,
-            IsByLatestLikes = query.Sort == Sorting.MostLiked && await LikeCounts.HasOlderLikesAsync(db, cancellationToken),
         };
     }
 
-    /// <summary>
-    /// Returns a page of product IDs: first the liked products by their number of likes, then all others, newest first. The second part
-    /// reads only IDs. It reads as many additional IDs as there are liked products, and then removes the liked ones.
-    /// </summary>
-    private static async Task<IReadOnlyList<int>> FindMostLikedIdsAsync(
+    /// <summary>Reads a page of the products with these IDs, in their order.</summary>
+    internal static async Task<Catalogue> ReadAsync(
         MainDbContext db,
-        IQueryable<Product> products,
-        int page,
+        List<int> ids,
+        CatalogueQuery query,
         CancellationToken cancellationToken
     )
     {
-        var liked = await LikeCounts.FindMostLikedAsync(db, products, cancellationToken);
-        var first = (page - 1) * PageSize;
-        var onPage = liked.Skip(first).Take(PageSize).ToList();
-        if (onPage.Count == PageSize)
-            return onPage;
-
-        var position = Math.Max(0, first - liked.Count);
-        var ids = await Ids(products).Skip(position).Take(PageSize + liked.Count).ToListAsync(cancellationToken);
-        // The liked products before this position shift the other products by their number.
-        var before = ids.Count == 0 ? 0 : liked.Count(id => id > ids[0]);
-        return [.. onPage, .. ids.Except(liked).Skip(before).Take(PageSize - onPage.Count)];
+        var current = query with { Page = Math.Clamp(query.Page, 1, CountPages(ids.Count)) };
+        var shown = ids.Skip((current.Page - 1) * PageSize).Take(PageSize).ToList();
+        return new Catalogue(current, ids.Count, await Item.ReadAsync(db, shown, cancellationToken));
     }
 
     internal static IQueryable<Product> Matching(MainDbContext db, CatalogueQuery query) =>
@@ -99,10 +81,14 @@ internal sealed record Catalogue(CatalogueQuery Query, int Total, IReadOnlyList<
 
     /// <summary>Returns the IDs of the newest products. The query uses only the index on deletions, so later pages read no rows.</summary>
     internal static IQueryable<int> NewestIds(IQueryable<Product> products, int page) =>
-        Ids(products).Skip((page - 1) * PageSize).Take(PageSize);
+        PageOfIds(products.OrderByDescending(product => product.Id), page);
 
-    private static IQueryable<int> Ids(IQueryable<Product> products) =>
-        products.OrderByDescending(product => product.Id).Select(product => product.Id);
+    /// <summary>Returns the IDs of the most liked products, the newest first among equals. The query uses only the index on the totals.</summary>
+    internal static IQueryable<int> MostLikedIds(IQueryable<Product> products, int page) =>
+        PageOfIds(products.OrderByDescending(product => product.Likes).ThenByDescending(product => product.Id), page);
+
+    private static IQueryable<int> PageOfIds(IOrderedQueryable<Product> products, int page) =>
+        products.Select(product => product.Id).Skip((page - 1) * PageSize).Take(PageSize);
 
     private static int CountPages(int total) => Math.Max(1, (total + PageSize - 1) / PageSize);
 }

@@ -14,6 +14,9 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
     private const string MostLikedKey = "likes";
     private const int MaxSearchLength = 200;
 
+    /// <summary>Whether the list has only the products that the visitor likes.</summary>
+    internal bool IsMyLikes { get; init; }
+
     internal string SortKey => Sort == Sorting.MostLiked ? MostLikedKey : "";
 
     /// <summary>Creates a query from URL parameters. Long search texts are ignored, and unknown orders become the default.</summary>
@@ -23,6 +26,8 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
             sort == MostLikedKey ? Sorting.MostLiked : Sorting.Newest,
             page
         );
+
+    internal static CatalogueQuery MyLikes(int page) => new("", Sorting.Newest, page) { IsMyLikes = true };
 
     /// <summary>Returns the URL of this page, optionally with a fragment for a product.</summary>
     internal string GetUrl(int? product = null)
@@ -34,6 +39,6 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
             query.Add("sort", SortKey);
         if (Page > 1)
             query.Add("page", Page.ToString(CultureInfo.InvariantCulture));
-        return "/" + query.ToQueryString() + (product is { } id ? $"#p{id}" : "");
+        return (IsMyLikes ? "/likes" : "/") + query.ToQueryString() + (product is { } id ? $"#p{id}" : "");
     }
 }

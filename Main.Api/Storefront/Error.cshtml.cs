@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Mvc.Filters;
 namespace Main.Api.Storefront;
 
 /// <summary>The error page for browsers. It never shows an exception message.</summary>
-[IgnoreAntiforgeryToken]
 [ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
 internal sealed class ErrorModel : PageModel
 {
@@ -15,7 +14,6 @@ internal sealed class ErrorModel : PageModel
         {
             404 => T("Page not found"),
             429 => T("Too many likes at once"),
-            400 => T("Please reload the page"),
             >= 500 => T("Something went wrong here"),
             _ => T("Something is wrong with this request"),
         };
@@ -25,7 +23,7 @@ internal sealed class ErrorModel : PageModel
         {
             404 => T("This page doesn't exist, or the product is no longer available."),
             429 => T("Try again in a moment."),
-            400 => T("It was open for too long. Go back, reload it and try once more."),
+            403 => T("It came from another site. Open the product in this shop and try again."),
             >= 500 => T("It is not your fault. Try again in a moment."),
             _ => T("Go back and try again."),
         };

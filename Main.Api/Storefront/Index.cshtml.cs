@@ -1,17 +1,11 @@
 using Main.Api.Rest.Products;
+using Main.Api.Storefront.Visitors;
 using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Storefront;
 
-internal sealed class IndexModel(MainDbContext db, ProductList products, TitleIndex<MainDbContext> titles) : PageModel
+internal sealed class IndexModel(MainDbContext db, ProductList products, TitleIndex<MainDbContext> titles, Hearts hearts) : ListPage
 {
-    internal Catalogue Catalogue { get; private set; } = null!;
-
-    internal LikedProducts Liked { get; private set; } = null!;
-
-    /// <summary>The outcome of the like that redirected to this page. It is used when scripts are disabled.</summary>
-    internal LikeMessage? Message { get; private set; }
-
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task OnGetAsync(
         string? q,
@@ -21,7 +15,7 @@ internal sealed class IndexModel(MainDbContext db, ProductList products, TitleIn
     )
     {
         Catalogue = await Catalogue.FindAsync(db, products, titles, CatalogueQuery.From(q, sort, page), cancellationToken);
-        Liked = LikedProducts.From(Request);
-        Message = LikeMessage.Take(TempData);
+        Liked = await hearts.FindAsync(HttpContext, [.. Catalogue.Items.Select(item => item.Id)]);
+        Message = LikeMessage.Take(this);
     }
 }

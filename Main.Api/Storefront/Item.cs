@@ -14,12 +14,8 @@ internal sealed record Item(int Id, string Title, string Image, int Likes)
         var products = await db
             .Products.AsNoTracking()
             .Where(product => ids.Contains(product.Id) && product.DeletedAt == null)
-            .ToDictionaryAsync(product => product.Id, cancellationToken);
-        var likes = await LikeCounts.CountAsync(db, ids, cancellationToken);
-        return
-        [
-            .. ids.Where(products.ContainsKey)
-                .Select(id => new Item(id, products[id].Title, products[id].Image, likes.GetValueOrDefault(id))),
-        ];
+            .Select(product => new Item(product.Id, product.Title, product.Image, product.Likes))
+            .ToDictionaryAsync(item => item.Id, cancellationToken);
+        return [.. ids.Where(products.ContainsKey).Select(id => products[id])];
     }
 }

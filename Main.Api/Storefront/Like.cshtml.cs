@@ -1,64 +1,34 @@
-using Main.Api.Rest.Likes;
-using Main.Api.Rest.Users;
-using Microsoft.AspNetCore.RateLimiting;
+using Main.Api.Storefront.Visitors;
 
 namespace Main.Api.Storefront;
 
-/// <summary>Handles the like button. It returns JSON to the page's script, and redirects back if scripts are disabled.</summary>
-[EnableRateLimiting(LikeLimits.Page)]
-internal sealed class LikeModel(LikeService likes, MainDbContext db, IOptions<AdminUsersOptions> users) : PageModel
+/// <summary>Stores the like of a visitor. The first like makes a browser a visitor.</summary>
+internal sealed class LikeModel(LikeStore likes, VisitorCookie cookie, NewVisitorLimit limit, MainDbContext db) : HeartPage(db)
 {
-    private const int MaxAttempts = 8;
-
-    public RedirectResult OnGet(int id) => Redirect($"/products/{id}");
-
-    /// <param name="alone">Whether the button is on the page of the product.</param>
-    public async Task<IActionResult> OnPostAsync(
-        int id,
-        [FromForm] string? q,
-        [FromForm] string? sort,
-        [FromForm(Name = "page")] int page,
-        [FromForm] bool alone,
-        CancellationToken cancellationToken
-    )
+    protected override async Task<LikeResult> ChangeAsync(int product, CancellationToken cancellationToken)
     {
-        var liked = LikedProducts.From(Request);
-        var outcome = liked.Contains(id) ? LikeOutcome.AlreadyLiked : await TryUsersAsync(id, cancellationToken);
-        if (outcome == LikeOutcome.Liked)
-            liked.Add(id, Response);
-        if (StorefrontExtensions.IsBrowserRequest(HttpContext))
-        {
-            LikeMessage.Put(TempData, id, outcome);
-            return alone ? LocalRedirect($"/products/{id}") : LocalRedirect(CatalogueQuery.From(q, sort, page).GetUrl(id));
-        }
+        if (UnsignedHearts.From(Request).TrySet(product, isFilled: true, Response))
+            return await ReadResultAsync(product, LikeOutcome.AlreadyLiked, cancellationToken);
 
-        var message = LikeMessage.From(id, outcome);
-        if (outcome == LikeOutcome.NoUserAvailable)
+        var visitor = await cookie.FindAsync(HttpContext);
+        if (visitor is null)
         {
-            Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
-            users.Value.SetRetryAfter(Response);
-        }
+            // Check the product first. Otherwise, each invented ID would have its own limit and issue cookies.
+            var current = await ReadResultAsync(product, LikeOutcome.NotLiked, cancellationToken);
+            if (current.Outcome == LikeOutcome.UnknownProduct)
+                return current;
 
-        var counts = await LikeCounts.CountAsync(db, [id], cancellationToken);
-        return new JsonResult(
-            new
+            if (!limit.TryAdd(ClientAddress.From(HttpContext), product, out var retryAfter))
             {
-                kind = message.Kind,
-                text = message.Text,
-                likes = counts.GetValueOrDefault(id),
+                Response.Headers.RetryAfter = Math.Ceiling(retryAfter.TotalSeconds).ToString(CultureInfo.InvariantCulture);
+                return current with { Outcome = LikeOutcome.TooManyNewVisitors };
             }
-        );
-    }
 
-    /// <summary>Tries again with another user if the one that Admin picked already likes the product.</summary>
-    private async Task<LikeOutcome> TryUsersAsync(int id, CancellationToken cancellationToken)
-    {
-        for (var attempts = 0; attempts < MaxAttempts; attempts++)
-        {
-            if (await likes.LikeAsync(id, cancellationToken) is not LikeOutcome.AlreadyLiked and var outcome)
-                return outcome;
+            visitor = cookie.Create();
         }
 
-        return LikeOutcome.NoUserAvailable;
+        // A request that fails may have stored the like. With the cookie, repeating it doesn't count twice.
+        VisitorCookie.Send(visitor, Response);
+        return await likes.LikeAsync(product, visitor.Id, cancellationToken);
     }
 }

@@ -4,6 +4,8 @@ namespace Main.Api.Storefront;
 
 internal sealed record LikeMessage(int Product, string Kind, string Text)
 {
+    internal const string Cookie = "message";
+
     private const string ProductKey = "product";
     private const string OutcomeKey = "answer";
 
@@ -12,15 +14,24 @@ internal sealed record LikeMessage(int Product, string Kind, string Text)
         {
             LikeOutcome.Liked => new(product, "good", T("You like this.")),
             LikeOutcome.AlreadyLiked => new(product, "info", T("You already like this.")),
-            LikeOutcome.NoUserAvailable => new(product, "bad", T("That did not work. Please try again.")),
-            _ => new(product, "bad", T("This product is gone.")),
+            LikeOutcome.Unliked or LikeOutcome.NotLiked => new(product, "good", T("You no longer like this.")),
+            LikeOutcome.TooManyNewVisitors => new(
+                product,
+                "bad",
+                T("Too many new visitors from your network have liked this product. Try again in an hour.")
+            ),
+            LikeOutcome.UnknownProduct => new(product, "bad", T("This product is gone.")),
+            _ => new(product, "bad", T("That did not work. Please try again.")),
         };
 
     internal static void Put(ITempDataDictionary data, int product, LikeOutcome outcome) =>
         (data[ProductKey], data[OutcomeKey]) = (product, (int)outcome);
 
-    internal static LikeMessage? Take(ITempDataDictionary data) =>
-        data[ProductKey] is int product && data[OutcomeKey] is int outcome ? From(product, (LikeOutcome)outcome) : null;
+    /// <summary>Reads TempData only if its cookie exists, because the response would otherwise have a Set-Cookie header.</summary>
+    internal static LikeMessage? Take(PageModel page) =>
+        page.Request.Cookies.ContainsKey(Cookie) && page.TempData[ProductKey] is int product && page.TempData[OutcomeKey] is int outcome
+            ? From(product, (LikeOutcome)outcome)
+            : null;
 }
 
 /// <summary>The model of the partial view <c>_LikeForm</c>, which shows a like button.</summary>

@@ -1,6 +1,9 @@
+using Main.Api.Storefront.Visitors;
+
 namespace Main.Api.Storefront;
 
-internal sealed class ProductModel(MainDbContext db) : PageModel
+[ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
+internal sealed class ProductModel(MainDbContext db, Hearts hearts) : PageModel
 {
     private const int MaxOthers = 4;
 
@@ -21,8 +24,8 @@ internal sealed class ProductModel(MainDbContext db) : PageModel
 
         Item = item;
         Others = await FindOthersAsync(id, cancellationToken);
-        IsLiked = LikedProducts.From(Request).Contains(id);
-        Message = LikeMessage.Take(TempData);
+        IsLiked = (await hearts.FindAsync(HttpContext, [id])).Contains(id);
+        Message = LikeMessage.Take(this);
         return Page();
     }
 

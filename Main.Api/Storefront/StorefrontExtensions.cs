@@ -1,4 +1,5 @@
 using Main.Api.Storefront.Languages;
+using Main.Api.Storefront.Visitors;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Api.Storefront;
@@ -6,14 +7,27 @@ namespace Main.Api.Storefront;
 /// <summary>Adds the storefront, whose pages are at the root of Main.Api.</summary>
 internal static class StorefrontExtensions
 {
-    private const string MessageCookie = "message";
     private static readonly PathString[] ApiPaths = ["/flask", "/openapi", "/scalar", "/alive", "/health", "/metrics", "/ready"];
 
     internal static void AddStorefront(this WebApplicationBuilder builder)
     {
-        builder.Services.AddRazorPages(pages => pages.RootDirectory = "/Storefront").RejectInvalidRequests();
-        builder.Services.Configure<MvcOptions>(mvc => mvc.Filters.Add<PageLanguage>());
-        builder.Services.AddFormCookies(MessageCookie);
+        builder
+            .Services.AddRazorPages(pages =>
+            {
+                pages.RootDirectory = "/Storefront";
+                // SameOriginFilter protects the forms.
+                pages.Conventions.ConfigureFilter(new IgnoreAntiforgeryTokenAttribute());
+            })
+            .RejectInvalidRequests();
+        builder.Services.Configure<MvcOptions>(mvc =>
+        {
+            mvc.Filters.Add<PageLanguage>();
+            mvc.Filters.Add(new SameOriginFilter());
+        });
+        builder.Services.AddFormCookies(LikeMessage.Cookie);
+        builder.Services.AddSingleton<NewVisitorLimit>();
+        builder.Services.AddScoped<VisitorCookie>();
+        builder.Services.AddScoped<Hearts>();
     }
 
     /// <summary>Adds cookies and headers for pages, and error pages for browsers.</summary>
@@ -23,7 +37,7 @@ internal static class StorefrontExtensions
             IsPage,
             pages =>
                 pages
-                    .UseOwnCookies("shop", "/", OwnCookies.Antiforgery, MessageCookie, LikedProducts.Cookie)
+                    .UseOwnCookies("shop", "/", LikeMessage.Cookie, VisitorCookie.Name, UnsignedHearts.Cookie)
                     .UseUtf8ForUtf7Forms()
                     .Use(
                         (context, next) =>

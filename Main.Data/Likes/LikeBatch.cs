@@ -1,83 +1,73 @@
-using System.Text.Json;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Publishing;
 
 namespace Main.Data.Likes;
 
-/// <summary>A like to store. The message ID of its event identifies it, also when the transaction is retried.</summary>
-internal sealed record NewLike(int ProductId, int UserId, OutboxMessage Event);
-
-/// <summary>Stores likes in one transaction. Each statement processes all likes, because separate statements take much longer.</summary>
+/// <summary>Stores likes and removals with their events and the totals of their products in one transaction.</summary>
 internal static class LikeBatch
 {
-    /// <returns>The outcomes, in the order of the likes.</returns>
-    internal static async Task<IReadOnlyList<LikeOutcome>> StoreAsync(
+    /// <returns>The results, in the order of the changes. A result is null if another transaction has locked the product.</returns>
+    internal static async Task<IReadOnlyList<LikeResult?>> StoreAsync(
         IServiceScopeFactory scopes,
-        IReadOnlyList<NewLike> likes,
+        IReadOnlyList<LikeChange> changes,
         CancellationToken cancellationToken
     )
     {
         await using var scope = scopes.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
-        // Sort by the unique key, so that all batches lock rows in the same order.
-        List<NewLike> sorted = [.. likes.OrderBy(like => like.UserId).ThenBy(like => like.ProductId)];
-        var (products, stored) = await db.InTransactionAsync(
-            token => StoreAsync(db, sorted, token),
-            cancellationToken,
-            TransactionOptions.Group
-        );
-        return
-        [
-            .. likes.Select(like =>
-                stored.Contains(like.Event.MessageId) ? LikeOutcome.Liked
-                : products.Contains(like.ProductId) ? LikeOutcome.AlreadyLiked
-                : LikeOutcome.UnknownProduct
-            ),
-        ];
+        return await db.InTransactionAsync(token => StoreAsync(db, changes, token), cancellationToken, TransactionOptions.Group);
     }
 
-    /// <returns>The IDs of the existing products and the message IDs of the new likes.</returns>
-    private static async Task<(HashSet<int> Products, HashSet<Guid> Stored)> StoreAsync(
+    private static async Task<List<LikeResult?>> StoreAsync(
         MainDbContext db,
-        List<NewLike> likes,
+        IReadOnlyList<LikeChange> changes,
         CancellationToken cancellationToken
     )
     {
-        var products = await db.FindExistingAsync(likes.Select(like => like.ProductId), cancellationToken);
-        var stored = await InsertAsync(db, [.. likes.Where(like => products.Contains(like.ProductId))], cancellationToken);
-        await db.InsertAsync<OutboxMessage>(
-            [.. likes.Select(like => like.Event).Where(message => stored.Contains(message.MessageId))],
+        var ids = changes.Select(change => change.ProductId).ToHashSet();
+        var products = await ProductTotals.TryLockAsync(db, ids, cancellationToken);
+        var busy = await FindBusyAsync(db, [.. ids.Except(products.Keys)], cancellationToken);
+
+        // The requests of a batch are concurrent, so any order of them is correct. A like of a hidden or deleted product can be removed,
+        // because it would return with the product.
+        var ready = changes.Where(change => products.ContainsKey(change.ProductId)).ToList();
+        var added = await LikeRows.AddAsync(
+            db,
+            [.. ready.OfType<NewLike>().Where(like => products[like.ProductId].IsInShop)],
             cancellationToken
         );
-        return (products, stored);
+        var removed = await LikeRows.RemoveAsync(db, [.. ready.OfType<LikeRemoval>()], cancellationToken);
+        HashSet<LikeChange> applied = [.. added, .. removed.Keys];
+        var differences = applied
+            .AggregateBy(change => change.ProductId, 0, (sum, change) => change is NewLike ? sum + 1 : sum - 1)
+            .ToDictionary();
+        await ProductTotals.AddAsync(db, differences, cancellationToken);
+        await db.InsertAsync<OutboxMessage>([.. added.Select(like => like.Event), .. removed.Values], cancellationToken);
+        return [.. changes.Select(GetResult)];
+
+        LikeResult? GetResult(LikeChange change)
+        {
+            if (busy.Contains(change.ProductId))
+                return null;
+
+            var product = products.GetValueOrDefault(change.ProductId);
+            var likes = product.IsInShop ? Math.Max(0, product.Likes + differences.GetValueOrDefault(change.ProductId)) : 0;
+            return new LikeResult(GetOutcome(change, applied.Contains(change), product.IsInShop), likes);
+        }
     }
 
-    /// <summary>
-    /// Inserts the new likes and returns their message IDs. The statement contains a list of values, because an INSERT … SELECT holds the
-    /// auto-increment lock of the table while it waits for a locked row, which blocks all other likes (innodb_autoinc_lock_mode=1, the
-    /// default of MariaDB).
-    /// </summary>
-    private static async Task<HashSet<Guid>> InsertAsync(MainDbContext db, List<NewLike> likes, CancellationToken cancellationToken)
+    private static LikeOutcome GetOutcome(LikeChange change, bool isApplied, bool isInShop)
     {
-        if (likes.Count == 0)
-            return [];
-
-        var rows = Enumerable.Range(0, likes.Count).Select(row => $"({{{3 * row}}}, {{{3 * row + 1}}}, {{{3 * row + 2}}})");
-        var pairs = JsonSerializer.Serialize(likes.Select(like => new[] { like.UserId, like.ProductId }));
-        var statements = $$"""
-            INSERT INTO product_user (user_id, product_id, message_id) VALUES {{string.Join(", ", rows)}}
-            ON DUPLICATE KEY UPDATE user_id = product_user.user_id;
-            SELECT existing.message_id
-            FROM JSON_TABLE({{{3 * likes.Count}}}, '$[*]' COLUMNS (user_id INT PATH '$[0]', product_id INT PATH '$[1]')) AS liked
-            STRAIGHT_JOIN product_user AS existing ON existing.user_id = liked.user_id AND existing.product_id = liked.product_id
-            WHERE existing.message_id IS NOT NULL
-            """;
-        var stored = await db.ReadRowsAsync(
-            statements,
-            [.. likes.SelectMany(like => (object[])[like.UserId, like.ProductId, like.Event.MessageId]), pairs],
-            reader => reader.GetGuid(0),
-            cancellationToken
-        );
-        return [.. stored];
+        if (isApplied)
+            return change is NewLike ? LikeOutcome.Liked : LikeOutcome.Unliked;
+        if (isInShop)
+            return change is NewLike ? LikeOutcome.AlreadyLiked : LikeOutcome.NotLiked;
+        return LikeOutcome.UnknownProduct;
     }
+
+    /// <summary>Returns those of the products that exist although this transaction couldn't lock them.</summary>
+    private static async Task<HashSet<int>> FindBusyAsync(MainDbContext db, List<int> skipped, CancellationToken cancellationToken) =>
+        skipped.Count == 0
+            ? []
+            : await db.Products.Select(product => product.Id).Where(id => skipped.Contains(id)).ToHashSetAsync(cancellationToken);
 }

@@ -2,13 +2,16 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Main.Data.Likes;
 
-/// <summary>A like. Each pair of user and product is unique. All counts are calculated from these rows.</summary>
+/// <summary>A like of either a user or a visitor. Each of them can like a product once.</summary>
 public sealed class ProductUser
 {
     public long Id { get; private set; }
 
-    /// <summary>The user's ID in Admin.</summary>
-    public int UserId { get; init; }
+    /// <summary>The user's ID in Admin, for a like through the API.</summary>
+    public int? UserId { get; init; }
+
+    /// <summary>A hash of the visitor's cookie, for a like in the shop.</summary>
+    public Guid? VisitorId { get; init; }
 
     /// <summary>The product's ID in Admin.</summary>
     public int ProductId { get; init; }
@@ -23,6 +26,7 @@ internal sealed class ProductUserModel : IEntityTypeConfiguration<ProductUser>
     {
         like.ToTable("product_user");
         like.HasIndex(l => new { l.UserId, l.ProductId }).IsUnique().HasDatabaseName("ux_product_user_user_product");
+        like.HasIndex(l => new { l.VisitorId, l.ProductId }).IsUnique().HasDatabaseName("ux_product_user_visitor_product");
         like.HasIndex(l => l.ProductId).HasDatabaseName("ix_product_user_product");
     }
 }

@@ -40,9 +40,13 @@ namespace Main.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("product_id");
 
-                    b.Property<int>("UserId")
+                    b.Property<int?>("UserId")
                         .HasColumnType("int")
                         .HasColumnName("user_id");
+
+                    b.Property<Guid?>("VisitorId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("visitor_id");
 
                     b.HasKey("Id");
 
@@ -53,7 +57,44 @@ namespace Main.Data.Migrations
                         .IsUnique()
                         .HasDatabaseName("ux_product_user_user_product");
 
+                    b.HasIndex("VisitorId", "ProductId")
+                        .IsUnique()
+                        .HasDatabaseName("ux_product_user_visitor_product");
+
                     b.ToTable("product_user", (string)null);
+                });
+
+            modelBuilder.Entity("Main.Data.Likes.RemovedLike", b =>
+                {
+                    b.Property<long>("Id")
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    b.Property<Guid>("MessageId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("message_id");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<Guid>("RemovalId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("removal_id");
+
+                    b.Property<DateTime>("RemovedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("removed_at");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ProductId")
+                        .HasDatabaseName("ix_removed_likes_product");
+
+                    b.HasIndex("RemovedAt")
+                        .HasDatabaseName("ix_removed_likes_removed_at");
+
+                    b.ToTable("removed_likes", (string)null);
                 });
 
             modelBuilder.Entity("Main.Data.Products.Product", b =>
@@ -76,6 +117,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("varchar(200)")
                         .HasColumnName("image");
 
+                    b.Property<int>("Likes")
+                        .HasColumnType("int")
+                        .HasColumnName("likes");
+
                     b.Property<string>("Title")
                         .IsRequired()
                         .HasMaxLength(200)
@@ -94,6 +139,9 @@ namespace Main.Data.Migrations
 
                     b.HasIndex("DeletedAt")
                         .HasDatabaseName("ix_product_deleted_at");
+
+                    b.HasIndex("DeletedAt", "Likes")
+                        .HasDatabaseName("ix_product_likes");
 
                     b.ToTable("product", (string)null);
                 });

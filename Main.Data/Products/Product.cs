@@ -23,6 +23,9 @@ public sealed class Product
 
     /// <summary>The UTC time at which the newest event was applied.</summary>
     public DateTime ChangedAt { get; set; }
+
+    /// <summary>The total of the product's likes. It changes in the transactions that add and remove them.</summary>
+    public int Likes { get; private set; }
 }
 
 internal sealed class ProductModel : IEntityTypeConfiguration<Product>
@@ -38,5 +41,6 @@ internal sealed class ProductModel : IEntityTypeConfiguration<Product>
         product.Property(p => p.Version).IsConcurrencyToken();
         product.HasIndex(p => p.DeletedAt).HasDatabaseName("ix_product_deleted_at");
         product.HasIndex(p => p.ChangedAt).HasDatabaseName("ix_product_changed_at");
+        product.HasIndex(p => new { p.DeletedAt, p.Likes }).HasDatabaseName("ix_product_likes");
     }
 }

@@ -12,14 +12,4 @@ public static class ProductPages
             .AsNoTracking()
             .Where(product => product.DeletedAt == null && product.Id > id)
             .OrderBy(product => product.Id);
-
-    /// <summary>Returns those of <paramref name="ids"/> that belong to a product that isn't deleted.</summary>
-    internal static Task<HashSet<int>> FindExistingAsync(this MainDbContext db, IEnumerable<int> ids, CancellationToken cancellationToken)
-    {
-        var distinct = ids.Distinct().ToList();
-        return db
-            .Products.Where(product => distinct.Contains(product.Id) && product.DeletedAt == null)
-            .Select(product => product.Id)
-            .ToHashSetAsync(cancellationToken);
-    }
 }

@@ -17,11 +17,15 @@ public sealed class RetentionOptions
     /// </summary>
     [Range(typeof(TimeSpan), "400.00:00:00", "3660.00:00:00")]
     public TimeSpan DeletedProducts { get; set; } = TimeSpan.FromDays(400);
+
+    /// <summary>How long <c>reconcile</c> can recognize that the removal of a like is still in a queue or a dead letter.</summary>
+    [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
+    public TimeSpan RemovedLikes { get; set; } = TimeSpan.FromDays(400);
 }
 
 public static class RetentionExtensions
 {
-    /// <summary>Removes deleted products and their likes after the time in <see cref="RetentionOptions"/>.</summary>
+    /// <summary>Deletes the rows of deleted products, their likes and removed likes after the times in <see cref="RetentionOptions"/>.</summary>
     public static void AddMainRetention(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<RetentionOptions>(RetentionOptions.SectionName);
@@ -31,6 +35,11 @@ public static class RetentionExtensions
                 "product",
                 "deleted_at < {0} AND NOT EXISTS (SELECT 1 FROM product_user WHERE product_user.product_id = product.id)",
                 GetRetention
+            ),
+            RetentionRule.Create<MainDbContext>(
+                "removed_likes",
+                "removed_at < {0}",
+                services => services.GetRequiredService<IOptions<RetentionOptions>>().Value.RemovedLikes
             )
         );
     }

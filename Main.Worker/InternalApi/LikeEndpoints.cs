@@ -1,39 +1,85 @@
+using System.Data;
+using Main.Data.Likes;
 using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Database.Transactions;
 
 namespace Main.Worker.InternalApi;
 
-/// <summary>Returns likes for the command <c>reconcile</c> of Admin.Worker, without their users.</summary>
+/// <summary>Gives the command <c>reconcile</c> of Admin.Worker the likes, without their users and visitors, and the totals.</summary>
 internal static class LikeEndpoints
 {
     private const int MaxPage = 10_000;
 
-    internal static void MapLikes(this IEndpointRouteBuilder app) => app.MapGet("/likes", ListAsync);
+    private static readonly TransactionOptions Snapshot = new() { Isolation = IsolationLevel.RepeatableRead, Retry = false };
 
+    internal static void MapLikes(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/likes", ListAsync);
+        app.MapGet("/likes/totals", ListTotalsAsync);
+        app.MapPost("/likes/totals/{product:int}/recount", RecountAsync);
+    }
+
+    /// <param name="removed">Whether to include removed likes. A caller that doesn't know removals would count them as likes.</param>
     private static async Task<Ok<List<LikeBody>>> ListAsync(
         MainDbContext db,
         CancellationToken cancellationToken,
         long after = 0,
         int limit = MaxPage,
-        int? product = null
+        int? product = null,
+        bool removed = false
     )
     {
-        // Read both tables in one statement. If the event of a like is not in the outbox, the broker has confirmed it.
-        var likes = await db
-            .Likes.AsNoTracking()
-            .Where(like => like.Id > after && (product == null || like.ProductId == product))
+        limit = Math.Clamp(limit, 1, MaxPage);
+
+        // If an event is not in the outbox, the broker has confirmed it.
+        var likes = db
+            .Likes.Where(like => like.Id > after && (product == null || like.ProductId == product))
             .OrderBy(like => like.Id)
-            .Take(Math.Clamp(limit, 1, MaxPage))
+            .Take(limit)
             .Select(like => new LikeBody(
                 like.Id,
                 like.ProductId,
                 like.MessageId,
-                db.Outbox.Any(message => message.MessageId == like.MessageId)
-            ))
-            .ToListAsync(cancellationToken);
-        return TypedResults.Ok(likes);
+                db.Outbox.Any(message => message.MessageId == like.MessageId),
+                null
+            ));
+        var removedLikes = db
+            .RemovedLikes.Where(like => removed && like.Id > after && (product == null || like.ProductId == product))
+            .OrderBy(like => like.Id)
+            .Take(limit)
+            .Select(like => new LikeBody(
+                like.Id,
+                like.ProductId,
+                like.MessageId,
+                db.Outbox.Any(message => message.MessageId == like.MessageId),
+                new RemovalBody(like.RemovalId, db.Outbox.Any(message => message.MessageId == like.RemovalId))
+            ));
+
+        // In a snapshot, a like that is removed meanwhile is in exactly one of the tables.
+        var both = await db.InTransactionAsync<List<LikeBody>>(
+            async token => [.. await likes.ToListAsync(token), .. await removedLikes.ToListAsync(token)],
+            cancellationToken,
+            Snapshot
+        );
+        return TypedResults.Ok(both.OrderBy(like => like.Id).Take(limit).ToList());
+    }
+
+    private static async Task<Ok<List<ProductTotal>>> ListTotalsAsync(
+        MainDbContext db,
+        CancellationToken cancellationToken,
+        int after = 0,
+        int limit = MaxPage
+    ) => TypedResults.Ok(await ProductTotals.CompareAsync(db, after, Math.Clamp(limit, 1, MaxPage), cancellationToken));
+
+    private static async Task<NoContent> RecountAsync(int product, MainDbContext db, CancellationToken cancellationToken)
+    {
+        await ProductTotals.RecountAsync(db, product, cancellationToken);
+        return TypedResults.NoContent();
     }
 
     /// <param name="MessageId">The message ID of its event; null for an imported like, which has no event.</param>
     /// <param name="Waiting">Whether the event still waits to be published.</param>
-    private sealed record LikeBody(long Id, int ProductId, Guid? MessageId, bool Waiting);
+    private sealed record LikeBody(long Id, int ProductId, Guid? MessageId, bool Waiting, RemovalBody? Removal);
+
+    private sealed record RemovalBody(Guid MessageId, bool Waiting);
 }

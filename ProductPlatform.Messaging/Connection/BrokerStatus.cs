@@ -10,26 +10,39 @@ internal enum ConnectionState
     Disconnected,
 }
 
+/// <summary>The state of the connection of one publisher or consumer.</summary>
+internal sealed class ConnectionHealth
+{
+    internal ConnectionState State { get; set; } = ConnectionState.Disconnected;
+}
+
 /// <summary>The state of this process's connections to the broker, for health checks.</summary>
 internal sealed class BrokerStatus
 {
     private static readonly TimeSpan MaxTopologyWait = TimeSpan.FromSeconds(15);
 
     private readonly TaskCompletionSource _topologyDeclared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ConcurrentQueue<ConnectionHealth> _connections = new();
     private readonly Task _topologyTimeout = Task.Delay(MaxTopologyWait);
 
     /// <summary>The reason why a reachable broker cannot be used; otherwise null.</summary>
     internal string? Refusal { get; set; }
 
-    internal ConcurrentDictionary<BrokerRole, ConnectionState> States { get; } = new();
-
-    internal ConnectionState WorstState => States.IsEmpty ? ConnectionState.Disconnected : States.Values.Max();
+    internal ConnectionState WorstState =>
+        _connections.IsEmpty ? ConnectionState.Disconnected : _connections.Max(connection => connection.State);
 
     /// <summary>Queues that exist with different arguments and are used unchanged.</summary>
     internal IReadOnlyList<string> MismatchedQueues { get; private set; } = [];
 
     /// <summary>A warning if the broker drops messages of <see cref="MismatchedQueues"/> after a number of deliveries.</summary>
     internal string DropWarning { get; private set; } = "";
+
+    internal ConnectionHealth AddConnection()
+    {
+        var connection = new ConnectionHealth();
+        _connections.Enqueue(connection);
+        return connection;
+    }
 
     /// <returns>Whether the list contains a new queue, which the caller logs.</returns>
     internal bool Update(IReadOnlyList<string> mismatchedQueues, bool dropsAfterDeliveries)

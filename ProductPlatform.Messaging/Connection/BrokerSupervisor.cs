@@ -28,13 +28,13 @@ internal sealed partial class BrokerSupervisor(
     {
         var failures = 0;
         string? reason = null;
-        status.States[role] = ConnectionState.Disconnected;
+        var health = status.AddConnection();
         while (!stopping.IsCancellationRequested)
         {
             var started = time.GetTimestamp();
             try
             {
-                await RunSessionAsync(role, work, stopping);
+                await RunSessionAsync(role, health, work, stopping);
             }
             catch (Exception exception)
             {
@@ -66,7 +66,7 @@ internal sealed partial class BrokerSupervisor(
         return isStarting ? null : reason;
     }
 
-    private async Task RunSessionAsync(BrokerRole role, Func<BrokerSession, Task> work, CancellationToken stopping)
+    private async Task RunSessionAsync(BrokerRole role, ConnectionHealth health, Func<BrokerSession, Task> work, CancellationToken stopping)
     {
         var connection = await ConnectAsync(role, stopping);
         using var lost = new CancellationTokenSource();
@@ -75,13 +75,13 @@ internal sealed partial class BrokerSupervisor(
             connection.ConnectionShutdownAsync += (_, _) => lost.CancelAsync();
             connection.ConnectionBlockedAsync += (_, blocked) =>
             {
-                status.States[role] = ConnectionState.Blocked;
+                health.State = ConnectionState.Blocked;
                 Log.ConnectionBlocked(logger, role, blocked.Reason);
                 return Task.CompletedTask;
             };
             connection.ConnectionUnblockedAsync += (_, _) =>
             {
-                status.States[role] = ConnectionState.Connected;
+                health.State = ConnectionState.Connected;
                 return Task.CompletedTask;
             };
 
@@ -95,12 +95,12 @@ internal sealed partial class BrokerSupervisor(
             if (status.Update(mismatched, drops))
                 Log.MismatchedQueues(logger, string.Join(", ", mismatched), status.DropWarning);
 
-            status.States[role] = ConnectionState.Connected;
+            health.State = ConnectionState.Connected;
             Log.Connected(logger, role);
             await work(
                 new BrokerSession(
                     connection,
-                    () => status.States[role] == ConnectionState.Blocked,
+                    () => health.State == ConnectionState.Blocked,
                     token => ConnectAsync(BrokerRole.Publisher, token),
                     lost.Token,
                     stopping
@@ -113,7 +113,7 @@ internal sealed partial class BrokerSupervisor(
         }
         finally
         {
-            status.States[role] = ConnectionState.Disconnected;
+            health.State = ConnectionState.Disconnected;
             await connection.CloseWithTimeoutAsync();
         }
     }

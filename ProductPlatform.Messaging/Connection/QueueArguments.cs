@@ -9,14 +9,14 @@ internal static class QueueArguments
 {
     private const string DeliveryLimit = "x-delivery-limit";
 
-    /// <summary>Returns the accepted arguments of a live queue, first those to declare it. With a policy, they contain no limit.</summary>
-    internal static IReadOnlyList<Dictionary<string, object?>> ForLiveQueue(MessagingOptions options, Version? broker) =>
+    /// <summary>Returns the accepted arguments of a shared queue, first those to declare it. With a policy, they contain no limit.</summary>
+    internal static IReadOnlyList<Dictionary<string, object?>> ForSharedQueue(MessagingOptions options, Version? broker) =>
         options.QueueType == QueueKind.Quorum
-            ? [.. ForDeadQueue(options, broker).OrderBy(arguments => arguments.ContainsKey(DeliveryLimit))]
+            ? [.. ForOwnQueue(options, broker).OrderBy(arguments => arguments.ContainsKey(DeliveryLimit))]
             : [new Dictionary<string, object?>()];
 
-    /// <summary>Returns the accepted arguments of a dead-letter queue; the first are used to declare it.</summary>
-    internal static IReadOnlyList<Dictionary<string, object?>> ForDeadQueue(MessagingOptions options, Version? broker)
+    /// <summary>Returns the accepted arguments of a queue that only the platform declares; the first are used to declare it.</summary>
+    internal static IReadOnlyList<Dictionary<string, object?>> ForOwnQueue(MessagingOptions options, Version? broker)
     {
         Dictionary<string, object?> plain = new() { [Headers.XQueueType] = "quorum" };
         if (!HasDeliveryLimit(broker))

@@ -11,11 +11,18 @@ public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
     /// dead letters, it waits until they are returned.
     /// </summary>
     /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
-    public async Task<long> CountWaitingAsync(string queue, CancellationToken cancellationToken)
+    public Task<long> CountWaitingAsync(string queue, CancellationToken cancellationToken) => CountWaitingAsync([queue], cancellationToken);
+
+    /// <summary>Counts the waiting messages of several queues together.</summary>
+    /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
+    public async Task<long> CountWaitingAsync(IReadOnlyList<string> queues, CancellationToken cancellationToken)
     {
         var connection = await BrokerUnavailableException.ConnectAsync(factory, "queue depth", cancellationToken);
         await using var closing = connection.CloseOnDispose();
-        return await CountAsync(connection, queue, time, cancellationToken);
+        var count = 0L;
+        foreach (var queue in queues)
+            count += await CountAsync(connection, queue, time, cancellationToken);
+        return count;
     }
 
     /// <summary>

@@ -12,7 +12,7 @@ internal static class TopologyDeclaration
     {
         var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
         await using var closing = channel.CloseOnDispose();
-        foreach (var exchange in (string[])[Topology.ProductExchange, Topology.LikeExchange, Topology.DeadLetterExchange])
+        foreach (var exchange in Topology.Exchanges)
         {
             var type = exchange == Topology.DeadLetterExchange ? ExchangeType.Direct : ExchangeType.Topic;
             await channel.ExchangeDeclareAsync(exchange, type, durable: true, cancellationToken: cancellationToken);
@@ -20,17 +20,23 @@ internal static class TopologyDeclaration
 
         List<string> mismatched = [];
         var broker = QueueArguments.GetBrokerVersion(connection.ServerProperties);
-        foreach (var (queue, exchange, routingKey) in Topology.Bindings)
+        foreach (var queue in Topology.Queues)
         {
-            // Dead letters must survive until an operator handles them, so their queue is always durable and replicated.
-            var isDead = Topology.IsDeadQueue(queue);
-            var accepted = isDead ? QueueArguments.ForDeadQueue(options, broker) : QueueArguments.ForLiveQueue(options, broker);
-            if (!await TryDeclareAsync(connection, queue, accepted, isDead || options.Durable, cancellationToken))
+            // The queues that only the platform declares are always durable and replicated.
+            var isShared = Topology.IsShared(queue);
+            var accepted = isShared ? QueueArguments.ForSharedQueue(options, broker) : QueueArguments.ForOwnQueue(options, broker);
+            if (!await TryDeclareAsync(connection, queue, accepted, !isShared || options.Durable, cancellationToken))
                 mismatched.Add(queue);
-            await channel.QueueBindAsync(queue, exchange, routingKey, cancellationToken: cancellationToken);
+            await BindAsync(channel, Topology.Bindings.Where(binding => binding.Queue == queue), cancellationToken);
         }
 
         return mismatched;
+    }
+
+    internal static async Task BindAsync(IChannel channel, IEnumerable<QueueBinding> bindings, CancellationToken cancellationToken)
+    {
+        foreach (var (queue, exchange, routingKey) in bindings)
+            await channel.QueueBindAsync(queue, exchange, routingKey, cancellationToken: cancellationToken);
     }
 
     /// <returns>False if the queue exists with other than the accepted arguments.</returns>

@@ -11,6 +11,9 @@ public static class EventNames
     /// <summary>A product was deleted. Its ID is never used again.</summary>
     public const string ProductDeleted = "product_deleted";
 
-    /// <summary>A user liked a product. This event is sent once per user and product.</summary>
+    /// <summary>A user or a visitor liked a product. The message ID identifies the like.</summary>
     public const string ProductLiked = "product_liked";
+
+    /// <summary>A visitor removed a like.</summary>
+    public const string ProductUnliked = "product_unliked";
 }

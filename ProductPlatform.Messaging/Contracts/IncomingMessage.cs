@@ -53,6 +53,12 @@ public sealed class IncomingMessage(IReadOnlyBasicProperties properties, ReadOnl
             : throw new InvalidMessageException("The body is not a positive integer.");
     }
 
+    /// <summary>Reads the member <c>id</c> of a body.</summary>
+    internal static int ReadId(JsonElement body) =>
+        body.TryGetProperty("id", out var id) && id.ValueKind == JsonValueKind.Number && id.TryGetInt32(out var number) && number > 0
+            ? number
+            : throw new InvalidMessageException("'id' is missing or not a positive integer.");
+
     /// <returns>Null if the version is missing or 0.</returns>
     internal long? ReadVersion()
     {

@@ -26,9 +26,11 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
     {
         // Unknown properties are ignored.
         var body = message.ReadObject();
-        return body.TryGetProperty("id", out var id) && id.ValueKind == JsonValueKind.Number && id.TryGetInt32(out var number) && number > 0
-            ? new ProductEvent(number, new ProductContent(ReadText(body, "title"), ReadText(body, "image")), message.ReadVersion())
-            : throw new InvalidMessageException("'id' is missing or not a positive integer.");
+        return new ProductEvent(
+            IncomingMessage.ReadId(body),
+            new ProductContent(ReadText(body, "title"), ReadText(body, "image")),
+            message.ReadVersion()
+        );
     }
 
     private static string ReadText(JsonElement body, string name)

@@ -1,5 +1,7 @@
 namespace ProductPlatform.Messaging.Contracts;
 
+public sealed record QueueBinding(string Queue, string Exchange, string RoutingKey);
+
 /// <summary>The names of all exchanges and queues. They and their bindings are part of the contract with other processes.</summary>
 public static class Topology
 {
@@ -8,6 +10,12 @@ public static class Topology
 
     /// <summary>The topic exchange for likes.</summary>
     public const string LikeExchange = "product_liked";
+
+    /// <summary>
+    /// The topic exchange for removed likes. A consumer of <see cref="LikeExchange"/> could count them as likes. Broker accounts may use
+    /// additional names only if they begin with <c>main.</c> or <c>admin.</c>.
+    /// </summary>
+    public const string UnlikeExchange = "main.product_unliked";
 
     /// <summary>The direct exchange for dead letters. The routing key is the name of the dead-letter queue.</summary>
     public const string DeadLetterExchange = "dead-letters";
@@ -18,18 +26,46 @@ public static class Topology
     /// <summary>The queue with likes for Admin.Worker.</summary>
     public const string AdminQueue = "admin";
 
+    /// <summary>The queue with removed likes for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    public const string UnlikeQueue = "admin.unlikes";
+
     /// <summary>The prefix of the exclusive queues that receive the outcomes of a replay.</summary>
     public const string ReplayQueuePrefix = "replay.";
 
-    internal static readonly IReadOnlyList<(string Queue, string Exchange, string RoutingKey)> Bindings =
+    /// <summary>Only Main declares this binding, because Admin's broker account may not read from the exchange.</summary>
+    public static readonly QueueBinding UnlikeBinding = new(UnlikeQueue, UnlikeExchange, "#");
+
+    internal static readonly IReadOnlyList<string> Exchanges = [ProductExchange, LikeExchange, UnlikeExchange, DeadLetterExchange];
+
+    internal static readonly IReadOnlyList<string> Queues =
     [
-        (MainQueue, ProductExchange, "#"),
-        (AdminQueue, LikeExchange, "#"),
-        (DeadQueue(MainQueue), DeadLetterExchange, DeadQueue(MainQueue)),
-        (DeadQueue(AdminQueue), DeadLetterExchange, DeadQueue(AdminQueue)),
+        UnlikeQueue,
+        MainQueue,
+        AdminQueue,
+        DeadQueue(MainQueue),
+        DeadQueue(AdminQueue),
     ];
 
-    public static string DeadQueue(string queue) => queue + ".dead";
+    /// <summary>The bindings that every process declares.</summary>
+    internal static readonly IReadOnlyList<QueueBinding> Bindings =
+    [
+        new(MainQueue, ProductExchange, "#"),
+        new(AdminQueue, LikeExchange, "#"),
+        new(DeadQueue(MainQueue), DeadLetterExchange, DeadQueue(MainQueue)),
+        new(DeadQueue(AdminQueue), DeadLetterExchange, DeadQueue(AdminQueue)),
+    ];
+
+    public static string DeadQueue(string queue) => (queue == UnlikeQueue ? AdminQueue : queue) + ".dead";
+
+    /// <summary>Returns all queues of the worker that consumes <paramref name="queue"/>.</summary>
+    public static IReadOnlyList<string> WorkerQueues(string queue) => queue == AdminQueue ? [AdminQueue, UnlikeQueue] : [queue];
+
+    /// <summary>Returns the queue to which a dead letter of <paramref name="queue"/> is replayed.</summary>
+    internal static string ReplayTarget(string queue, string? eventName) =>
+        queue == AdminQueue && eventName == EventNames.ProductUnliked ? UnlikeQueue : queue;
+
+    /// <summary>Whether the Python services also declare the queue, so that its arguments must match theirs.</summary>
+    internal static bool IsShared(string queue) => queue is MainQueue or AdminQueue;
 
     internal static bool IsDeadQueue(string queue) => queue == DeadQueue(MainQueue) || queue == DeadQueue(AdminQueue);
 

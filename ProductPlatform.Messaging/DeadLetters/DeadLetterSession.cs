@@ -104,18 +104,19 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         var parent = BatchTrace.GetParent(message.Properties);
         using var activity = MessagingMetrics.Traces.StartActivity($"replay {queue}", ActivityKind.Internal, parent);
         var properties = DeadLetterConverter.CreateReplayProperties(message, replayQueue);
+        var target = Topology.ReplayTarget(queue, IncomingMessage.GetEventName(message.Properties));
         try
         {
             // Publish directly to the queue, because the original exchange could send the message to other queues again. Never cancel
             // a publish (rabbitmq-dotnet-client #1900).
             await channel
-                .BasicPublishAsync("", queue, mandatory: true, properties, message.Body, CancellationToken.None)
+                .BasicPublishAsync("", target, mandatory: true, properties, message.Body, CancellationToken.None)
                 .AsTask()
                 .WaitAsync(Timeout);
         }
         catch (PublishException exception)
         {
-            var why = exception.IsReturn ? $"the queue '{queue}' does not exist" : "the broker refused the message";
+            var why = exception.IsReturn ? $"the queue '{target}' does not exist" : "the broker refused the message";
             throw new BrokerUnavailableException(
                 $"The message was not replayed because {why}. It remains a dead letter. Start the worker, which declares the queue, and try again.",
                 exception

@@ -29,10 +29,10 @@ public sealed class OutboxMessage(string exchange, string type, byte[] body, Dat
     public int? UserId { get; init; }
 
     /// <summary>The W3C trace context of the request that made the change. The consumer continues this trace.</summary>
-    public string? TraceParent { get; private set; } = Activity.Current is { IdFormat: ActivityIdFormat.W3C } current ? current.Id : null;
+    public string? TraceParent { get; private set; } = GetTraceParent(Activity.Current);
 
     /// <summary>The state of <see cref="TraceParent"/>, unless it has more than 512 characters (W3C Trace Context, 3.3.1.5).</summary>
-    public string? TraceState { get; private set; } = Activity.Current?.TraceStateString is { Length: <= 512 } state ? state : null;
+    public string? TraceState { get; private set; } = GetTraceState(Activity.Current);
 
     public DateTime OccurredAt { get; private set; } = occurredAt;
 
@@ -43,6 +43,18 @@ public sealed class OutboxMessage(string exchange, string type, byte[] body, Dat
 
     /// <summary>The reason for the last failed attempt.</summary>
     public string? LastError { get; private set; }
+
+    /// <summary>Sets the trace of an event that is created outside of its request.</summary>
+    internal OutboxMessage WithTrace(Activity? activity)
+    {
+        TraceParent = GetTraceParent(activity);
+        TraceState = GetTraceState(activity);
+        return this;
+    }
+
+    private static string? GetTraceParent(Activity? activity) => activity is { IdFormat: ActivityIdFormat.W3C } ? activity.Id : null;
+
+    private static string? GetTraceState(Activity? activity) => activity?.TraceStateString is { Length: <= 512 } state ? state : null;
 }
 
 internal sealed class OutboxModel : IEntityTypeConfiguration<OutboxMessage>

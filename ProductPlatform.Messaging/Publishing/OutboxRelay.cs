@@ -1,7 +1,9 @@
 namespace ProductPlatform.Messaging.Publishing;
 
 /// <summary>Publishes the events in the outbox and deletes them after their confirms. A lock allows one relay per database.</summary>
+/// <param name="bindings">The bindings that only this service can declare.</param>
 internal sealed partial class OutboxRelay<TContext>(
+    IReadOnlyList<QueueBinding> bindings,
     IServiceScopeFactory scopes,
     BrokerSupervisor broker,
     OutboxSignal signal,
@@ -38,6 +40,7 @@ internal sealed partial class OutboxRelay<TContext>(
         var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
         var channel = await session.Connection.CreateChannelAsync(confirms, ending.Token);
         await using var closing = channel.CloseOnDispose();
+        await TopologyDeclaration.BindAsync(channel, bindings, ending.Token);
         var publisher = new OutboxPublisher(channel, session, environment.ApplicationName, options.Value, metrics);
         while (true)
         {
@@ -123,6 +126,9 @@ internal sealed partial class OutboxRelay<TContext>(
         {
             // A queue or binding was deleted: declare the topology again before the next attempt.
             await TopologyDeclaration.DeclareAsync(session.Connection, options.Value, session.Lost);
+            var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Lost);
+            await using var closing = channel.CloseOnDispose();
+            await TopologyDeclaration.BindAsync(channel, bindings, session.Lost);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -35,11 +36,23 @@ public static class OutgoingEvents
             Version = version,
         };
 
-    public static OutboxMessage ProductLiked(int productId, int userId, DateTime occurredAt) =>
+    /// <param name="userId">Null for the like of a visitor.</param>
+    public static OutboxMessage ProductLiked(int productId, int? userId, DateTime occurredAt) =>
         new(Topology.LikeExchange, EventNames.ProductLiked, JsonSerializer.SerializeToUtf8Bytes(productId, Json), occurredAt)
         {
             UserId = userId,
         };
+
+    /// <summary>Creates the event for a removed like. All data is in the body, so the relay of any version can publish it.</summary>
+    /// <param name="like">The message ID of the like.</param>
+    /// <param name="trace">The activity of the request, which the consumer continues.</param>
+    public static OutboxMessage ProductUnliked(int productId, Guid like, DateTime occurredAt, Activity? trace = null) =>
+        new OutboxMessage(
+            Topology.UnlikeExchange,
+            EventNames.ProductUnliked,
+            JsonSerializer.SerializeToUtf8Bytes(new { id = productId, like }, Json),
+            occurredAt
+        ).WithTrace(trace);
 
     private static OutboxMessage CreateProductEvent(string type, ProductState product, long version, DateTime occurredAt) =>
         new(Topology.ProductExchange, type, JsonSerializer.SerializeToUtf8Bytes(product, Json), occurredAt) { Version = version };

@@ -1,47 +1,33 @@
+using Microsoft.Playwright;
 using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Browser;
 
-/// <summary>Tests likes in the shop. Admin selects a random user for each like, but the shop remembers the likes of the visitor.</summary>
+/// <summary>Tests the hearts of the shop with and without scripts.</summary>
 public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFixture<StorefrontFixture>
 {
     [SampledTheory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task If_the_random_user_already_likes_the_product_another_user_is_used(bool script)
+    public async Task A_like_is_listed_in_My_likes_and_can_be_removed_there(bool script)
     {
         var word = BrowserFixture.Word();
         var id = await storefront.AddAsync(word);
-        var users = new Queue<int>([1, 1, 1, 2]);
-        storefront.Admin.Answer = context => AdminStub.User(users.Dequeue())(context);
         await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
-        Assert.Equal(200, (await tab.Http.PostAsync($"/flask/api/products/{id}/like")).Status);
         await tab.GoAsync($"/?q={word}");
         await tab.Button($"Like {word}").ClickAsync();
-
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You like this.");
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("2 likes");
-        Assert.Empty(users);
-        tab.AssertNoErrors();
-    }
+        await tab.Link("My likes").First.ClickAsync();
+        await Expect(tab.Heading).ToHaveTextAsync("My likes");
+        await tab.Page.WaitForLoadStateAsync();
+        await tab.Button($"Liked {word}").ClickAsync();
 
-    [SampledTheory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task If_all_users_already_like_the_product_likes_are_unavailable(bool script)
-    {
-        var word = BrowserFixture.Word();
-        var id = await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.User(3);
-        await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
-        await tab.Http.PostAsync($"/flask/api/products/{id}/like");
-        await tab.GoAsync($"/?q={word}");
-        await tab.Button($"Like {word}").ClickAsync();
-
-        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("That did not work. Please try again.");
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
-        await Expect(tab.Button($"Like {word}")).ToBeEnabledAsync();
+        await Expect(tab.Page.Locator("[role=status]")).ToHaveTextAsync("You no longer like this.");
+        await tab.Page.ReloadAsync();
+        await Expect(tab.Page.Locator(".empty h2")).ToHaveTextAsync("No likes yet");
+        await tab.GoAsync($"/products/{id}");
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
     }
 
     [SampledTheory]
@@ -51,7 +37,6 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
     {
         var word = BrowserFixture.Word();
         await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.User(9);
         await using var tab = await storefront.OpenAsync(new TabOptions { Script = script, Language = "fr-CA" });
         await tab.GoAsync($"/?q={word}");
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 J’aime");
@@ -59,27 +44,25 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
 
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("Vous aimez ce produit.");
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 J’aime");
-        await Expect(tab.Button($"Aimé {word}")).ToBeDisabledAsync();
+        await Expect(tab.Button($"Aimé {word}")).ToBeVisibleAsync();
         tab.AssertNoErrors();
     }
 
     [Fact]
-    public async Task Several_likes_at_once_are_all_remembered()
+    public async Task Quick_first_clicks_make_one_visitor()
     {
         var word = BrowserFixture.Word();
         string[] titles = [$"{word} a", $"{word} b", $"{word} c"];
         foreach (var title in titles)
             await storefront.AddAsync(title);
-        storefront.Admin.Answer = AdminStub.User(4);
         await using var tab = await storefront.OpenAsync();
         await tab.GoAsync($"/?q={word}");
         await tab.Page.EvaluateAsync("document.querySelectorAll('[data-like] button').forEach(button => button.click())");
-        foreach (var title in titles)
-            await Expect(tab.Button($"Liked {title}")).ToBeDisabledAsync();
+        await Expect(tab.Page.Locator(".message.good")).ToHaveCountAsync(titles.Length);
 
         await tab.Page.ReloadAsync();
         foreach (var title in titles)
-            await Expect(tab.Button($"Liked {title}")).ToBeDisabledAsync();
+            await Expect(tab.Button($"Liked {title}")).ToBeVisibleAsync();
     }
 
     [SampledTheory]
@@ -89,7 +72,6 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
     {
         var word = BrowserFixture.Word();
         var id = await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.User(5);
         await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
         await tab.GoAsync($"/?q={word}");
         await tab.Link(word).ClickAsync();
@@ -98,39 +80,48 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
 
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You like this.");
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
-        await Expect(tab.Button($"Liked {word}")).ToBeDisabledAsync();
+        await Expect(tab.Button($"Liked {word}")).ToBeVisibleAsync();
         Assert.EndsWith($"/products/{id}", tab.Page.Url, StringComparison.Ordinal);
         tab.AssertNoErrors();
     }
 
     [Fact]
-    public async Task A_page_with_an_expired_form_asks_to_reload_it()
+    public async Task The_heart_changes_before_the_answer_and_goes_back_if_the_request_fails()
     {
         var word = BrowserFixture.Word();
         await storefront.AddAsync(word);
         await using var tab = await storefront.OpenAsync();
         await tab.GoAsync($"/?q={word}");
-        await tab.Page.Context.ClearCookiesAsync();
-        await tab.Button($"Like {word}").ClickAsync();
+        var request = new TaskCompletionSource<IRoute>();
+        await tab.Page.RouteAsync("**/like", request.SetResult);
 
-        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("Please reload the page.");
+        await tab.Button($"Like {word}").ClickAsync();
+        await Expect(tab.Button($"Liked {word}")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
+        await (await request.Task).AbortAsync();
+
+        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("That did not work. Please try again.");
+        await Expect(tab.Button($"Like {word}")).ToHaveAttributeAsync("aria-pressed", "false");
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
     }
 
     [Fact]
-    public async Task Scripts_cannot_read_the_cookie_with_the_likes()
+    public async Task A_second_click_before_the_first_answer_removes_the_like()
     {
         var word = BrowserFixture.Word();
-        var id = await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.User(6);
+        await storefront.AddAsync(word);
         await using var tab = await storefront.OpenAsync();
-        await tab.GoAsync($"/products/{id}");
-        await tab.Button($"Like {word}").ClickAsync();
-        await Expect(tab.Button($"Liked {word}")).ToBeDisabledAsync();
+        await tab.GoAsync($"/?q={word}");
+        var request = new TaskCompletionSource<IRoute>();
+        await tab.Page.RouteAsync("**/like", request.SetResult);
 
-        var cookie = Assert.Single(
-            await tab.Page.Context.CookiesAsync(),
-            cookie => cookie.Name.StartsWith("likes-shop-", StringComparison.Ordinal)
-        );
-        Assert.Equal((true, Microsoft.Playwright.SameSiteAttribute.Lax, $"{id}"), (cookie.HttpOnly, cookie.SameSite, cookie.Value));
+        await tab.Button($"Like {word}").ClickAsync();
+        var held = await request.Task;
+        await tab.Button($"Liked {word}").ClickAsync();
+        await held.ContinueAsync();
+
+        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You no longer like this.");
+        await tab.Page.ReloadAsync();
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
     }
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 
@@ -13,7 +12,6 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
     {
         var word = BrowserFixture.Word();
         await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.User(Random.Shared.Next(1, int.MaxValue));
         await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
         await tab.GoAsync($"/?q={word}");
         await tab.Button($"Like {word}").ClickAsync();
@@ -21,7 +19,7 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
 
         await tab.Page.ReloadAsync();
-        await Expect(tab.Button($"Liked {word}")).ToBeDisabledAsync();
+        await Expect(tab.Button($"Liked {word}")).ToBeVisibleAsync();
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
         await Expect(tab.Page.Locator("[type=search]")).ToHaveValueAsync(word);
         tab.AssertNoErrors();
@@ -30,17 +28,20 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
     [SampledTheory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Without_a_user_the_page_asks_to_try_again_later(bool script)
+    public async Task Above_the_limit_of_new_visitors_the_page_names_the_reason(bool script)
     {
         var word = BrowserFixture.Word();
-        await storefront.AddAsync(word);
-        storefront.Admin.Answer = AdminStub.Text(HttpStatusCode.NotFound, """{"error":"No users available"}""");
-        await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
+        var id = await storefront.AddAsync(word);
+        var (app, tab) = await storefront.OpenOtherAsync(script, ("LikeLimits:NewVisitorsPerHour", "1"));
+        await using var ends = app;
+        await using var closes = tab;
+        await tab.Http.PostAsync($"/products/{id}/like");
+        await tab.Page.Context.ClearCookiesAsync();
         await tab.GoAsync($"/?q={word}");
         await tab.Button($"Like {word}").ClickAsync();
 
-        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("That did not work. Please try again.");
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
+        await Expect(tab.Page.Locator(".message.bad")).ToContainTextAsync("Too many new visitors from your network");
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
     }
 
     [SampledTheory]
@@ -51,13 +52,12 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
         var word = BrowserFixture.Word();
         await storefront.AddAsync($"{word} first");
         await storefront.AddAsync($"{word} second");
-        storefront.Admin.Answer = AdminStub.User(Random.Shared.Next(1, int.MaxValue));
         var (app, tab) = await storefront.OpenOtherAsync(script, ("LikeLimits:PagePerMinute", "1"));
         await using var ends = app;
         await using var closes = tab;
         await tab.GoAsync($"/?q={word}");
         await tab.Button($"Like {word} first").ClickAsync();
-        await Expect(tab.Button($"Liked {word} first")).ToBeDisabledAsync();
+        await Expect(tab.Button($"Liked {word} first")).ToBeVisibleAsync();
         await tab.Button($"Like {word} second").ClickAsync();
 
         await Expect(tab.Page.Locator(where)).ToContainTextAsync(text);
@@ -76,16 +76,6 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
         var refused = answers.First(answer => answer.Status == 429);
         Assert.Equal("application/problem+json", refused.Headers["content-type"]);
         Assert.InRange(int.Parse(refused.Headers["retry-after"], System.Globalization.CultureInfo.InvariantCulture), 1, 10);
-    }
-
-    [Fact]
-    public async Task A_like_without_an_antiforgery_token_is_rejected()
-    {
-        var id = await storefront.AddAsync(BrowserFixture.Word());
-        await using var tab = await storefront.OpenAsync();
-        var answer = await tab.Http.PostAsync($"/products/{id}/like");
-
-        Assert.Equal(400, answer.Status);
     }
 
     [Fact]
@@ -109,6 +99,7 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
     [InlineData("/", true, 1280)]
     [InlineData("/", false, 390)]
     [InlineData("/?sort=likes", true, 390)]
+    [InlineData("/likes", false, 390)]
     [InlineData("/?q=nothing-has-this", true, 390)]
     public async Task A_page_has_no_script_errors_and_is_accessible(string path, bool dark, int width)
     {

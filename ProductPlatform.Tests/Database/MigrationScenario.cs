@@ -37,9 +37,11 @@ internal sealed class MigrationScenario<TContext> : IAsyncDisposable
         if (version is not null)
         {
             var name = typeof(TContext) == typeof(AdminDbContext) ? AdminDataExtensions.ConnectionName : MainDataExtensions.ConnectionName;
-            await scenario.ExecuteAsync(
-                await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps", $"{name}-{version}.sql"))
-            );
+            var dump = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps", $"{name}-{version}.sql"));
+
+            // The dumps come from MariaDB. On MySQL, the same version has used that server's collation.
+            var isMySql = await DatabaseImage.QueryAsync(database, "SELECT VERSION() LIKE '%MariaDB%'") is ["0"];
+            await scenario.ExecuteAsync(isMySql ? dump.Replace("uca1400_nopad_ai_ci", "0900_ai_ci", StringComparison.Ordinal) : dump);
         }
 
         return scenario;

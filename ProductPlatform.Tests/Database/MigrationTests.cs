@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using Admin.Data;
 using Aspire.Hosting;
 using Main.Data;
@@ -34,7 +35,7 @@ public sealed class MigrationTests
         Assert.Equal(
             rows,
             (await DatabaseImage.ReadRowsAsync(old.Database)).Select(row =>
-                row.Replace(" changed_at=0001-01-01T00:00:00.0000000,", "", StringComparison.Ordinal)
+                Regex.Replace(row, @" changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,|, visitor_id=NULL", "")
             )
         );
         Assert.Equal(await NewSchemaAsync<MainDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));

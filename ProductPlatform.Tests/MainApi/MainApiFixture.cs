@@ -28,6 +28,8 @@ public sealed class MainApiFixture : IAsyncLifetime
 
     public HttpClient Http { get; private set; } = null!;
 
+    public string Database => _database;
+
     public AdminStub Admin { get; } = new();
 
     public async Task InitializeAsync()

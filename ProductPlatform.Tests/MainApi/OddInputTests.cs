@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using ProductPlatform.Tests.Platform.Faults;
 
 namespace ProductPlatform.Tests.MainApi;
 
 /// <summary>Tests the shop with unusual query strings and forms. They must be rejected or ignored, without an error.</summary>
 [Collection(MainApiTests.Name)]
-public sealed partial class OddInputTests(MainApiFixture main)
+public sealed class OddInputTests(MainApiFixture main)
 {
     [Fact]
     public async Task No_query_causes_an_error_in_the_shop()
@@ -23,14 +22,13 @@ public sealed partial class OddInputTests(MainApiFixture main)
             BaseAddress = main.Http.BaseAddress,
             DefaultRequestHeaders = { { "Accept", "text/html" } },
         };
-        var token = Token().Match(await browser.GetStringAsync("/")).Groups[1].Value;
         foreach (var value in OddInput.Texts.Append(new string('\u00fc', 100_000)))
         {
-            using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", token), new("q", value), new("page", value)]);
+            using var form = new FormUrlEncodedContent([new("q", value), new("page", value)]);
             await AssertNoErrorAsync(await browser.PostAsync($"/products/{product}/like", form), value);
         }
 
-        using var bare = new FormUrlEncodedContent([new("__RequestVerificationToken", token)]);
+        using var bare = new FormUrlEncodedContent([]);
         using var response = await browser.PostAsync("/", bare);
         Assert.Equal(405, (int)response.StatusCode);
     }
@@ -43,7 +41,4 @@ public sealed partial class OddInputTests(MainApiFixture main)
                 Assert.Fail($"{value}: {(int)response.StatusCode}\n{await response.Content.ReadAsStringAsync()}");
         }
     }
-
-    [GeneratedRegex("__RequestVerificationToken[^>]*value=\"([^\"]*)\"")]
-    private static partial Regex Token();
 }

@@ -179,16 +179,14 @@ public sealed partial class ShopTests(MainApiFixture main)
     }
 
     [Fact]
-    public async Task Seventy_visitors_with_the_same_address_can_like_within_a_minute()
+    public async Task The_most_liked_products_are_read_from_an_index()
     {
-        await using var app = main.Start(main.Admin);
-        using var http = app.NewClient();
-        HashSet<int> statuses = [];
-        // A like without an antiforgery token is rejected, but it counts.
-        for (var i = 0; i < 70; i++)
-            statuses.Add((await Answer.GetAsync(http, "POST", "/products/1/like", "", "application/x-www-form-urlencoded")).Status);
+        await main.AddProductAsync();
 
-        Assert.Equal([400], statuses);
+        var plan = await ExplainAsync(db => Catalogue.MostLikedIds(Catalogue.Matching(db, CatalogueQuery.From(null, "likes", 1)), 1));
+
+        Assert.StartsWith("ix_product_likes: ", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("filesort", plan, StringComparison.Ordinal);
     }
 
     private Task<string> ExplainAsync<T>(Func<MainDbContext, IQueryable<T>> query) =>
@@ -202,25 +200,6 @@ public sealed partial class ShopTests(MainApiFixture main)
             return $"{rows["key"]}: {rows["Extra"]}";
         });
 
-    [Fact]
-    public async Task A_visitor_can_like_a_product_only_once()
-    {
-        var id = await main.AddProductAsync();
-        var user = 1000;
-        main.Admin.Answer = context => AdminStub.User(Interlocked.Increment(ref user))(context);
-        using var browser = new HttpClient { BaseAddress = main.Http.BaseAddress };
-        var token = Token().Match(await browser.GetStringAsync($"/products/{id}")).Groups[1].Value;
-        for (var sent = 0; sent < 3; sent++)
-        {
-            using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", token)]);
-            using var answer = await browser.PostAsync($"/products/{id}/like", form);
-            Assert.Contains("\"likes\":1", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-        }
-
-        Assert.Equal(1, await main.WithDatabaseAsync(db => db.Likes.CountAsync(like => like.ProductId == id)));
-        main.Admin.Answer = AdminStub.User(1);
-    }
-
     private async Task<List<string>> LocationsAsync(string address) =>
         [.. XDocument.Parse(await main.Http.GetStringAsync(address)).Descendants(Schema + "loc").Select(location => location.Value)];
 
@@ -232,7 +211,4 @@ public sealed partial class ShopTests(MainApiFixture main)
 
     [GeneratedRegex("<link rel=\"canonical\" href=\"([^\"]*)\"")]
     private static partial Regex CanonicalLink();
-
-    [GeneratedRegex("__RequestVerificationToken[^>]*value=\"([^\"]*)\"")]
-    private static partial Regex Token();
 }

@@ -59,7 +59,7 @@ public sealed class LikeBatchTests : IAsyncLifetime
         await using var db = _scenario.OpenMain();
         Assert.Equal(
             [(1, 1), (1, 2), (2, 1), (2, 2), (2, 1_000)],
-            (await db.Likes.ToListAsync()).Select(like => (like.ProductId, like.UserId)).Order()
+            (await db.Likes.ToListAsync()).Select(like => (like.ProductId, like.UserId!.Value)).Order()
         );
         Assert.Equal(
             (await db.Likes.Select(like => like.MessageId!.Value).ToListAsync()).Order(),
@@ -88,6 +88,62 @@ public sealed class LikeBatchTests : IAsyncLifetime
 
         Assert.All(free, outcome => Assert.Equal(LikeOutcome.Liked, outcome));
         Assert.True(DatabaseFailure.IsUnavailable(await Assert.ThrowsAnyAsync<Exception>(() => locked)));
+    }
+
+    [Fact]
+    public async Task A_locked_total_holds_up_only_the_likes_of_its_product()
+    {
+        await using var db = _scenario.OpenMain();
+        await using var transaction = await db.Database.BeginTransactionAsync();
+        await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = 1 FOR UPDATE");
+
+        var pairs = Enumerable.Range(1, 100).Select(user => (Locked: LikeAsync(1, user), Free: LikeAsync(2, user))).ToList();
+
+        Assert.All(await Task.WhenAll(pairs.Select(pair => pair.Free)), outcome => Assert.Equal(LikeOutcome.Liked, outcome));
+        Assert.DoesNotContain(pairs, pair => pair.Locked.IsCompleted);
+        await transaction.RollbackAsync();
+        await Task.WhenAll(pairs.Select(pair => pair.Locked));
+        Assert.Equal([100, 100, 0], await db.Products.OrderBy(product => product.Id).Select(product => product.Likes).ToListAsync());
+    }
+
+    [Fact]
+    public async Task Concurrent_likes_and_removals_through_two_replicas_keep_rows_totals_and_events_equal()
+    {
+        var replica = await _scenario.StartAsync("Main.Api", builder => builder.AddMainData());
+        LikeStore[] stores = [_likes, replica.Services.GetRequiredService<LikeStore>()];
+        var visitors = Enumerable.Range(0, 5).Select(_ => Guid.NewGuid()).ToArray();
+
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 20)
+                .Select(async seed =>
+                {
+                    var random = new Random(seed);
+                    for (var step = 0; step < 20; step++)
+                    {
+                        await stores[seed % 2].UnlikeAsync(random.Next(1, 3), visitors[random.Next(5)], CancellationToken.None);
+                        await stores[seed % 2].LikeAsync(random.Next(1, 3), visitors[random.Next(5)], CancellationToken.None);
+                    }
+                })
+        );
+
+        await using var db = _scenario.OpenMain();
+        Assert.All(await ProductTotals.CompareAsync(db, 0, 10, CancellationToken.None), row => Assert.Equal(row.Likes, row.Total));
+        var removed = await db.RemovedLikes.CountAsync();
+        Assert.NotEqual(0, removed);
+        Assert.Equal(removed, await db.Outbox.CountAsync(message => message.Type == "product_unliked"));
+        Assert.Equal(removed + await db.Likes.CountAsync(), await db.Outbox.CountAsync(message => message.Type == "product_liked"));
+    }
+
+    [Fact]
+    public async Task An_import_adds_only_new_likes_to_the_totals()
+    {
+        await LikeAsync(1, 1);
+        await using var db = _scenario.OpenMain();
+
+        await new LikeImport(db).StoreAsync([new(1, 1), new(2, 1), new(2, 1), new(1, 2), new(1, 3)], CancellationToken.None);
+
+        Assert.Equal([2, 1, 0], await db.Products.OrderBy(product => product.Id).Select(product => product.Likes).ToListAsync());
     }
 
     private Task<LikeOutcome> LikeAsync(int product, int user) => _likes.LikeAsync(product, user, CancellationToken.None);

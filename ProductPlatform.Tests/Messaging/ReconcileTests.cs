@@ -1,8 +1,6 @@
-using Admin.Data;
 using Admin.Worker.Reconcile;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
@@ -189,21 +187,8 @@ public sealed class ReconcileTests : IAsyncLifetime
             Assert.Equal(LikeOutcome.Liked, await _platform.LikeAsync(_product, user));
     }
 
-    private async Task<LikeReport> ReconcileAsync(bool repair, TimeSpan? timeout = null)
-    {
-        using var host = await _platform.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddReconciling(_platform.MainUrl);
-            }
-        );
-        await using var scope = host.Services.CreateAsyncScope();
-        return await scope
-            .ServiceProvider.GetRequiredService<LikeReconciliation>()
-            .RunAsync(repair, timeout ?? SettlingTimeout, CancellationToken.None);
-    }
+    private Task<LikeReport> ReconcileAsync(bool repair, TimeSpan? timeout = null) =>
+        _platform.ReconcileAsync(repair, timeout ?? SettlingTimeout);
 
     /// <summary>Adds a like whose event is not published.</summary>
     private async Task<OutboxMessage> LikeWithoutRelayAsync(int user)

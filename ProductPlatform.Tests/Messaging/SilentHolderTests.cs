@@ -118,7 +118,8 @@ public sealed class SilentHolderTests : IAsyncLifetime
         var error = await Assert.ThrowsAsync<InvalidOperationException>(() => replaced.CorrectAsync(1, 1, [], [], CancellationToken.None));
 
         Assert.Contains("Another reconcile", error.Message, StringComparison.Ordinal);
-        Assert.Equal(0, await last.CorrectAsync(1, 1, [], [], CancellationToken.None));
+        await last.CorrectAsync(1, 1, [], [], CancellationToken.None);
+        Assert.Equal(1, (await second.Set<ReconcileFence>().SingleAsync()).Corrections);
         await last.ReleaseAsync();
     }
 

@@ -1,4 +1,6 @@
+using Admin.Data;
 using Admin.Data.Products;
+using Admin.Worker.Reconcile;
 using Main.Data.Likes;
 using Main.Worker;
 using Microsoft.AspNetCore.Builder;
@@ -82,6 +84,20 @@ internal sealed class FullPlatform : IAsyncDisposable
     {
         await using var scope = MainApi.Services.CreateAsyncScope();
         return await scope.ServiceProvider.GetRequiredService<LikeStore>().LikeAsync(product, user, CancellationToken.None);
+    }
+
+    internal async Task<LikeReport> ReconcileAsync(bool repair, TimeSpan timeout)
+    {
+        using var host = await Scenario.StartAsync(
+            "Admin.Worker",
+            builder =>
+            {
+                builder.AddAdminData();
+                builder.AddReconciling(MainUrl);
+            }
+        );
+        await using var scope = host.Services.CreateAsyncScope();
+        return await scope.ServiceProvider.GetRequiredService<LikeReconciliation>().RunAsync(repair, timeout, CancellationToken.None);
     }
 
     internal async Task AdminSqlAsync(FormattableString sql)

@@ -25,7 +25,7 @@ internal sealed record Acknowledged(IReadOnlyDictionary<int, int> Edits, IReadOn
         Assert.Empty(await WronglyCountedAsync(platform.Scenario));
         // A product can have one more edit that was not acknowledged yet.
         Assert.DoesNotContain(Edits, edit => !titles.TryGetValue(edit.Key, out var title) || Traffic.ParseEdit(title) < edit.Value);
-        Assert.Empty(Likes.Except(likes.Select(like => (like.ProductId, like.UserId))));
+        Assert.Empty(Likes.Except(likes.Select(like => (like.ProductId, like.UserId!.Value))));
         Assert.Equal(0, await Scenario.OutboxDepthAsync(platform.Scenario.OpenMain()));
     }
 

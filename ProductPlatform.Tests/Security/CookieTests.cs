@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.RegularExpressions;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.MainApi;
 using ProductPlatform.Tests.Platform;
@@ -10,7 +9,7 @@ namespace ProductPlatform.Tests.Security;
 
 /// <summary>Tests two platforms with two services each on the same host in one browser. Browsers don't separate cookies by port.</summary>
 [Collection(DashboardTests.Name)]
-public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLifetime
+public sealed class CookieTests(DashboardFixture dashboard) : IAsyncLifetime
 {
     private readonly DashboardFixture _otherDashboard = new();
     private readonly MainApiFixture _shop = new();
@@ -46,7 +45,7 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
         using var first = await SignInAsync(dashboard);
         using var second = await SignInAsync(_otherDashboard);
         var token = await first.FieldAsync("/admin/products/add", "__RequestVerificationToken");
-        var (like, product) = await OpenShopsAsync();
+        var product = await OpenShopsAsync();
         await second.ReadAsync("/admin/products/add");
 
         using var added = await first.PostWithoutTokenAsync(
@@ -58,11 +57,7 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
         Assert.Equal(HttpStatusCode.Redirect, added.StatusCode);
 
         using var http = Browser(_shop.Http.BaseAddress!);
-        using var liked = await http.PostAsync(
-            $"/products/{product}/like",
-            new FormUrlEncodedContent([new("__RequestVerificationToken", like)])
-        );
-        Assert.True(liked.IsSuccessStatusCode, $"{liked.StatusCode}");
+        Assert.Contains($"/products/{product}/unlike", await http.GetStringAsync("/likes"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,7 +80,7 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
 
         var cookies = _cookies.GetAllCookies();
         Assert.Equal(["antiforgery", "device", "session", "theme"], Names(cookies.Where(cookie => cookie.Path == "/admin"), "-admin-"));
-        Assert.Equal(["antiforgery", "antiforgery"], Names(cookies.Where(cookie => cookie.Path == "/"), "-shop-"));
+        Assert.Equal(["visitor", "visitor"], Names(cookies.Where(cookie => cookie.Path == "/"), "-shop-"));
         Assert.Equal(cookies.Count, cookies.Select(cookie => cookie.Name).Distinct().Count());
     }
 
@@ -124,7 +119,7 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
         handler.SslOptions.RemoteCertificateValidationCallback = (_, served, _, _) =>
             served?.GetCertHashString() == certificate.GetCertHashString();
         using var http = new HttpClient(handler) { BaseAddress = shop.ClientOptions.BaseAddress };
-        using var page = await http.GetAsync("/");
+        using var page = await http.PostAsync($"/products/{await _shop.AddProductAsync()}/like", content: null);
         Assert.All(page.Headers.GetValues("Set-Cookie"), cookie => Assert.Matches("^__Host-.*; secure", cookie));
     }
 
@@ -167,16 +162,15 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
         return visitor;
     }
 
-    /// <summary>Opens both shops and returns the antiforgery token and the product of a like button in the first one.</summary>
-    private async Task<(string Token, int Product)> OpenShopsAsync()
+    /// <summary>Likes a product in both shops and returns that of the first one.</summary>
+    private async Task<int> OpenShopsAsync()
     {
         var product = await _shop.AddProductAsync();
-        await _otherShop.AddProductAsync();
         using var shop = Browser(_shop.Http.BaseAddress!);
         using var other = Browser(_otherShop.Http.BaseAddress!);
-        var page = await shop.GetStringAsync("/");
-        await other.GetStringAsync("/");
-        return (Token().Match(page).Groups[1].Value, product);
+        await Answer.GetAsync(shop, "POST", $"/products/{product}/like");
+        await Answer.GetAsync(other, "POST", $"/products/{await _otherShop.AddProductAsync()}/like");
+        return product;
     }
 
     private HttpClient Browser(Uri address) => new(new SocketsHttpHandler { CookieContainer = _cookies }) { BaseAddress = address };
@@ -191,7 +185,4 @@ public sealed partial class CookieTests(DashboardFixture dashboard) : IAsyncLife
         using var certificate = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null);
     }
-
-    [GeneratedRegex("__RequestVerificationToken[^>]*value=\"([^\"]*)\"")]
-    private static partial Regex Token();
 }

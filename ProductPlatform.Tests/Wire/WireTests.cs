@@ -17,7 +17,8 @@ public sealed class WireTests
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static TheoryData<string> Events => ["product_created", "product_updated", "product_deleted", "product_liked"];
+    public static TheoryData<string> Events =>
+        ["product_created", "product_updated", "product_deleted", "product_liked", "product_unliked"];
 
     [Theory]
     [MemberData(nameof(Events))]
@@ -39,6 +40,7 @@ public sealed class WireTests
             "product_created" => OutgoingEvents.ProductCreated(product, 1, Occurred),
             "product_updated" => OutgoingEvents.ProductUpdated(product, 2, Occurred),
             "product_deleted" => OutgoingEvents.ProductDeleted(1, 3, Occurred),
+            "product_unliked" => OutgoingEvents.ProductUnliked(1, Guid.Parse("019b7ca9-8c88-7000-8000-000000000001"), Occurred),
             _ => OutgoingEvents.ProductLiked(1, 42, Occurred),
         };
     }

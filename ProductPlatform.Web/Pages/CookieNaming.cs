@@ -10,7 +10,19 @@ public sealed class CookieNaming(string prefix, string suffix, string path)
 
     public string Path => path;
 
+    /// <summary>The part of the suffix that names the service.</summary>
+    private string ServiceSuffix { get; init; } = "";
+
+    /// <summary>The Cookie header as the browser sent it.</summary>
+    private StringValues Received { get; init; }
+
     public string NameOf(string name) => prefix + name + suffix;
+
+    /// <summary>Returns the values of a cookie with any platform in its name. A platform's ID changes when all its keys are deleted.</summary>
+    public IEnumerable<string> ReadOfAnyPlatform(string name) =>
+        from pair in Split(Received)
+        where pair.StartsWith(prefix + name + ServiceSuffix, StringComparison.Ordinal)
+        select pair[(pair.IndexOf('=', StringComparison.Ordinal) + 1)..];
 
     internal static CookieNaming For(HttpRequest request, string service, string path, string? platform)
     {
@@ -20,7 +32,11 @@ public sealed class CookieNaming(string prefix, string suffix, string path)
             !request.IsHttps ? ""
             : fullPath == "/" ? "__Host-"
             : "__Secure-";
-        return new CookieNaming(prefix, $"-{service}{(platform is null ? "" : $"-{platform}")}", fullPath);
+        return new CookieNaming(prefix, $"-{service}{(platform is null ? "" : $"-{platform}")}", fullPath)
+        {
+            ServiceSuffix = $"-{service}",
+            Received = request.Headers.Cookie,
+        };
     }
 
     /// <summary>Renames a cookie of an earlier version. Over HTTPS, it is ignored, because another host could have set it.</summary>
@@ -53,13 +69,15 @@ public sealed class CookieNaming(string prefix, string suffix, string path)
     internal string ConvertReceived(StringValues header, string[] names) =>
         string.Join(
             "; ",
-            from line in header
-            from pair in line.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            from pair in Split(header)
             let end = pair.IndexOf('=', StringComparison.Ordinal) is >= 0 and var at ? at : pair.Length
             let plain = FindPlainName(pair[..end])
             where plain is not null || !names.Any(name => pair.StartsWith(name, StringComparison.Ordinal))
             select (plain ?? pair[..end]) + pair[end..]
         );
+
+    private static string[] Split(StringValues header) =>
+        string.Join(';', header.ToArray()).Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     private string? FindPlainName(string name) =>
         name.Length > prefix.Length + suffix.Length

@@ -21,7 +21,7 @@ internal static class ChaosRun
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
         var fleetOptions = FleetOptions.ForChaos(options.Replicas) with { Route = routes.For };
         await using var fleet = await Fleet.StartAsync(scenario, fleetOptions, cancellationToken);
-        foreach (var queue in (string[])["main", "admin", "main.dead", "admin.dead"])
+        foreach (var queue in (string[])["main", "admin", "admin.unlikes", "main.dead", "admin.dead"])
             await scenario.WaitForQueueAsync(queue);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -37,6 +37,7 @@ internal static class ChaosRun
         stopping.CancelAfter(options.Duration);
         await Task.WhenAll(
             clients,
+            load.Visitors.RunAsync(fleet, stopping.Token),
             slowReaders.RunAsync(stopping.Token),
             foreign.RunAsync(stopping.Token),
             faults.RunAsync(stopping.Token),
@@ -45,7 +46,13 @@ internal static class ChaosRun
 
         options.OnProgress?.Invoke("All processes are running again. Checking the data");
         var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign, options);
-        Dictionary<string, int> happened = new([.. faults.Log.Counts, .. tamperer.Counts, .. foreign.Counts, .. slowReaders.Counts]);
+        Dictionary<string, int> happened = new([
+            .. faults.Log.Counts,
+            .. tamperer.Counts,
+            .. foreign.Counts,
+            .. slowReaders.Counts,
+            .. load.Visitors.Counts,
+        ]);
         var never = happened.Count(kind => kind.Value == 0);
         var report = new Report()
             .Line("seed", options.Seed)

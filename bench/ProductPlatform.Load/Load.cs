@@ -30,6 +30,9 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
     internal Load(Fleet fleet, ChaosOptions options)
         : this([.. fleet.AdminApi.Select(api => api.Address)], [.. fleet.MainApi.Select(api => api.Address)], options) { }
 
+    /// <summary>The visitors of the shop. They use the products of these clients, but are started separately.</summary>
+    internal Visitors Visitors => field ??= new Visitors(() => _known.Keys, options);
+
     /// <summary>The number of requests by kind and response.</summary>
     internal IReadOnlyDictionary<string, int> Responses => _responses;
 

@@ -1,3 +1,4 @@
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
@@ -37,6 +38,7 @@ internal sealed class Tamperer(Scenario scenario, ChaosOptions options)
                 {
                     var queue = Poison.Queues[random.Next(2)];
                     await ShuffleAsync(channel, queue, random);
+                    await ShuffleAsync(channel, Topology.UnlikeQueue, random);
                     await Poison.SendAsync(channel, queue, random);
                     await Task.Delay(random.Next(250), CancellationToken.None);
                 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Admin.Data;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Load;
@@ -12,6 +13,8 @@ internal sealed record Verdict(
     long Counted,
     long Lost,
     long Double,
+    int WrongHearts,
+    int WrongTotals,
     int Different,
     int LostChanges,
     int RepeatedChanges,
@@ -37,6 +40,8 @@ internal sealed record Verdict(
     private bool IsComplete =>
         Lost == 0
         && Double == 0
+        && WrongHearts == 0
+        && WrongTotals == 0
         && Different == 0
         && LostChanges == 0
         && RepeatedChanges == 0
@@ -102,7 +107,7 @@ internal sealed record Verdict(
             ["waiting in Main's outbox"] = await Scenario.OutboxDepthAsync(scenario.OpenMain()),
         };
         await using var channel = await scenario.OpenChannelAsync();
-        foreach (var queue in Poison.Queues)
+        foreach (var queue in Poison.Queues.Append(Topology.UnlikeQueue))
             pending[$"waiting in the queue {queue}"] = (int)await channel.CountAsync(queue);
         await poison.CollectAsync(channel);
 
@@ -124,10 +129,17 @@ internal sealed record Verdict(
             .Products.AsNoTracking()
             .Where(product => product.DeletedAt == null)
             .ToDictionaryAsync(product => product.Id);
-        var likes = await main
+        var counts = await main
             .Likes.GroupBy(like => like.ProductId)
-            .Select(group => new { group.Key, Count = group.Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count);
+            .Select(group => new
+            {
+                group.Key,
+                All = group.Count(),
+                OfUsers = group.Count(like => like.UserId != null),
+            })
+            .ToListAsync();
+        var likes = counts.ToDictionary(count => count.Key, count => count.All);
+        var likesOfUsers = counts.ToDictionary(count => count.Key, count => count.OfUsers);
 
         // Foreign likes have no rows in Main.
         var users = products.Values.Where(product => foreign?.Likes.ContainsKey(product.Id) != true).ToList();
@@ -137,14 +149,16 @@ internal sealed record Verdict(
             Stored: stored,
             Counted: users.Sum(product => (long)(product.Likes - product.InitialLikes)),
             Lost: balance.Where(difference => difference < 0).Sum(difference => -difference)
-                + load.AcceptedLikes.Sum(like => Math.Max(0, like.Value - likes.GetValueOrDefault(like.Key))),
+                + load.AcceptedLikes.Sum(like => Math.Max(0, like.Value - likesOfUsers.GetValueOrDefault(like.Key))),
             Double: balance.Where(difference => difference > 0).Sum()
-                + likes.Sum(like =>
+                + likesOfUsers.Sum(like =>
                     Math.Max(
                         0,
                         like.Value - load.AcceptedLikes.GetValueOrDefault(like.Key) - load.DoubtfulLikes.GetValueOrDefault(like.Key)
                     )
                 ),
+            WrongHearts: await load.Visitors.CountWrongAsync(main),
+            WrongTotals: copies.Values.Count(copy => copy.Likes != likes.GetValueOrDefault(copy.Id)),
             Different: products
                 .Keys.Union(copies.Keys)
                 .Count(id =>
@@ -188,6 +202,8 @@ internal sealed record Verdict(
             .Line("likes counted, without deleted products", Counted)
             .Line("likes lost", Lost)
             .Line("likes counted twice", Double)
+            .Line("hearts of visitors in the wrong state", WrongHearts)
+            .Line("wrong totals in the shop", WrongTotals)
             .Line("products different in the two databases", Different)
             .Line("accepted changes lost", LostChanges)
             .Line("product changes stored more than once", RepeatedChanges)

@@ -321,6 +321,20 @@ Resources:
           ComparisonOperator: GreaterThanThreshold
           Threshold: 1000
           TreatMissingData: notBreaching
+  UnlikesBacklog:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes. See docs/operations.md#platformbacklog
+      AlarmActions: [!Ref Alarms]
+      Namespace: AWS/AmazonMQ
+      MetricName: MessageCount
+      Dimensions: [{ Name: Broker, Value: !Ref BrokerName }, { Name: VirtualHost, Value: / }, { Name: Queue, Value: admin.unlikes }]
+      Statistic: Minimum
+      Period: 60
+      EvaluationPeriods: 10
+      ComparisonOperator: GreaterThanThreshold
+      Threshold: 1000
+      TreatMissingData: notBreaching
 
 Outputs:
   PictureBucket: { Value: !Ref Pictures }

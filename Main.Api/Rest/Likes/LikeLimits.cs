@@ -12,6 +12,10 @@ internal sealed class LikeLimitOptions
     [Range(1, 1_000_000)]
     public int PagePerMinute { get; set; } = 600;
 
+    /// <summary>The maximum number of new visitors per hour and product; 0 means no limit. A whole school can share an address.</summary>
+    [Range(0, 1_000_000)]
+    public int NewVisitorsPerHour { get; set; } = 200;
+
     /// <summary>The maximum number of likes per second through the API. 0 means no limit, which is the default in Development.</summary>
     [Range(0, 1_000_000)]
     public int? ApiPerSecond { get; set; }

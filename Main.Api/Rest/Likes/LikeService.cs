@@ -2,7 +2,7 @@ using Main.Api.Rest.Users;
 
 namespace Main.Api.Rest.Likes;
 
-/// <summary>Stores likes from the API and the storefront. Admin picks the user of each like.</summary>
+/// <summary>Stores likes from the API. Admin picks the user of each like.</summary>
 internal sealed class LikeService(MainDbContext db, UserPool users, LikeStore likes)
 {
     internal async Task<LikeOutcome> LikeAsync(int productId, CancellationToken cancellationToken)

@@ -18,8 +18,8 @@ public sealed class QueueArgumentsTests
     {
         var broker = QueueArguments.GetBrokerVersion(new Dictionary<string, object?> { ["version"] = Encoding.UTF8.GetBytes(version) });
 
-        var queue = Assert.Single(QueueArguments.ForLiveQueue(new MessagingOptions(), broker));
-        var deadQueue = Assert.Single(QueueArguments.ForDeadQueue(new MessagingOptions(), broker));
+        var queue = Assert.Single(QueueArguments.ForSharedQueue(new MessagingOptions(), broker));
+        var deadQueue = Assert.Single(QueueArguments.ForOwnQueue(new MessagingOptions(), broker));
 
         Assert.Equal(deadQueue, queue);
         Assert.Equal("quorum", queue["x-queue-type"]);
@@ -31,8 +31,8 @@ public sealed class QueueArgumentsTests
     {
         var options = new MessagingOptions { DeliveryLimitPolicy = true };
 
-        var live = QueueArguments.ForLiveQueue(options, new Version(4, 3));
-        var dead = QueueArguments.ForDeadQueue(options, new Version(4, 3));
+        var live = QueueArguments.ForSharedQueue(options, new Version(4, 3));
+        var dead = QueueArguments.ForOwnQueue(options, new Version(4, 3));
 
         Assert.Equal([false, true], live.Select(arguments => arguments.ContainsKey("x-delivery-limit")));
         Assert.Equal([true, false], dead.Select(arguments => arguments.ContainsKey("x-delivery-limit")));

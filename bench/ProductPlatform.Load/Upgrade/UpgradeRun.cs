@@ -7,8 +7,8 @@ namespace ProductPlatform.Load.Upgrade;
 
 /// <summary>
 /// Tests a rolling upgrade under load. The last release runs first. Its databases are migrated to the current schema, the processes of the
-/// current version start, and the old ones stop one by one. Then the run goes back to the last release, on the new schema. No request may
-/// fail, and no data may be lost or duplicated.
+/// current version start, and the old ones stop one by one. Then the run goes back to the last release, on the new schema, and
+/// upgrades again. No request may fail, and no data may be lost or duplicated.
 /// </summary>
 internal sealed class UpgradeRun : IAsyncDisposable
 {
@@ -33,8 +33,8 @@ internal sealed class UpgradeRun : IAsyncDisposable
         _fleet = FleetOptions.ForChaos(options.Replicas) with { AdminAddress = _balancer.AdminApi };
     }
 
-    /// <summary>The duration of each of the five stages: old version, both, new version, both, old version.</summary>
-    private TimeSpan Stage => _options.Duration / 5;
+    /// <summary>The duration of each of the seven stages: the old version, and three times both versions and then the other one.</summary>
+    private TimeSpan Stage => _options.Duration / 7;
 
     internal static async Task<(bool Succeeded, string Table)> RunAsync(
         ChaosOptions options,
@@ -82,18 +82,22 @@ internal sealed class UpgradeRun : IAsyncDisposable
         await ReleaseBuild.Current.MigrateAsync(_scenario, cancellationToken);
         var migrations = await MigrationsAsync() - before;
 
-        running = await ReplaceAsync(running, ReleaseBuild.Current, cancellationToken);
-        running = await ReplaceAsync(running, old, cancellationToken);
+        running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
+        running = await ReplaceAsync(running, old, visitors: null, cancellationToken);
+        await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
         await stopping.CancelAsync();
         await clients;
         return await CreateReportAsync(load, migrations);
     }
 
     /// <summary>Runs both versions for a while, then stops the old processes.</summary>
-    private async Task<Fleet> ReplaceAsync(Fleet running, ReleaseBuild by, CancellationToken cancellationToken)
+    /// <param name="visitors">They use the new processes, while a relay of the other version publishes their events.</param>
+    private async Task<Fleet> ReplaceAsync(Fleet running, ReleaseBuild by, Visitors? visitors, CancellationToken cancellationToken)
     {
         ReportProgress($"Starting {by.Name}");
         var next = await StartAsync(by, cancellationToken);
+        using var replaced = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var visits = visitors?.RunAsync(next, replaced.Token) ?? Task.CompletedTask;
         List<Replica> adminApis = [.. running.AdminApi, .. next.AdminApi];
         List<Replica> mainApis = [.. running.MainApi, .. next.MainApi];
         await _balancer.RouteAsync(adminApis, mainApis);
@@ -111,6 +115,8 @@ internal sealed class UpgradeRun : IAsyncDisposable
 
         await CheckSessionAsync();
         await PauseAsync(cancellationToken);
+        await replaced.CancelAsync();
+        await visits;
         return next;
     }
 
@@ -136,11 +142,14 @@ internal sealed class UpgradeRun : IAsyncDisposable
     {
         var tamperer = new Tamperer(_scenario, _options);
         var verdict = await Verdict.CheckAsync(_scenario, load, tamperer, foreign: null, _options);
-        var failed = load.Responses.Where(answer => !ExpectedStatuses.Contains(answer.Key.Split(": ")[1])).Sum(answer => answer.Value);
+        var failed =
+            load.Visitors.Failures
+            + load.Responses.Where(answer => !ExpectedStatuses.Contains(answer.Key.Split(": ")[1])).Sum(answer => answer.Value);
         var report = new Report()
             .Line("seed", _options.Seed)
             .Line("migrations applied under the last release", migrations)
             .Lines(load.Responses)
+            .Lines(load.Visitors.Counts)
             .Line("requests failed", failed)
             .Line("processes with an exit code other than 0", _failedExits)
             .Line("sessions lost", _sessionsLost);

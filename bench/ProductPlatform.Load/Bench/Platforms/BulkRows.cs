@@ -28,6 +28,9 @@ internal static class BulkRows
     internal static Task AddUsersAsync(string database, int count) =>
         AddAsync(database, "users (name, email)", "CONCAT('User ', number), CONCAT('user', number, '@example.com')", count);
 
+    internal static Task AddLikesAsync(string database, int product, int count) =>
+        AddAsync(database, "product_user (user_id, product_id)", $"number, {product}", count);
+
     internal static string Title(object number) => $"Product {number} of the catalogue";
 
     private static async Task AddAsync(string database, string table, string values, int count)

@@ -1,0 +1,14 @@
+namespace Main.Api.Storefront;
+
+/// <summary>A page with a list of products. It isn't cached, because it has the hearts of its visitor.</summary>
+[ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
+internal abstract class ListPage : PageModel
+{
+    internal Catalogue Catalogue { get; private protected set; } = null!;
+
+    /// <summary>The products of this page that the visitor likes.</summary>
+    internal HashSet<int> Liked { get; private protected set; } = [];
+
+    /// <summary>The outcome of the like that redirected to this page. It is used when scripts are disabled.</summary>
+    internal LikeMessage? Message { get; private protected set; }
+}

@@ -1,0 +1,89 @@
+// Toggles hearts without reloading the page. Without this script, the buttons submit forms, and the server redirects back to the page.
+
+/** @typedef {{ liked: boolean, likes: number }} State */
+/** @typedef {{ kind: string, text: string, state?: State }} Answer The state is missing if the request failed. */
+
+const timeoutMilliseconds = 20_000;
+const { lang, dataset } = document.documentElement;
+
+/** @type {Record<string, string>} */
+const translated = JSON.parse(document.getElementById('texts')?.textContent ?? '{}');
+
+/** @type {(english: string, ...values: unknown[]) => string} */
+const T = (english, ...values) => (translated[english] ?? english).replace(/\{(\d)\}/g, (_, place) => `${values[place]}`);
+
+/** @type {Promise<unknown>} */
+let lastRequest = Promise.resolve();
+
+/**
+ * Runs one request at a time, because two requests without the cookie would make two visitors. The lock includes other tabs, but browsers
+ * offer it only over HTTPS and if the site may store data.
+ * @param {() => Promise<void>} request
+ */
+function enqueue(request) {
+  lastRequest = lastRequest.then(() => navigator.locks?.request('hearts', request).catch(request) ?? request());
+}
+
+/**
+ * @param {string} address
+ * @returns {Promise<Answer>}
+ */
+async function post(address) {
+  const failure = { kind: 'bad', text: T('That did not work. Please try again.') };
+  try {
+    const response = await fetch(address, {
+      method: 'POST',
+      headers: { Accept: 'application/json' },
+      // The heart has already changed, so the visitor may leave the page.
+      keepalive: true,
+      signal: AbortSignal.timeout?.(timeoutMilliseconds),
+    });
+    const { kind, text, liked, likes } = await response.json();
+    if (kind) return { kind, text, state: kind === 'bad' ? undefined : { liked, likes } };
+    if (response.status !== 429) return failure;
+    return { kind: 'bad', text: T('Too many likes. Try again in {0} s.', response.headers.get('Retry-After')) };
+  } catch {
+    return failure;
+  }
+}
+
+/** @param {HTMLFormElement} form */
+function connect(form) {
+  /** @param {string} selector */
+  const part = selector => /** @type {HTMLElement} */ (form.querySelector(selector));
+
+  /** @type {State} The last state that the server has confirmed. */
+  let stored = { liked: part('button').getAttribute('aria-pressed') === 'true', likes: Number(form.dataset.likes) };
+  let wanted = stored.liked;
+
+  /** Shows the heart and the count as they will be when the server has the wanted state. */
+  function show(kind = '', text = '') {
+    const likes = Math.max(0, stored.likes + Number(wanted) - Number(stored.liked));
+    part('button').setAttribute('aria-pressed', `${wanted}`);
+    part('[data-word]').textContent = wanted ? T('Liked') : T('Like');
+    part('[data-count]').textContent = likes.toLocaleString('en').replaceAll(',', dataset.group ?? ',');
+    part('[data-noun]').textContent = new Intl.PluralRules(lang).select(likes) === 'one' ? T('like') : T('likes');
+    part('[data-message]').className = `message ${kind}`;
+    part('[data-message]').textContent = text;
+  }
+
+  async function save() {
+    if (wanted === stored.liked) return;
+    const { kind, text, state } = await post(`${form.dataset.like}/${wanted ? 'like' : 'unlike'}`);
+    if (state) stored = state;
+    else wanted = stored.liked;
+    // After another click, the next request shows its message.
+    if (wanted === stored.liked) show(kind, text);
+  }
+
+  form.addEventListener('submit', event => {
+    event.preventDefault();
+    wanted = !wanted;
+    show();
+    enqueue(save);
+  });
+}
+
+for (const form of document.forms) {
+  if (form.dataset.like) connect(form);
+}
