@@ -23,7 +23,11 @@ internal static class DashboardExtensions
                 pages.Conventions.AddFolderRouteModelConvention("/", Prefix);
             })
             .RejectInvalidRequests()
-            .AddMvcOptions(mvc => mvc.Filters.Add<OutdatedFormFilter>());
+            .AddMvcOptions(mvc =>
+            {
+                mvc.Filters.Add<OutdatedFormFilter>();
+                mvc.Filters.Add<InvalidFilterHandler>();
+            });
         builder.AddDeadLetters();
         builder.Services.AddSingleton<DeadLetterLists>();
         builder.Services.AddScoped<Replays>();
@@ -31,6 +35,7 @@ internal static class DashboardExtensions
         builder.AddSettings<SmtpOptions>(SmtpOptions.SectionName);
         builder.Services.AddSingleton<Mailer>();
         builder.Services.AddScoped<LikesOverTime>();
+        builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();
         builder.AddShopLookup();
         builder.Services.Configure<RouteOptions>(routes => routes.LowercaseUrls = true);

@@ -12,9 +12,12 @@ internal sealed class ErrorModel : PageModel
     [BindProperty(SupportsGet = true)]
     public int Status { get; set; }
 
+    private InvalidFilterException? InvalidFilter => HttpContext.Features.Get<InvalidFilterException>();
+
     public string Headline =>
         Status switch
         {
+            400 when InvalidFilter is not null => T("This filter can't be applied"),
             400 => T("This form has expired"),
             403 => T("You don't have permission"),
             404 => T("We couldn't find that page"),
@@ -30,6 +33,10 @@ internal sealed class ErrorModel : PageModel
     public string Explanation =>
         Status switch
         {
+            400 when InvalidFilter is { } filter => T(
+                "The value of “{0}” in the address is not valid. Correct it, or open the list and choose the filter again.",
+                filter.Argument
+            ),
             400 => T("Go back, reload the page and try again."),
             403 => T("Ask an administrator for access."),
             404 => T("It may have been deleted, or the address has a typing error."),

@@ -48,7 +48,7 @@ internal sealed class SearchModel(AdminDbContext db, TitleIndex<AdminDbContext> 
         }
 
         if (User.Can(Permissions.ViewUsers))
-            Users = await new UserFilter(Request.Query).Apply(db).Take(MaxOtherResults).ToListAsync(cancellationToken);
+            Users = await new UserFilter(HttpContext, Request.Query).Apply(db).Take(MaxOtherResults).ToListAsync(cancellationToken);
         if (User.Can(Permissions.ViewGroups))
         {
             Groups = await db

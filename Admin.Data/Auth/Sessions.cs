@@ -19,6 +19,10 @@ public sealed class SessionLimits
     /// <summary>A session ends after this time even if it is in use.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "30.00:00:00")]
     public TimeSpan Lifetime { get; set; } = TimeSpan.FromHours(12);
+
+    /// <summary>The number of event streams that a user can have open in one process.</summary>
+    [Range(1, int.MaxValue)]
+    public int StreamsPerUser { get; set; } = 16;
 }
 
 /// <summary>

@@ -65,9 +65,9 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard)
     [InlineData("-likes", "b c a d")]
     [InlineData("likes", "a d b c")]
     [InlineData("nonsense", "d c b a")]
-    // Only the first column is used, and unknown parameters are ignored.
-    [InlineData("-likes,-title&on=2001", "b c a d")]
-    public async Task Products_are_sorted_by_one_column(string sort, string expected)
+    [InlineData("-likes,-title", "c b d a")]
+    [InlineData("likes,nonsense,-likes,-id", "d a c b")]
+    public async Task Products_are_sorted_by_the_columns_of_the_address(string sort, string expected)
     {
         foreach (var (name, likes) in new[] { ("a", 1), ("b", 7), ("c", 7), ("d", 1) })
             await AddAsync($"{_word}.{name}", (ulong)likes);

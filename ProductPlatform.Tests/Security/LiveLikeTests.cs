@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.ServerSentEvents;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
@@ -63,6 +64,69 @@ public sealed class LiveLikeTests(DashboardFixture dashboard)
         using var visitor = await dashboard.VisitAsync("products.view");
         using var response = await visitor.Http.GetAsync($"{Path}?{string.Join('&', Enumerable.Range(1, 501).Select(id => $"id={id}"))}");
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("session")]
+    [InlineData("permission")]
+    public async Task A_stream_sends_changed_counts_until_access_ends(string lost)
+    {
+        using var visitor = await dashboard.VisitAsync("products.view");
+        var first = await AddProductAsync(3);
+        var second = await AddProductAsync(4);
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var response = await OpenStreamAsync(visitor, $"?id={first}&id={second}");
+        Assert.Equal("text/event-stream", response.Content.Headers.ContentType?.MediaType);
+        await using var events = SseParser
+            .Create(await response.Content.ReadAsStreamAsync())
+            .EnumerateAsync(deadline.Token)
+            .Where(item => item.Data != "{}")
+            .GetAsyncEnumerator();
+
+        Assert.True(await events.MoveNextAsync());
+        Assert.Equal($$"""{"{{first}}":3,"{{second}}":4}""", events.Current.Data);
+
+        await dashboard.QueryAsync(db => db.Database.ExecuteSqlAsync($"UPDATE product SET likes = 5 WHERE id = {second}"));
+        Assert.True(await events.MoveNextAsync());
+        Assert.Equal($$"""{"{{second}}":5}""", events.Current.Data);
+
+        await (
+            lost == "session"
+                ? Sessions(visitor, sessions => sessions.ExecuteDeleteAsync())
+                : dashboard.QueryAsync(db => db.UserGrants.Where(grant => grant.UserId == visitor.User!.Id).ExecuteDeleteAsync())
+        );
+        Assert.False(await events.MoveNextAsync());
+    }
+
+    [Fact]
+    public async Task The_number_of_open_streams_of_a_user_is_limited()
+    {
+        await using var app = dashboard.Start(("Sessions:StreamsPerUser", "1"));
+        var user = await dashboard.AddUserAsync(null, "products.view");
+        using var visitor = app.NewVisitor(user);
+        await visitor.SignInAsync(user.UserName!, TestPassword.Text);
+
+        using (await OpenStreamAsync(visitor))
+        {
+            using var refused = await OpenStreamAsync(visitor);
+            Assert.Equal(HttpStatusCode.TooManyRequests, refused.StatusCode);
+        }
+
+        await Eventually.IsTrueAsync(
+            async () =>
+            {
+                using var next = await OpenStreamAsync(visitor);
+                return next.IsSuccessStatusCode;
+            },
+            "the closed stream no longer counts"
+        );
+    }
+
+    private static async Task<HttpResponseMessage> OpenStreamAsync(Visitor visitor, string query = "")
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, Path + query);
+        request.Headers.Accept.ParseAdd("text/event-stream");
+        return await visitor.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
     }
 
     private Task<T> Sessions<T>(Visitor visitor, Func<IQueryable<Admin.Data.Auth.UserSession>, Task<T>> query) =>

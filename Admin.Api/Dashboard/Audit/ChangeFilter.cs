@@ -14,9 +14,9 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
     internal string Who { get; } = query.Text("who");
 
     /// <summary>The value of a <see cref="ChangeKind"/> or the name of an area; empty for all.</summary>
-    internal string Kind { get; } = query.Choice("kind", visible.SelectMany(kind => new[] { kind.Value, kind.Area }));
-    internal DateOnly? From { get; } = ParseDate(query.Text("from"));
-    internal DateOnly? To { get; } = ParseDate(query.Text("to"));
+    internal string Kind { get; } = query.Choice("kind", ChangeKind.All.SelectMany(kind => new[] { kind.Value, kind.Area }));
+    internal DateOnly? From { get; } = query.Value("from", ParseDate);
+    internal DateOnly? To { get; } = query.Value("to", ParseDate);
 
     /// <summary>The ID of a product. The filter then shows only its history.</summary>
     internal int? Product { get; } = query.Number("product");
@@ -24,7 +24,7 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
 
     /// <summary>The page shows changes before this UTC time; null for the newest ones.</summary>
     internal DateTime? Before { get; } =
-        Times.FromTicks(long.TryParse(query.Text("before"), CultureInfo.InvariantCulture, out var ticks) ? ticks : null);
+        Times.FromTicks(long.TryParse(query.Raw("before"), CultureInfo.InvariantCulture, out var ticks) ? ticks : null);
 
     internal bool IsActive => From is not null || To is not null || Product is not null || (Search + Who + Kind + Subject).Length > 0;
 
@@ -37,8 +37,8 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
     /// <summary>The UTC times of the changes; the end is exclusive.</summary>
     internal (DateTime Start, DateTime End) Range =>
         (
-            From is { } from ? ZoneTime.ToUtc(from.ToDateTime(TimeOnly.MinValue), context.Zone()) : DateTime.MinValue,
-            To is { } to ? ZoneTime.ToUtc(to.AddDays(1).ToDateTime(TimeOnly.MinValue), context.Zone()) : DateTime.MaxValue
+            From is { } from ? ZoneTime.ToUtc(Clamp(from).ToDateTime(TimeOnly.MinValue), context.Zone()) : DateTime.MinValue,
+            To is { } to ? ZoneTime.ToUtc(Clamp(to).AddDays(1).ToDateTime(TimeOnly.MinValue), context.Zone()) : DateTime.MaxValue
         );
 
     /// <param name="isWholeName">Whether <see cref="Who"/> is a user name. Then other names that contain it don't match.</param>
@@ -94,10 +94,9 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
         where TKind : struct =>
         [.. visible.Where(kind => Kind.Length == 0 || kind.Value == Kind || kind.Area == Kind).Select(part).OfType<TKind>()];
 
-    /// <summary>Ignores years that can't be converted between time zones.</summary>
+    /// <summary>Avoids years that can't be converted between time zones. A date field sends them while the user types.</summary>
+    private static DateOnly Clamp(DateOnly date) => date.AddYears(Math.Clamp(date.Year, 1901, 8999) - date.Year);
+
     private static DateOnly? ParseDate(string text) =>
-        DateOnly.TryParseExact(text, DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
-        && date.Year is > 1900 and < 9000
-            ? date
-            : null;
+        DateOnly.TryParseExact(text, DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var date) ? date : null;
 }

@@ -10,18 +10,18 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
 
     public async Task<EmptyResult> OnGetAsync(CancellationToken cancellationToken)
     {
+        var filter = new ChangeFilter(HttpContext, Request.Query, ChangeKind.For(User));
         // Programs read the file, so it's always in English.
         CultureInfo.CurrentUICulture = Language.English.Culture;
         await audit.WriteAsync(HttpContext, AuditKind.Exported, "changes", $"csv{Request.QueryString}");
         Response.StartDownload("changes", "csv");
-        await Csv.SendAsync(Response, ["time", "who", "what", "subject", "details", "address"], ReadAsync(cancellationToken));
+        await Csv.SendAsync(Response, ["time", "who", "what", "subject", "details", "address"], ReadAsync(filter, cancellationToken));
         return new EmptyResult();
     }
 
-    private async IAsyncEnumerable<string[]> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<string[]> ReadAsync(ChangeFilter filter, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var seesAddresses = User.Can(Permissions.ViewAudit);
-        var filter = new ChangeFilter(HttpContext, Request.Query, ChangeKind.For(User));
         var reader = new ChangeReader(db);
         DateTime? before = null;
         do

@@ -17,7 +17,7 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
     [BindProperty(SupportsGet = true)]
     public string Queue { get; set; } = Topology.AdminQueue;
 
-    internal string Search => Request.Query.Text("q");
+    internal string Search { get; private set; } = "";
 
     internal IReadOnlyList<DeadLetter> Letters { get; private set; } = [];
 
@@ -32,6 +32,7 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
         if (!Queues.Contains(Queue))
             return NotFound();
 
+        Search = Request.Query.Text("q");
         try
         {
             Counts = await CountAsync(cancellationToken);

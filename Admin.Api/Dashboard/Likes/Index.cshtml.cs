@@ -17,6 +17,11 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes) : PageM
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellationToken)
     {
+        if (ModelState[nameof(Product)] is { Errors.Count: > 0 })
+        {
+            throw new InvalidFilterException("product");
+        }
+
         Days = Spans.Contains(Days) ? Days : 30;
         if (Product is { } id)
         {

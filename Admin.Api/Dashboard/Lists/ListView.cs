@@ -10,7 +10,22 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
 {
     /// <summary>The query parameters that belong to a filter, in the order in which they are saved.</summary>
     private static string[] Names =>
-        ["q", "who", "likes", "updated", "state", "deleted", "kind", "group", "from", "to", "product", "subject", SortOrder.Name];
+        [
+            "q",
+            "who",
+            "likes",
+            "updated",
+            "state",
+            "deleted",
+            "kind",
+            "group",
+            Period.Name,
+            "from",
+            "to",
+            "product",
+            "subject",
+            SortOrder.Name,
+        ];
 
     internal bool CanSave => Current.Length > 0 && !Saved.Any(IsCurrent);
 
@@ -28,8 +43,8 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
     private static string Canonical(IQueryCollection query)
     {
         var filter = new QueryBuilder();
-        foreach (var name in Names.Where(name => query.Text(name).Length > 0))
-            filter.Add(name, query.Text(name));
+        foreach (var name in Names.Where(name => query.Raw(name).Length > 0))
+            filter.Add(name, query.Raw(name));
         return filter.ToQueryString().Value ?? "";
     }
 }

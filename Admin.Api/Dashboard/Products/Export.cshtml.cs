@@ -12,8 +12,8 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         if (format is not ("csv" or "json" or "xlsx"))
             return NotFound();
 
-        await audit.WriteAsync(HttpContext, AuditKind.Exported, "products", $"{format}{Request.QueryString}");
         var filter = new ProductFilter(HttpContext, Request.Query);
+        await audit.WriteAsync(HttpContext, AuditKind.Exported, "products", $"{format}{Request.QueryString}");
         var ids = await filter.Apply(db).Select(row => row.Id).ToListAsync(cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);

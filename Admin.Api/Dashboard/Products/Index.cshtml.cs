@@ -65,7 +65,7 @@ internal sealed class IndexModel(
     /// <summary>Counts a long list. The number is cached, because counting takes longer than reading a page.</summary>
     private async Task<int> CountManyAsync(IQueryable<Product> rows, CancellationToken cancellationToken)
     {
-        var key = (nameof(CountManyAsync), Filter.Search, Filter.Likes, Filter.Updated, Filter.State);
+        var key = (nameof(CountManyAsync), Filter.Search, Filter.Likes, Filter.Updated, Filter.State, Filter.On, HttpContext.Zone().Id);
         return await cache.GetOrCreateAsync(
             key,
             entry =>

@@ -55,7 +55,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>One of <see cref="States"/>; empty for all existing products. Saved addresses can contain <c>deleted=yes</c>.</summary>
     internal string State { get; } =
-        query.Text("deleted") == "yes" ? DeletedState : query.Choice("state", States.Select(state => state.Value));
+        query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States.Select(state => state.Value));
 
     /// <summary>The products that the search can find; null if unknown.</summary>
     internal TitleMatches? Matches { get; private set; }
@@ -65,7 +65,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal bool IsActive => Search.Length > 0 || HasChoices;
 
     /// <summary>Whether the list is limited by more than a search.</summary>
-    internal bool HasChoices => Likes.Length > 0 || Updated.Length > 0 || State is Visible or Hidden;
+    internal bool HasChoices => Likes.Length > 0 || Updated.Length > 0 || On is not null || State is Visible or Hidden;
 
     internal (ulong From, ulong To) LikeRange =>
         Array.Find(LikeRanges, range => range.Value == Likes) is { Value: not null } range ? (range.From, range.To) : (0, ulong.MaxValue);
@@ -102,7 +102,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         return ApplySort(rows);
     }
 
-    /// <summary>The products in the chosen state that contain all words of the search, regardless of the other filters.</summary>
+    /// <summary>The products in the chosen state and period that contain all words of the search, regardless of the other filters.</summary>
     internal IQueryable<Product> ApplySearch(AdminDbContext db)
     {
         var rows = RowsInState(db);
@@ -112,10 +112,14 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     }
 
     private IQueryable<Product> ApplySearch(IQueryable<Product> rows) =>
-        rows.Search(
-            Search,
-            word => ParseId(word) is { } id ? row => row.Title.Contains(word) || row.Id == id : row => row.Title.Contains(word)
-        );
+        ApplyPeriod(rows)
+            .Search(
+                Search,
+                word => ParseId(word) is { } id ? row => row.Title.Contains(word) || row.Id == id : row => row.Title.Contains(word)
+            );
+
+    private IQueryable<Product> ApplyPeriod(IQueryable<Product> rows) =>
+        On?.ToUtc(context.Zone()) is var (start, end) ? rows.Where(row => row.UpdatedAt >= start && row.UpdatedAt < end) : rows;
 
     private static int? ParseId(string word) => ListQuery.ParseNumber(word.TrimStart('#'));
 

@@ -1,19 +1,33 @@
 namespace Admin.Api.Dashboard.Shared;
 
-/// <summary>Reads the query string of a list's URL. Values that are too long or invalid are ignored.</summary>
+/// <summary>
+/// Reads the query string of a list's URL. An invalid filter throws <see cref="InvalidFilterException"/>. If it were ignored, an export or a
+/// bulk action would include rows that the user has excluded.
+/// </summary>
 internal static class ListQuery
 {
     private const int MaxLength = 500;
 
-    internal static string Text(this IQueryCollection query, string name) =>
-        query[name].LastOrDefault()?.Trim() is { Length: <= MaxLength } text ? text : "";
+    /// <summary>Returns a value without validation, for arguments that don't select rows.</summary>
+    internal static string Raw(this IQueryCollection query, string name) => query[name].LastOrDefault()?.Trim() ?? "";
 
-    internal static int? Number(this IQueryCollection query, string name) => ParseNumber(query.Text(name));
+    internal static string Text(this IQueryCollection query, string name) =>
+        query.Raw(name) is { Length: <= MaxLength } text ? text : throw new InvalidFilterException(name);
+
+    /// <summary>Returns null if the argument is missing or empty.</summary>
+    /// <param name="parse">Returns null for an invalid text.</param>
+    internal static TValue? Value<TValue>(this IQueryCollection query, string name, Func<string, TValue?> parse)
+        where TValue : struct => query.Text(name) is { Length: > 0 } text ? parse(text) ?? throw new InvalidFilterException(name) : null;
+
+    internal static int? Number(this IQueryCollection query, string name) => query.Value(name, ParseNumber);
 
     /// <summary>Parses a positive number, such as an ID; null for another text.</summary>
     internal static int? ParseNumber(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;
 
-    internal static string Choice(this IQueryCollection query, string name, IEnumerable<string> choices) =>
-        choices.Contains(query.Text(name)) ? query.Text(name) : "";
+    internal static string Choice(this IQueryCollection query, string name, IEnumerable<string> choices)
+    {
+        var text = query.Text(name);
+        return text.Length == 0 || choices.Contains(text) ? text : throw new InvalidFilterException(name);
+    }
 }

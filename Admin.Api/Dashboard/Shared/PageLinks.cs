@@ -20,7 +20,7 @@ internal sealed record PageLinks(int Current, int Size, int Total, string Text)
 
     /// <summary>Creates the links for the page number in the query string. After the last page, it is the last page.</summary>
     internal static PageLinks Create(IQueryCollection query, int size, int total, string text) =>
-        new(Math.Min(query.Number(Key) ?? 1, CountPages(total, size)), size, total, text);
+        new(Math.Min(ListQuery.ParseNumber(query.Raw(Key)) ?? 1, CountPages(total, size)), size, total, text);
 
     internal IQueryable<T> TakePage<T>(IQueryable<T> rows) => rows.Skip((Current - 1) * Size).Take(Size);
 

@@ -5,15 +5,19 @@ internal sealed record SortOrder(string Column, bool IsDescending)
 {
     internal const string Name = "sort";
 
-    /// <summary>Returns null for an unknown column. Of several columns (<c>-likes,title</c>), only the first one is used.</summary>
-    internal static SortOrder? Parse(string text, IEnumerable<string> columns)
-    {
-        var first = text.Split(',')[0].Trim();
-        var column = first.TrimStart('-');
-        return columns.Contains(column) ? new SortOrder(column, first.StartsWith('-')) : null;
-    }
+    /// <summary>The order of rows that are equal in this column: <c>sort=-likes,title</c>.</summary>
+    internal SortOrder? Then { get; private init; }
 
-    public override string ToString() => (IsDescending ? "-" : "") + Column;
+    /// <summary>Skips unknown and repeated columns. Returns null if none remains.</summary>
+    internal static SortOrder? Parse(string text, IEnumerable<string> columns) =>
+        text.Split(',', StringSplitOptions.TrimEntries)
+            .Select(key => new SortOrder(key.TrimStart('-'), key.StartsWith('-')))
+            .Where(key => columns.Contains(key.Column))
+            .DistinctBy(key => key.Column)
+            .Reverse()
+            .Aggregate((SortOrder?)null, (following, key) => key with { Then = following });
+
+    public override string ToString() => (IsDescending ? "-" : "") + Column + (Then is null ? "" : $",{Then}");
 }
 
 /// <summary>The heading of a sortable column, rendered by <c>_Sort</c>.</summary>

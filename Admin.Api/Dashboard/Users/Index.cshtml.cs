@@ -17,7 +17,7 @@ internal sealed class IndexModel(AdminDbContext db, SavedFilters saved) : PageMo
 
     public async Task OnGetAsync(CancellationToken cancellationToken)
     {
-        Filter = new UserFilter(Request.Query);
+        Filter = new UserFilter(HttpContext, Request.Query);
         View = await ListView.ReadAsync(saved, HttpContext, cancellationToken);
         Groups = await db.Groups.AsNoTracking().OrderBy(group => group.Name).ToListAsync(cancellationToken);
         Facets = await UserFacets.CountAsync(db, Filter, cancellationToken);

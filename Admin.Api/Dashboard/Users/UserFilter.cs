@@ -3,7 +3,7 @@ using Admin.Api.Dashboard.Lists;
 
 namespace Admin.Api.Dashboard.Users;
 
-internal sealed class UserFilter(IQueryCollection query)
+internal sealed class UserFilter(HttpContext context, IQueryCollection query)
     : ListFilter<User>(query, Columns, sort: new SortOrder("username", IsDescending: false))
 {
     private static readonly Dictionary<string, Expression<Func<User, object?>>> Columns = new()
@@ -13,6 +13,7 @@ internal sealed class UserFilter(IQueryCollection query)
         ["name"] = user => user.Name,
         ["email"] = user => user.Email,
         ["login"] = user => user.LastLogin,
+        ["joined"] = user => user.DateJoined,
     };
 
     internal static readonly (string Value, string Label, Expression<Func<User, bool>> Condition)[] Kinds =
@@ -27,7 +28,7 @@ internal sealed class UserFilter(IQueryCollection query)
     internal string Kind { get; } = query.Choice("kind", Kinds.Select(kind => kind.Value));
     internal int? GroupId { get; } = query.Number("group");
 
-    internal bool IsActive => Search.Length > 0 || Kind.Length > 0 || GroupId is not null;
+    internal bool IsActive => Search.Length > 0 || Kind.Length > 0 || GroupId is not null || On is not null;
 
     /// <summary>Without a chosen order, staff come first, because a shop can have many other users.</summary>
     internal IQueryable<User> Apply(AdminDbContext db)
@@ -38,10 +39,9 @@ internal sealed class UserFilter(IQueryCollection query)
             : ApplySort(found);
     }
 
-    /// <summary>The users that contain all words of the search, regardless of the other filters.</summary>
+    /// <summary>The users of the period that contain all words of the search, regardless of the other filters.</summary>
     internal IQueryable<User> ApplySearch(AdminDbContext db) =>
-        db
-            .Users.AsNoTracking()
+        ApplyPeriod(db.Users.AsNoTracking())
             .Search(Search, word => user => user.Name.Contains(word) || user.Email!.Contains(word) || user.UserName!.Contains(word));
 
     internal IQueryable<User> ApplyGroup(IQueryable<User> users) =>
@@ -49,4 +49,7 @@ internal sealed class UserFilter(IQueryCollection query)
 
     internal IQueryable<User> ApplyKind(IQueryable<User> users) =>
         Kind.Length > 0 ? users.Where(Array.Find(Kinds, kind => kind.Value == Kind).Condition) : users;
+
+    private IQueryable<User> ApplyPeriod(IQueryable<User> users) =>
+        On?.ToUtc(context.Zone()) is var (start, end) ? users.Where(user => user.DateJoined >= start && user.DateJoined < end) : users;
 }
