@@ -33,9 +33,7 @@ public sealed class PictureBackupTests : IDisposable
     {
         await File.WriteAllTextAsync(Path.Combine(_pictures, "a.webp"), "a");
         await File.WriteAllTextAsync(Path.Combine(_pictures, "b.webp"), "b");
-        var earlier = await RunAsync("create", _backups);
-        var moved = Path.Combine(_backups, "20260101T000000Z");
-        Directory.Move(earlier, moved);
+        var moved = await CreateEarlierBackupAsync();
         File.Delete(Path.Combine(_pictures, "a.webp"));
         await File.WriteAllTextAsync(Path.Combine(_pictures, "c.webp"), "c");
         var backup = await RunAsync("create", _backups);
@@ -49,6 +47,59 @@ public sealed class PictureBackupTests : IDisposable
 
         File.Delete(Path.Combine(backup, "pictures", "b.webp"));
         Assert.Contains("pictures is incomplete", await RunAsync("check", backup), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("phoxo")]
+    public async Task A_damaged_picture_is_detected_and_does_not_reach_the_next_backup(string damaged)
+    {
+        await File.WriteAllTextAsync(Path.Combine(_pictures, "a.webp"), "photo");
+        var earlier = await CreateEarlierBackupAsync();
+        await File.WriteAllTextAsync(Path.Combine(earlier, "pictures", "a.webp"), damaged);
+
+        var backup = await RunAsync("create", _backups);
+
+        Assert.Contains("a.webp", await RunAsync("check", earlier), StringComparison.Ordinal);
+        Assert.DoesNotContain("Restored", await RunAsync("restore", earlier), StringComparison.Ordinal);
+        Assert.Equal("photo", await File.ReadAllTextAsync(Path.Combine(backup, "pictures", "a.webp")));
+    }
+
+    [Fact]
+    public async Task A_damaged_original_is_reported_and_does_not_change_the_earlier_backup()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_pictures, "a.webp"), "photo");
+        var earlier = await CreateEarlierBackupAsync();
+        await File.WriteAllTextAsync(Path.Combine(_pictures, "a.webp"), "phoxo");
+
+        Assert.Contains("a.webp has changed", await RunAsync("create", _backups), StringComparison.Ordinal);
+        Assert.Equal($"{earlier} is complete.", await RunAsync("check", earlier));
+    }
+
+    [Fact]
+    public async Task A_missing_picture_folder_is_reported()
+    {
+        Directory.Delete(_pictures);
+
+        Assert.Contains($"{_pictures} doesn't exist", await RunAsync("create", _backups), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_backup_without_checksums_of_pictures_can_be_restored()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_pictures, "a.webp"), "photo");
+        var earlier = await CreateEarlierBackupAsync();
+        var checksums = Path.Combine(earlier, "SHA256SUMS");
+        await File.WriteAllLinesAsync(checksums, (await File.ReadAllLinesAsync(checksums)).Take(2));
+
+        Assert.Contains("Restored the pictures.", await RunAsync("restore", earlier), StringComparison.Ordinal);
+    }
+
+    private async Task<string> CreateEarlierBackupAsync()
+    {
+        var earlier = Path.Combine(_backups, "20260101T000000Z");
+        Directory.Move(await RunAsync("create", _backups), earlier);
+        return earlier;
     }
 
     private static IEnumerable<string> NamesIn(string folder) =>
