@@ -25,7 +25,8 @@ internal static class DatabaseImage
         );
 
     /// <summary>Returns all rows except the migrations, each as <c>table column=value, …</c>.</summary>
-    internal static async Task<List<string>> ReadRowsAsync(string database)
+    /// <param name="columns">The columns to read, as <c>table.column</c>; null for all.</param>
+    internal static async Task<List<string>> ReadRowsAsync(string database, List<string>? columns = null)
     {
         List<string> rows = [];
         await using var connection = new MySqlConnection(database);
@@ -43,6 +44,7 @@ internal static class DatabaseImage
             {
                 var values = Enumerable
                     .Range(0, reader.FieldCount)
+                    .Where(column => columns is null || columns.Contains($"{table}.{reader.GetName(column)}"))
                     .OrderBy(reader.GetName, StringComparer.Ordinal)
                     .Select(column => $"{reader.GetName(column)}={Text(reader.GetValue(column))}");
                 rows.Add($"{table} {string.Join(", ", values)}");
