@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ProductPlatform.Testing;
@@ -89,7 +90,7 @@ internal static class Deployments
                         .Split(", ")
                         .Intersect(Manifest.Single(other => other.Name == name).Addresses.Split(", "))
                 ),
-                environment["SECRET_NAME"].Replace("SecretName", "", StringComparison.Ordinal).ToLowerInvariant(),
+                SelectDatabase(environment["SECRET_NAME"], side: name.Split('-')[0]),
                 SharedSettings(secrets.Contains("RABBIT_MQ_URL"), secrets.Contains("Internal__Secret"))
             ),
         ];
@@ -124,6 +125,13 @@ internal static class Deployments
         using var reader = new StreamReader(file);
         stream.Load(reader);
         return [.. stream.Documents.Select(document => Convert(document.RootNode)!.AsObject())];
+    }
+
+    /// <summary>Evaluates the template's <c>!Select</c> of a secret, and returns the database that its parameter is named after.</summary>
+    private static string SelectDatabase(string selection, string side)
+    {
+        var position = int.Parse($"{Stack()["Mappings"]!["Sides"]![side]!["position"]}", CultureInfo.InvariantCulture);
+        return Regex.Match($"{JsonNode.Parse(selection)![1]![position]}", "(main|admin)SecretName").Groups[1].Value;
     }
 
     private static JsonObject Json(string name) =>

@@ -79,6 +79,64 @@ public sealed class ScriptTests : IDisposable
         Assert.Equal((0, "It \"works\"\n"), (result.ExitCode, result.StandardOutput));
     }
 
+    [Theory]
+    [InlineData("Admin.Data", "admin-api admin-worker")]
+    [InlineData("pictures", "admin-api main-api")]
+    [InlineData("docs", "")]
+    [InlineData("deploy/images", "admin-api admin-worker main-api main-worker")]
+    public async Task A_change_affects_the_images_that_contain_its_folder(string folder, string images)
+    {
+        Requires.Program("git");
+        await GitAsync("init", "--quiet");
+        await GitAsync("commit", "--quiet", "--allow-empty", "--message", "Release");
+        Directory.CreateDirectory(Path.Combine(_directory, folder));
+        await File.WriteAllTextAsync(Path.Combine(_directory, folder, "file"), "");
+        await GitAsync("add", ".");
+        await GitAsync("commit", "--quiet", "--message", "Change");
+
+        var result = await RunAsync("changed-images", ["HEAD^"]);
+
+        Assert.Equal((0, images), (result.ExitCode, result.StandardOutput.Trim().Replace('\n', ' ')));
+    }
+
+    [Fact]
+    public async Task Only_a_new_Compose_installation_requires_a_token_for_hidden_products()
+    {
+        Requires.Program("openssl");
+        Directory.CreateDirectory(Path.Combine(_directory, "messaging"));
+        foreach (var file in (string[])["make-secrets", "messaging/definitions.json"])
+        {
+            File.Copy(Path.Combine(Deployments.Folder, file), Path.Combine(_directory, file));
+        }
+
+        var makeSecrets = Cli.Wrap(Requires.Program("bash")).WithArguments([Path.Combine(_directory, "make-secrets")]);
+        var settings = Path.Combine(_directory, ".env");
+        await File.WriteAllTextAsync(settings, "VERSION=1");
+
+        var first = await makeSecrets.ExecuteBufferedAsync();
+        Assert.Contains("deploy/secrets/maindb\n", first.StandardOutput, StringComparison.Ordinal);
+        Assert.Equal(["VERSION=1", "HIDDEN_PRODUCTS_NEED_TOKEN=true"], await File.ReadAllLinesAsync(settings));
+
+        File.Delete(settings);
+        await makeSecrets.ExecuteBufferedAsync();
+        Assert.False(File.Exists(settings));
+        var admin = Deployments.Yaml(Path.Combine(Deployments.Folder, "compose.yaml"))[0]["services"]!["admin-api"]!;
+        Assert.Equal("${HIDDEN_PRODUCTS_NEED_TOKEN:-false}", $"{admin["environment"]!["Api__HiddenProductsNeedToken"]}");
+    }
+
+    [Fact]
+    public async Task A_published_program_has_the_notices_of_its_picture_libraries()
+    {
+        await Cli.Wrap("dotnet")
+            .WithArguments(["msbuild", Path.Combine(Repository.Root, "Admin.Api"), "-t:PublishLicenses", $"-p:PublishDir={_directory}/"])
+            .ExecuteBufferedAsync();
+
+        var files = string.Join('\n', Directory.GetFiles(Path.Combine(_directory, "licenses"), "*", SearchOption.AllDirectories));
+        Assert.Matches("netvips.native.*THIRD-PARTY-NOTICES.md", files);
+        Assert.Matches("magick.net.*Notice.txt", files);
+        Assert.Contains("LGPL-3.txt", files, StringComparison.Ordinal);
+    }
+
     private Task<BufferedCommandResult> RunAsync(string script, string[] arguments, params (string Name, string? Value)[] environment) =>
         Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(Deployments.Folder, "ci", script), .. arguments])

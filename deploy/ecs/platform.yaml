@@ -14,16 +14,33 @@ Parameters:
   PublicSubnets: { Type: "List<AWS::EC2::Subnet::Id>" }
   PrivateSubnets: { Type: "List<AWS::EC2::Subnet::Id>", Description: "Subnets with access to the internet, for example through a NAT gateway" }
   CertificateArn: { Type: String, Description: "The certificate for both hosts" }
-  # The loops below use the names that start with main and admin.
-  mainHost: { Type: String, Description: "The host name of the shop, for example shop.example.com" }
-  adminHost: { Type: String, Description: "The host name of the dashboard, for example admin.example.com" }
+  mainHost: { Type: String, Default: "", Description: "The host name of the shop, for example shop.example.com" }
+  adminHost: { Type: String, Default: "", Description: "The host name of the dashboard, for example admin.example.com" }
   mainSecretName: { Type: String, Default: my-flask-db-secret-us-east-2, Description: "The secret with the database credentials of Main" }
   adminSecretName: { Type: String, Default: my-django-db-secret-us-east-2, Description: "The secret with the database credentials of Admin" }
   PlatformSecretArn: { Type: String, Description: "A secret with the keys main-rabbit-mq-url, admin-rabbit-mq-url, internal-secret and admin-password" }
-  BrokerName: { Type: String, Description: "The name of the Amazon MQ broker, for alarms about queues" }
-  AlarmEmail: { Type: String, Description: "The email address for alarms. Its owner must confirm the first mail." }
+  BrokerName: { Type: String, Default: "", Description: "The name of the Amazon MQ broker. Without it, queues have no alarms." }
+  AlarmEmail: { Type: String, Default: "", Description: "The email address for alarms. Its owner must confirm the first mail." }
+  HiddenProductsNeedToken:
+    { Type: String, Default: "false", AllowedValues: ["true", "false"], Description: "deploy/ci/deploy-ecs turns this on for a new installation" }
+  ShopHost: { Type: String, Default: "", Description: "Another name for mainHost, which it overrides" }
+  AdminHost: { Type: String, Default: "", Description: "Another name for adminHost, which it overrides" }
+  MainSecretName: { Type: String, Default: "", Description: "Another name for mainSecretName, which it overrides" }
+  AdminSecretName: { Type: String, Default: "", Description: "Another name for adminSecretName, which it overrides" }
+
+Rules:
+  Hosts:
+    Assertions:
+      - Assert: !Or [!Not [!Equals [!Ref mainHost, ""]], !Not [!Equals [!Ref ShopHost, ""]]]
+        AssertDescription: Set mainHost to the host name of the shop.
+      - Assert: !Or [!Not [!Equals [!Ref adminHost, ""]], !Not [!Equals [!Ref AdminHost, ""]]]
+        AssertDescription: Set adminHost to the host name of the dashboard.
 
 Mappings:
+  # The position of each side's value in a !Select.
+  Sides:
+    main: { position: "0" }
+    admin: { position: "1" }
   Program:
     main: { api: /app/Main.Api.dll, worker: /app/Main.Worker.dll }
     admin: { api: /app/Admin.Api.dll, worker: /app/Admin.Worker.dll }
@@ -36,6 +53,12 @@ Conditions:
   # Only create-superuser needs the superuser's password. It runs before the services start.
   IsFirstStart: !Equals [!Ref Replicas, "0"]
   IsRunning: !Not [!Condition IsFirstStart]
+  HasShopHost: !Not [!Equals [!Ref ShopHost, ""]]
+  HasAdminHost: !Not [!Equals [!Ref AdminHost, ""]]
+  HasMainSecretName: !Not [!Equals [!Ref MainSecretName, ""]]
+  HasAdminSecretName: !Not [!Equals [!Ref AdminSecretName, ""]]
+  HasBrokerName: !Not [!Equals [!Ref BrokerName, ""]]
+  HasAlarmEmail: !Not [!Equals [!Ref AlarmEmail, ""]]
 
 Resources:
   Cluster:
@@ -83,9 +106,14 @@ Resources:
             Statement:
               - Effect: Allow
                 Action: "secretsmanager:GetSecretValue"
+                # AWS appends six characters to the name. An asterisk would also match other secrets, such as <name>-production.
                 Resource:
-                  - !Sub "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${mainSecretName}-*"
-                  - !Sub "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${adminSecretName}-*"
+                  - !Sub
+                    - "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${Name}-??????"
+                    - Name: !If [HasMainSecretName, !Ref MainSecretName, !Ref mainSecretName]
+                  - !Sub
+                    - "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${Name}-??????"
+                    - Name: !If [HasAdminSecretName, !Ref AdminSecretName, !Ref adminSecretName]
         - PolicyName: pictures
           PolicyDocument:
             Version: "2012-10-17"
@@ -139,12 +167,12 @@ Resources:
     Properties:
       ListenerArn: !Ref Https
       Priority: 1
-      Conditions: [{ Field: host-header, HostHeaderConfig: { Values: [!Ref adminHost] } }]
+      Conditions: [{ Field: host-header, HostHeaderConfig: { Values: [!If [HasAdminHost, !Ref AdminHost, !Ref adminHost]] } }]
       Actions: [{ Type: forward, TargetGroupArn: !Ref adminTargets }]
 
   Alarms:
     Type: AWS::SNS::Topic
-    Properties: { Subscription: [{ Protocol: email, Endpoint: !Ref AlarmEmail }] }
+    Properties: { Subscription: !If [HasAlarmEmail, [{ Protocol: email, Endpoint: !Ref AlarmEmail }], []] }
 
   # The processes main-api, main-worker, admin-api and admin-worker.
   Fn::ForEach::Sides:
@@ -158,6 +186,7 @@ Resources:
             Properties:
               Family: !Sub "${AWS::StackName}-${Side}-${Kind}"
               RequiresCompatibilities: [FARGATE]
+              RuntimePlatform: { OperatingSystemFamily: LINUX, CpuArchitecture: X86_64 }
               NetworkMode: awsvpc
               Cpu: "512"
               Memory: !FindInMap [Memory, !Ref Side, !Ref Kind]
@@ -183,13 +212,22 @@ Resources:
                     - { Name: ASPNETCORE_ENVIRONMENT, Value: Production }
                     - { Name: HTTP_PORTS, Value: "8080" }
                     - { Name: Management__Port, Value: "9090" }
-                    - { Name: SECRET_NAME, Value: { Ref: !Sub "${Side}SecretName" } }
+                    - Name: SECRET_NAME
+                      Value: !Select
+                        - !FindInMap [Sides, !Ref Side, position]
+                        - - !If [HasMainSecretName, !Ref MainSecretName, !Ref mainSecretName]
+                          - !If [HasAdminSecretName, !Ref AdminSecretName, !Ref adminSecretName]
                     - { Name: AWS_REGION, Value: !Ref AWS::Region }
                     # The certificate authorities of RDS, which the images contain.
                     - { Name: SQL_SSL_CA, Value: /app/rds-ca.pem }
                     - { Name: Proxy__KnownNetworks, Value: !Ref VpcCidr }
-                    - { Name: Proxy__PublicAddress, Value: !Sub ["https://${Host}", { Host: { Ref: !Sub "${Side}Host" } }] }
-                    - { Name: Storefront__Address, Value: !Sub "https://${mainHost}" }
+                    - Name: Proxy__PublicAddress
+                      Value: !Select
+                        - !FindInMap [Sides, !Ref Side, position]
+                        - - !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]]
+                          - !Join ["", ["https://", !If [HasAdminHost, !Ref AdminHost, !Ref adminHost]]]
+                    - { Name: Storefront__Address, Value: !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]] }
+                    - { Name: Api__HiddenProductsNeedToken, Value: !Ref HiddenProductsNeedToken }
                     - { Name: services__admin-api__http__0, Value: !Sub "http://admin-api.${AWS::StackName}.internal:8080" }
                     - { Name: services__main-worker__http__0, Value: !Sub "http://main-worker.${AWS::StackName}.internal:8080" }
                     - { Name: Pictures__Bucket, Value: !Ref Pictures }
@@ -294,6 +332,7 @@ Resources:
                     - { Name: LoadBalancer, Value: !GetAtt Balancer.LoadBalancerFullName }
                     - { Name: TargetGroup, Value: !GetAtt [!Sub "${Side}Targets", TargetGroupFullName] }
       ${Side}DeadLetters:
+        Condition: HasBrokerName
         Type: AWS::CloudWatch::Alarm
         Properties:
           AlarmDescription: !Sub "Messages in ${Side} could not be processed. See docs/operations.md#platformdeadletters"
@@ -308,6 +347,7 @@ Resources:
           Threshold: 0
           TreatMissingData: notBreaching
       ${Side}Backlog:
+        Condition: HasBrokerName
         Type: AWS::CloudWatch::Alarm
         Properties:
           AlarmDescription: !Sub "More than 1,000 messages have waited in ${Side} for ten minutes. See docs/operations.md#platformbacklog"
@@ -322,6 +362,7 @@ Resources:
           Threshold: 1000
           TreatMissingData: notBreaching
   UnlikesBacklog:
+    Condition: HasBrokerName
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes. See docs/operations.md#platformbacklog

@@ -18,6 +18,7 @@ const app = new App({ outdir: out });
 const stack = new Stack(app, 'platform');
 // These parameters contain the names of secrets, not the secrets.
 Validations.of(stack).acknowledge({ id: 'CloudFormation-Validate::W2509', reason: 'Names and addresses.' });
+Validations.of(stack).acknowledge({ id: 'CloudFormation-Validate::W1030', reason: 'Conditions omit the resources of empty parameters.' });
 new CfnInclude(stack, 'template', { templateFile: join(out, 'template.json') });
 app.synth();
 if (unknown.length > 0) throw new Error(`Unknown properties: ${unknown.join(', ')}`);
@@ -42,7 +43,7 @@ function expand(node, names) {
 
 /** The short forms of functions, such as !Ref. */
 function schema() {
-  const names = ['Ref', 'Condition', 'Sub', 'GetAtt', 'If', 'Not', 'Equals', 'FindInMap'];
+  const names = ['Ref', 'Condition', 'Sub', 'GetAtt', 'If', 'Not', 'Equals', 'FindInMap', 'Or', 'Select', 'Join'];
   const long = (name) => (['Ref', 'Condition'].includes(name) ? name : `Fn::${name}`);
   return yaml.DEFAULT_SCHEMA.extend(
     names.flatMap((name) =>

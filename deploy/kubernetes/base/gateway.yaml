@@ -16,7 +16,8 @@ metadata:
 spec:
   parentRefs: [{ name: productplatform, sectionName: https }]
   hostnames: [shop.invalid]
-  rules: [{ backendRefs: [{ name: main-api, port: 8080 }] }]
+  # A like waits for its answer while the database elects a new primary.
+  rules: [{ backendRefs: [{ name: main-api, port: 8080 }], timeouts: { request: 300s } }]
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -25,7 +26,8 @@ metadata:
 spec:
   parentRefs: [{ name: productplatform, sectionName: https }]
   hostnames: [admin.invalid]
-  rules: [{ backendRefs: [{ name: admin-api, port: 8080 }] }]
+  # Uploads, imports and exports take longer than the default of some gateways, which is 15 seconds.
+  rules: [{ backendRefs: [{ name: admin-api, port: 8080 }], timeouts: { request: 300s } }]
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

@@ -1,5 +1,5 @@
 # The uploaded pictures. Several Pods write to the volume, so its storage class must support ReadWriteMany, for example NFS, EFS or Azure Files. To use an S3
-# bucket instead, set Pictures__Bucket in settings.env.
+# bucket instead, set Pictures__Bucket in the overlay. See the components volume and bucket.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

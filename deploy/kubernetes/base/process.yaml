@@ -27,7 +27,8 @@ spec:
           matchLabelKeys: [app.kubernetes.io/name]
       containers:
         - name: process
-          envFrom: [{ configMapRef: { name: platform } }]
+          # deploy/ci creates 'installation' with the defaults of a new installation. The settings of 'platform' override them.
+          envFrom: [{ configMapRef: { name: installation, optional: true } }, { configMapRef: { name: platform } }]
           ports: [{ name: http, containerPort: 8080 }, { name: metrics, containerPort: 9090 }]
           startupProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 2, failureThreshold: 60 }
           livenessProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }

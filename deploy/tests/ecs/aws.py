@@ -11,6 +11,7 @@ from moto.core.common_models import CloudFormationModel
 from moto.ecs import models as ecs
 from moto.ecs.exceptions import InvalidParameterException
 from moto.elbv2.models import elbv2_backends
+from moto.moto_api._internal.models import moto_api_backend
 from moto.servicediscovery import models as servicediscovery
 from moto.server import ThreadedMotoServer
 
@@ -91,7 +92,8 @@ class PrivateDnsNamespace(Resource, CloudFormationModel):
     def create_from_cloudformation_json(cls, resource_name, cloudformation_json, account_id, region_name, **_):
         given = cloudformation_json["Properties"]
         names = servicediscovery.servicediscovery_backends[account_id][region_name]
-        names.create_private_dns_namespace(given["Name"], "", "", given["Vpc"], [], {})
+        # moto allows one namespace in a VPC. AWS allows one for each name.
+        names.create_private_dns_namespace(given["Name"], "", "", given["Vpc"] + given["Name"], [], {})
         created = next(one for one in names.list_namespaces() if one.name == given["Name"])
         return cls(created.id, created.arn)
 
@@ -178,6 +180,7 @@ ecs.Service.update_from_cloudformation_json = classmethod(update_service)
 
 def start():
     """Starts the server on a free port of this machine."""
+    moto_api_backend.reset()
     server = ThreadedMotoServer(ip_address="127.0.0.1", port=0, verbose=False)
     server.start()
     return server

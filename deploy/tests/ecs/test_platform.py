@@ -7,6 +7,7 @@ import json
 import logging
 import os
 import subprocess
+import tempfile
 import unittest
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -19,7 +20,9 @@ REGION = "us-east-2"
 PROCESSES = ["admin-api", "admin-worker", "main-api", "main-worker"]
 
 
-class PlatformTest(unittest.TestCase):
+class StackTest(unittest.TestCase):
+    """Starts an empty AWS account and creates the stack 'productplatform' in it."""
+
     @classmethod
     def setUpClass(cls):
         logging.disable(logging.WARNING)
@@ -32,6 +35,7 @@ class PlatformTest(unittest.TestCase):
             "AWS_ENDPOINT_URL": f"http://{host}:{port}",
             "AWS_ACCESS_KEY_ID": "test",
             "AWS_SECRET_ACCESS_KEY": "test",
+            "AWS_EC2_METADATA_DISABLED": "true",
             "AWS_DEFAULT_REGION": REGION,
             "STACK": "productplatform",
             "REGISTRY": f"123456789012.dkr.ecr.{REGION}.amazonaws.com",
@@ -46,13 +50,16 @@ class PlatformTest(unittest.TestCase):
         ]
         certificate = cls.client("acm").request_certificate(DomainName="shop.example")["CertificateArn"]
         secret = cls.client("secretsmanager").create_secret(Name="productplatform", SecretString="{}")["ARN"]
-        cls.run_script(
-            "deploy-ecs",
+        cls.network = [
             "Replicas=0",
             f"VpcId={vpc}",
             f"PublicSubnets={','.join(subnets[:2])}",
             f"PrivateSubnets={','.join(subnets[2:])}",
             f"CertificateArn={certificate}",
+        ]
+        cls.run_script(
+            "deploy-ecs",
+            *cls.network,
             "mainHost=shop.example",
             "adminHost=admin.example",
             f"PlatformSecretArn={secret}",
@@ -72,10 +79,10 @@ class PlatformTest(unittest.TestCase):
         )
 
     @classmethod
-    def run_script(cls, name, *arguments, version):
+    def run_script(cls, name, *arguments, version, **variables):
         result = subprocess.run(
             [SCRIPTS / name, *arguments],
-            env={**cls.environment, "VERSION": version},
+            env={**cls.environment, "VERSION": version, **variables},
             capture_output=True,
             text=True,
             timeout=300,
@@ -95,6 +102,8 @@ class PlatformTest(unittest.TestCase):
         }
         return {process: definition["containerDefinitions"][0] for process, definition in definitions.items()}
 
+
+class PlatformTest(StackTest):
     def test_every_address_of_another_process_resolves(self):
         names = self.client("servicediscovery")
         namespaces = {one["Id"]: one["Name"] for one in names.list_namespaces()["Namespaces"]}
@@ -122,6 +131,7 @@ class PlatformTest(unittest.TestCase):
 
             self.assertNotIn("${", json.dumps(container))
             self.assertEqual({"main": "my-flask-db-secret-us-east-2", "admin": "my-django-db-secret-us-east-2"}[side], settings["SECRET_NAME"])
+            self.assertEqual("true", settings["Api__HiddenProductsNeedToken"])
             self.assertEqual("/app/rds-ca.pem", settings["SQL_SSL_CA"])
             self.assertEqual({"main": "https://shop.example", "admin": "https://admin.example"}[side], settings["Proxy__PublicAddress"])
             self.assertTrue(secrets["RABBIT_MQ_URL"].endswith(f":{side}-rabbit-mq-url::"))
@@ -147,7 +157,7 @@ class PlatformTest(unittest.TestCase):
         alarms = {name: one["Properties"] for name, one in resources.items() if one["Type"] == "AWS::CloudWatch::Alarm"}
 
         self.assertEqual("operator@example.com", subscription["Endpoint"])
-        self.assertEqual(10, len(alarms))
+        self.assertEqual(11, len(alarms))
         self.assertTrue(all(alarm["AlarmActions"] == [{"Ref": "Alarms"}] for alarm in alarms.values()))
 
     def test_commands_run_before_the_services_start_with_the_new_image(self):
@@ -173,6 +183,58 @@ class PlatformTest(unittest.TestCase):
         for container in self.containers().values():
             self.assertTrue(container["image"].endswith(":2"))
             self.assertNotIn("Admin__Password", [secret["name"] for secret in container["secrets"]])
+
+
+class ReleaseTest(StackTest):
+    def settings(self, stack, process):
+        definition = self.client("ecs").describe_task_definition(taskDefinition=f"{stack}-{process}")["taskDefinition"]
+        return {variable["name"]: variable["value"] for variable in definition["containerDefinitions"][0]["environment"]}
+
+    def test_a_new_stack_cannot_use_the_secrets_of_another(self):
+        with self.assertRaisesRegex(AssertionError, "The stack productplatform also uses the secret my-"):
+            self.run_script("deploy-ecs", *self.network, "mainHost=a", "adminHost=b", "PlatformSecretArn=own", version="1", STACK="staging")
+
+        self.assertNotIn("staging", [stack["StackName"] for stack in self.client("cloudformation").describe_stacks()["Stacks"]])
+
+    def test_a_successor_keeps_the_parameters_and_the_answers_and_accepts_both_spellings(self):
+        parameters = dict(parameter.split("=") for parameter in self.network)
+        parameters.update(ShopHost="shop.test", AdminHost="admin.test", MainSecretName="m", AdminSecretName="a", PlatformSecretArn="p")
+        # The script reads only the parameters of the earlier stack. These are the names of 0f278ec.
+        template = {"Parameters": {name: {"Type": "String"} for name in parameters}, "Resources": {"Topic": {"Type": "AWS::SNS::Topic"}}}
+        self.client("cloudformation").create_stack(
+            StackName="earlier",
+            TemplateBody=json.dumps(template),
+            Parameters=[{"ParameterKey": name, "ParameterValue": value} for name, value in parameters.items()],
+        )
+
+        with self.assertRaisesRegex(AssertionError, "REPLACES=earlier"):
+            self.run_script("deploy-ecs", version="2", STACK="earlier")
+        self.run_script("deploy-ecs", version="2", STACK="successor", REPLACES="earlier")
+        self.run_script("deploy-ecs", "mainHost=new.test", version="3", STACK="successor")
+
+        settings = self.settings("successor", "admin-api")
+        self.assertEqual("a", settings["SECRET_NAME"])
+        self.assertEqual("https://admin.test", settings["Proxy__PublicAddress"])
+        self.assertEqual("https://new.test", settings["Storefront__Address"])
+        self.assertEqual("false", settings["Api__HiddenProductsNeedToken"])
+
+    def test_unchanged_images_only_get_another_tag(self):
+        registry = self.client("ecr")
+        manifest = json.dumps({"schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json", "layers": []})
+        for process in PROCESSES:
+            registry.create_repository(repositoryName=f"productplatform/{process}")
+            registry.put_image(repositoryName=f"productplatform/{process}", imageManifest=manifest, imageTag="HEAD")
+
+        with tempfile.TemporaryDirectory() as programs:
+            # Replaces 'docker login'.
+            docker = Path(programs, "docker")
+            docker.write_text("#!/bin/sh\ncat >/dev/null\n")
+            docker.chmod(0o755)
+            self.run_script("push-images", version="2", SINCE="HEAD", PATH=f"{programs}:{os.environ['PATH']}", REGISTRY=f"a.dkr.ecr.{REGION}.localhost")
+
+        for process in PROCESSES:
+            images = registry.describe_images(repositoryName=f"productplatform/{process}")["imageDetails"]
+            self.assertEqual([["HEAD", "2"]], [image["imageTags"] for image in images])
 
 
 if __name__ == "__main__":

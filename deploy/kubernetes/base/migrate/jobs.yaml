@@ -2,6 +2,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: main-migrate
+  labels: { app.kubernetes.io/component: migration }
 spec:
   # An interrupted migration can be repeated and continues where it stopped.
   backoffLimit: 3
@@ -32,6 +33,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: admin-migrate
+  labels: { app.kubernetes.io/component: migration }
 spec:
   # An interrupted migration can be repeated and continues where it stopped.
   backoffLimit: 3

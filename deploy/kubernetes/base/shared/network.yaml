@@ -53,9 +53,9 @@ spec:
   podSelector: { matchLabels: { app.kubernetes.io/name: admin-api } }
   policyTypes: [Egress]
   egress:
-    - ports: [{ port: 465 }, { port: 587 }]
+    - ports: [{ port: 465 }, { port: 587 }, { port: 2465 }, { port: 2587 }]
 ---
-# Allows requests from the gateway. Its proxies can run in any namespace with this label.
+# Allows requests from ingress-nginx and from the gateway, whose proxies can run in any namespace with this label.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -65,7 +65,9 @@ spec:
   policyTypes: [Ingress]
   ingress:
     - ports: [{ port: 8080 }]
-      from: [{ namespaceSelector: { matchLabels: { productplatform/gateway: "true" } } }]
+      from:
+        - namespaceSelector: { matchLabels: { productplatform/gateway: "true" } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress-nginx } }
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -2,6 +2,9 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../base, ../../monitoring]
+# Add ../../components/volume or ../../components/bucket for the pictures, and ../../components/ingress for a cluster without the Gateway API.
+components: []
+transformers: [../../hosts]
 namespace: productplatform
 configMapGenerator:
   - name: platform

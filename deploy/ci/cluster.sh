@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# The functions that migrate, deploy and rollback share.
+processes=(admin-api admin-worker main-api main-worker)
+
+fail() { echo "$*" >&2; exit 1; }
+kube() { kubectl --namespace productplatform "$@"; }
+
+# Arguments: kind/name. An unreachable cluster ends the script, because it must not look like an empty one.
+exists() {
+    local found
+    found=$(kube get "$1" --ignore-not-found --output name) || exit 1
+    [ -n "$found" ]
+}
+
+has_api() {
+    local versions
+    versions=$(kubectl api-versions) || exit 1
+    grep -q "^$1/" <<<"$versions"
+}
+
+wait_for_rollout() {
+    local process
+    for process in "${processes[@]}"; do
+        kube rollout status "deployment/$process" --timeout="${ROLLOUT_TIMEOUT:-10m}"
+    done
+}
+
+# All overlays use the same namespace, so one would replace the other. Arguments: the overlay.
+check_environment() {
+    local wanted settings running
+    [ -z "${REPLACE_ENVIRONMENT:-}" ] && exists deployment/admin-api || return 0
+    wanted=$(./render "$1" | sed -n 's/^  ASPNETCORE_ENVIRONMENT: //p')
+    settings=$(kube get deployment/admin-api --output 'jsonpath={..envFrom[*].configMapRef.name}' | grep -o 'platform[^ ]*')
+    running=$(kube get "configmap/$settings" --ignore-not-found --output 'jsonpath={.data.ASPNETCORE_ENVIRONMENT}')
+    [ "${running:-$wanted}" = "$wanted" ] ||
+        fail "This cluster runs $running, and $1 needs a cluster of its own. Check KUBECONFIG. To replace $running, set REPLACE_ENVIRONMENT=1."
+}
+
+# A Secret keeps its values until the operator has read the changed ExternalSecret. They may belong to another environment.
+wait_for_secrets() {
+    local deadline=$((SECONDS + ${SECRETS_TIMEOUT:-120})) outdated
+    has_api external-secrets.io || return 0
+    while true; do
+        # The operator reports "<generation>-<hash>" after it has written the Secret.
+        outdated=$(kube get externalsecrets --output 'jsonpath={range .items[*]}{.metadata.name} {.metadata.generation} {.status.syncedResourceVersion}{"\n"}{end}' |
+            awk '$3 != "" && index($3, $2 "-") != 1 { printf " %s", $1 }')
+        [ -n "$outdated" ] || return 0
+        [ "$SECONDS" -lt "$deadline" ] ||
+            fail "These secrets have outdated values:$outdated. Create the AWS secrets that 'kubectl describe externalsecrets --namespace productplatform' names."
+        sleep 2
+    done
+}

@@ -1,0 +1,181 @@
+"""Installs, upgrades and rolls back the platform with the scripts that an operator uses. Run it with deploy/ci/test-kubernetes."""
+
+import json
+import shutil
+import subprocess
+import tempfile
+import unittest
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+from cluster import Cluster
+
+ROOT = Path(__file__).resolve().parents[3]
+RELEASES = [line for line in (ROOT / "eng/releases.txt").read_text().splitlines() if line and not line.startswith("#")]
+NEEDS_TOKEN = "Api__HiddenProductsNeedToken"
+
+
+def git(*arguments: str) -> bytes:
+    return subprocess.check_output(["git", "-C", ROOT, *arguments])
+
+
+class Installation(Cluster):
+    """A prepared cluster, and a copy of deploy/ that a test can edit."""
+
+    def script(self, name: str, *arguments: str, version: str = "unused", **variables: str) -> str:
+        return self.run(self.folder / "deploy/ci" / name, *arguments, REGISTRY="registry.example", VERSION=version, **variables)
+
+    def edit(self, overlay: str, old: str, new: str) -> None:
+        file = self.folder / "deploy/kubernetes/overlays" / overlay / "kustomization.yaml"
+        assert old in file.read_text()
+        file.write_text(file.read_text().replace(old, new))
+
+    def install_release(self, commit: str, overlay: str) -> None:
+        release = self.folder / commit
+        release.mkdir()
+        subprocess.run(["tar", "-x", "-C", release], input=git("archive", commit, "deploy"), check=True)
+        self.run(release / "deploy/ci/deploy", overlay, REGISTRY="registry.example", VERSION=commit)
+
+    def pods(self) -> dict[str, dict]:
+        return {item["metadata"]["name"]: item["spec"]["template"]["spec"] for item in self.get("deployments")["items"]}
+
+    def versions(self) -> set[str]:
+        return {pod["containers"][0]["image"].split(":")[1] for pod in self.pods().values()}
+
+    def names(self, kind: str) -> list[str]:
+        return [item["metadata"]["name"] for item in self.get(kind)["items"]]
+
+    def settings(self, process: str) -> dict[str, str]:
+        container = self.pods()[process]["containers"][0]
+        maps = {item["metadata"]["name"]: item["data"] for item in self.get("configmaps")["items"]}
+        settings = {}
+        for source in container["envFrom"]:
+            settings |= maps.get(source["configMapRef"]["name"], {})
+        return settings | {variable["name"]: variable["value"] for variable in container.get("env", [])}
+
+    def aws_secrets(self) -> set[str]:
+        return {entry["remoteRef"]["key"] for item in self.get("externalsecrets")["items"] for entry in item["spec"]["data"]}
+
+    def report_synchronized(self, name: str) -> None:
+        """Sets the status like the External Secrets operator after it has written a Secret."""
+        generation = self.get(f"externalsecret/{name}")["metadata"]["generation"]
+        status = json.dumps({"status": {"syncedResourceVersion": f"{generation}-0a1b"}})
+        self.kubectl("patch", f"externalsecret/{name}", "--subresource=status", "--type=merge", "--patch", status)
+
+
+@contextmanager
+def prepare(has_gateway: bool = True) -> Iterator[Installation]:
+    with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
+        for part in ("ci", "kubernetes", "observability"):
+            shutil.copytree(ROOT / "deploy" / part, Path(folder, "deploy", part), ignore=shutil.ignore_patterns("tools"))
+        cluster = Installation(Path(folder), cleanup)
+        cluster.define("rabbitmq.com/v1beta1", "RabbitmqCluster")
+        cluster.define("keda.sh/v1alpha1", "ScaledObject", "TriggerAuthentication")
+        cluster.define("monitoring.coreos.com/v1", "PodMonitor", "PrometheusRule")
+        cluster.define("external-secrets.io/v1", "ExternalSecret")
+        if has_gateway:
+            cluster.define("gateway.networking.k8s.io/v1", "Gateway", "HTTPRoute")
+        cluster.kubectl("create", "namespace", "productplatform")
+        for name in ("admin", "main"):
+            cluster.kubectl("create", "secret", "generic", name)
+        yield cluster
+
+
+class ReleasesTest(unittest.TestCase):
+    def test_a_first_installation_has_its_settings_and_rolls_back_to_what_ran(self) -> None:
+        with prepare() as cluster:
+            cluster.edit("production", "components: [", "components: [../../components/volume")
+            cluster.script("migrate", "production", version="1.4")
+            cluster.script("deploy", "production", version="1.4")
+            with self.assertRaisesRegex(ChildProcessError, "not run an earlier version"):
+                cluster.script("rollback")
+            cluster.script("deploy", "production", version="1.5")
+
+            self.assertEqual("true", cluster.settings("admin-api")[NEEDS_TOKEN])
+            self.assertEqual("https://admin.example", cluster.settings("admin-api")["Proxy__PublicAddress"])
+            self.assertEqual("https://shop.example", cluster.settings("main-api")["Proxy__PublicAddress"])
+            self.assertEqual({"request": "300s"}, cluster.get("httproute/admin-api")["spec"]["rules"][0]["timeouts"])
+            self.assertEqual("efs-sc", cluster.get("pvc/pictures")["spec"]["storageClassName"])
+
+            with self.subTest("after a restart, and repeated"):
+                cluster.kubectl("rollout", "restart", "deployment/admin-api")
+                for _ in range(2):
+                    cluster.script("rollback")
+                    self.assertEqual({"1.4"}, cluster.versions())
+            with self.subTest("to a named version"):
+                cluster.script("rollback", "1.5")
+                self.assertEqual({"1.5"}, cluster.versions())
+            with self.subTest("after a deployment that applied nothing"):
+                self.assertRaises(ChildProcessError, cluster.script, "deploy", "misspelled", version="1.6")
+                cluster.script("rollback")
+                self.assertEqual({"1.5"}, cluster.versions())
+            with self.subTest("after two deployments that didn't start"):
+                for _ in range(2):
+                    self.assertRaises(ChildProcessError, cluster.script, "deploy", "production", version="broken", ROLLOUT_TIMEOUT="1s")
+                self.assertEqual({"broken"}, cluster.versions())
+                cluster.script("rollback")
+                self.assertEqual({"1.5"}, cluster.versions())
+
+    def test_a_bucket_needs_no_volume_and_an_ingress_no_gateway(self) -> None:
+        with prepare(has_gateway=False) as cluster:
+            cluster.edit("production", "literals: [", "literals: [Pictures__Bucket=pictures, ")
+            self.assertNotIn("persistentvolumeclaim", cluster.script("render", "production").lower())
+
+            cluster.edit("production", "components: [", "components: [../../components/bucket, ../../components/ingress")
+            cluster.script("deploy", "production", version="1")
+
+            self.assertEqual([], cluster.names("pvc"))
+            for pod in cluster.pods().values():
+                self.assertEqual(["/secrets", "/tmp"], [mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]])
+            self.assertEqual("/secrets", cluster.settings("admin-api")["Secrets__Directory"])
+            self.assertEqual(["shop.example", "admin.example"], [rule["host"] for rule in cluster.get("ingress/productplatform")["spec"]["rules"]])
+
+    def test_each_release_is_upgraded_and_rolled_back(self) -> None:
+        for commit in RELEASES:
+            files = git("ls-tree", "--name-only", commit, "deploy/kubernetes/base/")
+            if not files:
+                continue
+            has_gateway = b"gateway.yaml" in files
+            with self.subTest(commit), prepare(has_gateway) as cluster:
+                cluster.install_release(commit, "production")
+                pods = cluster.pods()
+                secrets = cluster.aws_secrets()
+                needs_token = cluster.settings("admin-api").get(NEEDS_TOKEN)
+                admitted = cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"]
+
+                cluster.script("migrate", "production", version="new")
+                for source in admitted:
+                    self.assertIn(source, cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"])
+
+                cluster.script("deploy", "production", version="new")
+                self.assertEqual({"new"}, cluster.versions())
+                self.assertEqual(secrets, cluster.aws_secrets())
+                self.assertEqual(needs_token, cluster.settings("admin-api").get(NEEDS_TOKEN))
+                self.assertEqual(["admin-worker"], cluster.names("scaledobjects"))
+                self.assertEqual(["productplatform"], cluster.names("gateways" if has_gateway else "ingresses"))
+
+                cluster.script("rollback")
+                self.assertEqual(pods, cluster.pods())
+
+    def test_staging_shares_neither_secrets_nor_the_cluster_with_production(self) -> None:
+        with prepare() as cluster:
+            # The staging of this release has the secret names of production.
+            cluster.install_release("c5994f5", "staging")
+            cluster.report_synchronized("admin")
+            own_secrets = {f"staging/{name}" for name in cluster.aws_secrets()}
+
+            with self.assertRaisesRegex(ChildProcessError, "outdated values: admin"):
+                cluster.script("migrate", "staging", SECRETS_TIMEOUT="5")
+            self.assertEqual([], cluster.names("jobs"))
+
+            cluster.report_synchronized("admin")
+            for script in ("migrate", "deploy"):
+                cluster.script(script, "staging", version="new")
+                with self.assertRaisesRegex(ChildProcessError, "This cluster runs Staging"):
+                    cluster.script(script, "production")
+                self.assertEqual(own_secrets, cluster.aws_secrets())
+
+
+if __name__ == "__main__":
+    unittest.main()
