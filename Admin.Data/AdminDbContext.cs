@@ -31,6 +31,19 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<StoredPicture> Pictures => Set<StoredPicture>();
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
+    /// <summary>Saves all changes, and ends the links of the accounts that they affect.</summary>
+    public override async Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default)
+    {
+        if (!ChangeTracker.Entries().Any(AccountStates.IsAffectedBy))
+            return await base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
+
+        // This change must not revive a link that another program's change has ended, or miss a link without a hash.
+        await this.EndOutdatedLinksAsync(cancellationToken);
+        var written = await base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
+        await this.EndOutdatedLinksAsync(cancellationToken);
+        return written;
+    }
+
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.AddMessaging();

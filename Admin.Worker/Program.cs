@@ -1,3 +1,4 @@
+using Admin.Data.Auth;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
@@ -65,6 +66,8 @@ internal sealed class AdminWorker : IWorker
     {
         if (services.GetRequiredService<IHostEnvironment>().IsDevelopment())
             await services.GetRequiredService<DemoData>().SeedEmptyAsync(cancellationToken);
+        // Binds the links of earlier versions to the current state of their accounts.
+        await services.GetRequiredService<AdminDbContext>().EndOutdatedLinksAsync(cancellationToken);
         await ActivatorUtilities.CreateInstance<FirstSuperuser>(services).ApplyAsync(cancellationToken);
     }
 }

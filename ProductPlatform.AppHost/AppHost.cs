@@ -10,8 +10,7 @@ try
 {
     builder = HostSettings.CreateBuilder(args);
     ports = await Ports.ChooseAsync(builder);
-    // Adds MySQL with maindb and admindb, and RabbitMQ. They are containers, native programs or external servers (configuration key
-    // Servers).
+    // Adds MySQL with maindb and admindb, and RabbitMQ, as containers, native programs or external servers (setting Servers).
     servers = await DataSet.AddServersAsync(builder, ports);
 }
 catch (DistributedApplicationException exception)
@@ -29,6 +28,7 @@ var adminMigrate = builder
     .WithArgs("migrate")
     .WithEnvironment("Admin__Password", adminPassword)
     .WithSignInLink()
+    .WithNewInstallationCheck(servers.AdminDb.Resource)
     .WithReference(servers.AdminDb)
     .WaitFor(servers.AdminDb);
 
@@ -87,7 +87,7 @@ var mainApi = builder
     .WithReference(adminApi)
     .WaitForCompletion(mainMigrate);
 
-adminApi.WithReference(mainWorker).WithStorefront(mainApi);
+adminApi.WithReference(mainWorker).WithHiddenProductAccess().WithStorefront(mainApi);
 builder.AddFastReadiness();
 builder.AddStartupReport(shop: mainApi, dashboard: adminApi);
 builder.AddOrderedStop();

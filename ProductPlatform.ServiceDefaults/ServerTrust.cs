@@ -12,7 +12,8 @@ namespace ProductPlatform.ServiceDefaults;
 /// <param name="setting">The setting with the path of the CA file, for the exception message.</param>
 /// <param name="caFile">A PEM file with trusted CAs. They replace the CAs that this machine trusts.</param>
 /// <param name="anyName">Whether to accept certificates that were issued for another name.</param>
-public sealed class ServerTrust(string setting, string? caFile, bool anyName = false)
+/// <param name="recordsExpiry">Whether <see cref="CertificateExpiry"/> reports the certificate.</param>
+public sealed class ServerTrust(string setting, string? caFile, bool anyName = false, bool recordsExpiry = true)
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
@@ -27,7 +28,8 @@ public sealed class ServerTrust(string setting, string? caFile, bool anyName = f
         // Throw an exception instead of returning false, so that the caller gets the reason.
         if (problem is not null)
             throw new AuthenticationException($"The TLS certificate of {host} is not valid: {problem}.");
-        CertificateExpiry.Record(setting, (X509Certificate2)certificate!);
+        if (recordsExpiry)
+            CertificateExpiry.Record(setting, (X509Certificate2)certificate!);
         return true;
     }
 

@@ -10,6 +10,9 @@ internal static class TelemetryExtensions
 {
     private static readonly string[] ProbePaths = ["/alive", "/health", "/metrics", "/ready"];
 
+    /// <summary>The key of an account's link, and the authorization code of an OpenID Connect provider.</summary>
+    private static readonly string[] CredentialArguments = ["key", "code"];
+
     /// <summary>The maximum number of time series of an instrument. The SDK allocates memory for all of them.</summary>
     private const int MaxSeries = 400;
 
@@ -49,8 +52,10 @@ internal static class TelemetryExtensions
                 tracing
                     .SetSampler(new ParentBasedSampler(new BackgroundSampler(builder.CreateSampler())))
                     .AddAspNetCoreInstrumentation(options =>
-                        options.Filter = context => IsWorthTracing(context) && reads?.IsTraced(context) != false
-                    )
+                    {
+                        options.Filter = context => IsWorthTracing(context) && reads?.IsTraced(context) != false;
+                        options.EnrichWithHttpRequest = RedactCredentials;
+                    })
                     .AddHttpClientInstrumentation()
                     .AddSource("ProductPlatform.*")
             )
@@ -75,6 +80,18 @@ internal static class TelemetryExtensions
         }
 
         return new AlwaysOnSampler();
+    }
+
+    /// <summary>Redacts queries with credentials also where the SDK's redaction is turned off, as under the AppHost.</summary>
+    private static void RedactCredentials(Activity activity, HttpRequest request)
+    {
+        if (CredentialArguments.Any(request.Query.ContainsKey))
+        {
+            activity.SetTag(
+                "url.query",
+                QueryString.Create(request.Query.Keys.ToDictionary(name => name, string? (_) => "Redacted")).Value
+            );
+        }
     }
 
     /// <summary>Excludes probes and files, which are so frequent that their traces would hide the others.</summary>

@@ -32,8 +32,7 @@ internal static class DashboardExtensions
         builder.Services.AddSingleton<DeadLetterLists>();
         builder.Services.AddScoped<Replays>();
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
-        builder.AddSettings<SmtpOptions>(SmtpOptions.SectionName);
-        builder.Services.AddSingleton<Mailer>();
+        builder.AddMail();
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();
@@ -51,7 +50,14 @@ internal static class DashboardExtensions
                 pages.UseOwnCookies(
                     "admin",
                     Addresses.Root,
-                    [SessionCookie.Name, DeviceCookie.Name, OwnCookies.Antiforgery, FlashCookie, .. Preference.Cookies]
+                    [
+                        SessionCookie.Name,
+                        DeviceCookie.Name,
+                        ProviderPrompt.Cookie,
+                        OwnCookies.Antiforgery,
+                        FlashCookie,
+                        .. Preference.Cookies,
+                    ]
                 );
                 pages.Use(
                     async (context, next) =>

@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Access;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Rest.Products;
@@ -15,7 +16,8 @@ internal sealed class IndexModel(
     LikesOverTime likes,
     HealthCheckService checks,
     QueueDepth depth,
-    SampleRemoval samples
+    SampleRemoval samples,
+    AccessWarnings warnings
 ) : PageModel
 {
     private const int RecentCount = 10;
@@ -33,6 +35,8 @@ internal sealed class IndexModel(
 
     /// <summary>Whether sample data exists and the user is allowed to remove it.</summary>
     internal bool OffersSampleRemoval { get; private set; }
+
+    internal IReadOnlyList<string> Warnings { get; private set; } = [];
 
     /// <summary>Null without permission for dead letters.</summary>
     internal HealthReport? Health { get; private set; }
@@ -71,6 +75,7 @@ internal sealed class IndexModel(
             Request.Cookies[Preference.PasswordNoticeCookie] is null && await db.HasInitialPasswordAsync(User.Id(), cancellationToken);
         if (User.Can(Permissions.DeleteProducts) && User.Can(Permissions.DeleteUsers))
             OffersSampleRemoval = !(await samples.FindAsync(cancellationToken)).IsEmpty;
+        Warnings = await warnings.FindAsync(User, cancellationToken);
         if (SeesSystem)
         {
             Health = await checks.CheckHealthAsync(cancellationToken);

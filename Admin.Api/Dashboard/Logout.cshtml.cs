@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace Admin.Api.Dashboard;
 
 /// <summary>Signs out with a form only, so that a link or picture of another site can't do it.</summary>
-internal sealed class LogoutModel(AdminDbContext db, Sessions sessions, AuditLog audit) : PageModel
+internal sealed class LogoutModel(AdminDbContext db, Sessions sessions, AuditLog audit, IOptions<ProviderOptions> provider) : PageModel
 {
     public StatusCodeResult OnGet() => StatusCode(StatusCodes.Status405MethodNotAllowed);
 
@@ -21,6 +21,8 @@ internal sealed class LogoutModel(AdminDbContext db, Sessions sessions, AuditLog
             CancellationToken.None
         );
         await HttpContext.SignOutAsync(DashboardAccess.Scheme);
+        if (provider.Value.IsConfigured)
+            ProviderPrompt.Require(HttpContext);
         TempData.Add(Flash.Done(T("You are signed out.")));
         return RedirectToPage("/Login");
     }

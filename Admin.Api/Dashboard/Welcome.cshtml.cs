@@ -52,16 +52,17 @@ internal sealed class WelcomeModel(
 
         var hash = await passwords.HashAsync(New.Password!, cancellationToken);
         User user = null!;
-        var used = true;
         var result = await accounts.ApplyAsync(
             async () =>
             {
+                // If the password is refused, the rollback restores the link.
+                if (!await links.UseAsync(Link, cancellationToken))
+                    return IdentityResult.Failed();
+
                 user = await db.Users.SingleAsync(found => found.Id == Link.UserId, cancellationToken);
                 audit.Add(AuditKind.PasswordChanged, user.Label, ClientAddress.From(HttpContext), $"user {user.Label}", "with a link");
                 await sessions.EndAllAsync(user.Id, cancellationToken);
-                var changed = await accounts.SetPasswordAsync(user, New.Password!, hash);
-                used = changed.Succeeded && await links.UseAsync(Link, cancellationToken);
-                return used || !changed.Succeeded ? changed : Microsoft.AspNetCore.Identity.IdentityResult.Failed();
+                return await accounts.SetPasswordAsync(user, New.Password!, hash);
             },
             cancellationToken
         );

@@ -1,85 +1,109 @@
-using System.Net.Sockets;
-using MailKit;
 using MailKit.Net.Smtp;
-using MailKit.Security;
 using MimeKit;
 
 namespace Admin.Api.Mail;
 
-internal sealed partial class Mailer(IOptions<SmtpOptions> options, ILogger<Mailer> logger)
+internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider time, ILogger<Mailer> logger)
 {
-    private const int ImplicitTlsPort = 465;
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+    /// <summary>The time for a mail, including its second attempt.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    private volatile MailFailure? _serverFailure;
 
     internal bool IsConfigured => options.Value.IsConfigured;
 
-    /// <returns>The reason why it failed, for users; null if the server has accepted the mail.</returns>
-    internal async Task<string?> TrySendAsync(User user, string subject, string text)
+    /// <summary>The outcome of the last mail or check; null if the server works.</summary>
+    internal MailFailure? ServerFailure => _serverFailure;
+
+    /// <returns>Why it failed; null if the server has accepted the mail.</returns>
+    internal async Task<MailFailure?> TrySendAsync(User user, string subject, string text)
     {
-        using var timeout = new CancellationTokenSource(Timeout);
-        using var client = new SmtpClient();
-        try
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        var failure = await TryAsync(SendAsync, user.Email!, timeout.Token);
+        if (failure is { Fault: MailFault.Deferred })
         {
-            using var message = new MimeMessage
-            {
-                From = { MailboxAddress.Parse(options.Value.From!) },
-                To = { new MailboxAddress(user.Name, user.Email!) },
-                Subject = subject,
-                Body = new TextPart { Text = text },
-            };
-            // Asks out-of-office assistants not to reply (RFC 3834).
-            message.Headers.Add(HeaderId.AutoSubmitted, "auto-generated");
-            await SendAsync(client, message, timeout.Token);
-            return null;
+            await Task.Delay(RetryDelay, time, CancellationToken.None);
+            failure = await TryAsync(SendAsync, user.Email!, timeout.Token);
         }
-        catch (Exception exception) when (Explain(exception, client.IsConnected, user.Email!) is { } reason)
+
+        _serverFailure = failure is { Fault: MailFault.Recipient } ? null : failure;
+        return failure;
+
+        async Task SendAsync(SmtpClient client)
         {
-            Log.NotSent(logger, options.Value.Host!, options.Value.Port, exception.GetBaseException().Message);
-            return reason;
+            using var message = CreateMessage(user, subject, text);
+            await client.SendAsync(message, timeout.Token);
         }
     }
 
-    private async Task SendAsync(SmtpClient client, MimeMessage message, CancellationToken cancellationToken)
+    /// <summary>Connects and signs in without sending a mail, and updates <see cref="ServerFailure"/>.</summary>
+    internal async Task CheckAsync()
+    {
+        // Only a mail can show that the server accepts mail again.
+        var previous = _serverFailure;
+        if (previous is { Fault: MailFault.Refused })
+            return;
+
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        var failure = await TryAsync(_ => Task.CompletedTask, recipient: "", timeout.Token);
+        // The outcome of a mail that was sent meanwhile takes precedence.
+        Interlocked.CompareExchange(ref _serverFailure, failure, previous);
+    }
+
+    private MimeMessage CreateMessage(User user, string subject, string text) =>
+        new()
+        {
+            From = { MailboxAddress.Parse(options.Value.From!) },
+            To = { new MailboxAddress(user.Name, user.Email!) },
+            Subject = subject,
+            Body = new TextPart { Text = text },
+            // Asks out-of-office assistants not to reply (RFC 3834).
+            Headers = { { HeaderId.AutoSubmitted, "auto-generated" } },
+        };
+
+    private async Task<MailFailure?> TryAsync(Func<SmtpClient, Task> use, string recipient, CancellationToken deadline)
+    {
+        using var client = new SmtpClient();
+        try
+        {
+            await ConnectAsync(client, deadline);
+            await use(client);
+            await client.DisconnectAsync(quit: true, deadline);
+            return null;
+        }
+        catch (Exception exception)
+        {
+            // Catch everything: after any failure, the caller must show or delete the link.
+            var cause = deadline.IsCancellationRequested
+                ? new TimeoutException($"No response within {Timeout.Seconds} seconds. Check Smtp:Host, Smtp:Port and Smtp:TlsMode.")
+                : exception;
+            var failure = MailFailure.From(cause, client.IsConnected, recipient);
+            var origin = cause.GetBaseException();
+            var message = origin is SmtpCommandException reply ? $"{reply.StatusCode:D} {reply.Message}" : origin.Message;
+            Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, message);
+            return failure;
+        }
+    }
+
+    private async Task ConnectAsync(SmtpClient client, CancellationToken cancellationToken)
     {
         var server = options.Value;
         // Like HttpClient, don't ask the CA whether it has revoked the certificate. Many networks don't allow it.
         client.CheckCertificateRevocation = false;
         client.ServerCertificateValidationCallback = new ServerTrust(
             $"{SmtpOptions.SectionName}:{nameof(SmtpOptions.CaFile)}",
-            string.IsNullOrWhiteSpace(server.CaFile) ? null : server.CaFile
+            string.IsNullOrWhiteSpace(server.CaFile) ? null : server.CaFile,
+            recordsExpiry: false
         ).Verify;
-        var security =
-            !server.Tls ? SecureSocketOptions.None
-            : server.Port == ImplicitTlsPort ? SecureSocketOptions.SslOnConnect
-            : SecureSocketOptions.StartTls;
-        await client.ConnectAsync(server.Host!, server.Port, security, cancellationToken);
+        await client.ConnectAsync(server.Host!, server.Port, server.Security, cancellationToken);
         if (!string.IsNullOrEmpty(server.User))
             await client.AuthenticateAsync(server.User, server.Password ?? "", cancellationToken);
-        await client.SendAsync(message, cancellationToken);
-        await client.DisconnectAsync(quit: true, cancellationToken);
     }
-
-    private static string? Explain(Exception exception, bool isConnected, string address) =>
-        exception switch
-        {
-            AuthenticationException => T("The mail server did not accept the password of the dashboard."),
-            NotSupportedException when isConnected => T("The mail server doesn't support sign-in. Remove Smtp:User."),
-            // The server doesn't offer STARTTLS, or its certificate isn't valid.
-            NotSupportedException or SslHandshakeException => T("There is no secure connection to the mail server."),
-            ParseException or SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted } => T(
-                "The mail server did not accept the address {0}.",
-                address
-            ),
-            SmtpCommandException refusal => T("The mail server answered: {0}", refusal.Message),
-            SocketException or IOException or ProtocolException or OperationCanceledException or TimeoutException => T(
-                "The mail server is not responding."
-            ),
-            _ => null,
-        };
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The mail server {Host}:{Port} did not send a mail: {Message}")]
-        internal static partial void NotSent(ILogger logger, string host, int port, string message);
+        [LoggerMessage(LogLevel.Warning, "The mail server {Host}:{Port} failed ({Fault}): {Message}")]
+        internal static partial void Failed(ILogger logger, string host, int port, MailFault fault, string message);
     }
 }

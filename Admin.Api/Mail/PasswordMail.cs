@@ -5,7 +5,7 @@ internal static class PasswordMail
 {
     /// <summary>Sends a link that an administrator has created.</summary>
     /// <inheritdoc cref="Mailer.TrySendAsync" path="/returns"/>
-    internal static Task<string?> TrySendInvitationAsync(this Mailer mailer, User user, string link) =>
+    internal static Task<MailFailure?> TrySendInvitationAsync(this Mailer mailer, User user, string link) =>
         mailer.TrySendAsync(
             user,
             user.PasswordHash is null
@@ -16,7 +16,7 @@ internal static class PasswordMail
 
     /// <summary>Sends a link that somebody has asked for on the sign-in page.</summary>
     /// <inheritdoc cref="Mailer.TrySendAsync" path="/returns"/>
-    internal static Task<string?> TrySendForgottenAsync(this Mailer mailer, User user, string link) =>
+    internal static Task<MailFailure?> TrySendForgottenAsync(this Mailer mailer, User user, string link) =>
         mailer.TrySendAsync(
             user,
             T("Your new password for the ProductPlatform dashboard"),

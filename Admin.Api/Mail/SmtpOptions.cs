@@ -1,7 +1,18 @@
 using System.ComponentModel.DataAnnotations;
+using MailKit.Security;
 using MimeKit;
 
 namespace Admin.Api.Mail;
+
+internal enum SmtpTlsMode
+{
+    /// <summary><see cref="Implicit"/> on the ports 465 and 2465, otherwise <see cref="StartTls"/>.</summary>
+    Auto,
+    StartTls,
+
+    /// <summary>TLS from the first byte.</summary>
+    Implicit,
+}
 
 /// <summary>The mail server. Without <see cref="Host"/>, the dashboard sends no mail.</summary>
 internal sealed class SmtpOptions : IValidatableObject
@@ -10,12 +21,13 @@ internal sealed class SmtpOptions : IValidatableObject
 
     public string? Host { get; set; }
 
-    /// <summary>The port. 465 has TLS from the first byte; other ports start it with STARTTLS.</summary>
     [Range(1, 65535)]
     public int Port { get; set; } = 587;
 
     /// <summary>Whether the connection must be encrypted.</summary>
     public bool Tls { get; set; } = true;
+
+    public SmtpTlsMode? TlsMode { get; set; }
 
     /// <summary>A PEM file with the CA of the mail server. It replaces the CAs that this machine trusts.</summary>
     public string? CaFile { get; set; }
@@ -26,6 +38,15 @@ internal sealed class SmtpOptions : IValidatableObject
     public string? From { get; set; }
 
     internal bool IsConfigured => !string.IsNullOrWhiteSpace(Host);
+
+    internal SecureSocketOptions Security =>
+        TlsMode switch
+        {
+            _ when !Tls => SecureSocketOptions.None,
+            SmtpTlsMode.Implicit => SecureSocketOptions.SslOnConnect,
+            SmtpTlsMode.StartTls => SecureSocketOptions.StartTls,
+            _ => Port is 465 or 2465 ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls,
+        };
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {

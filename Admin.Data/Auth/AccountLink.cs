@@ -20,4 +20,10 @@ public sealed class AccountLink
     public int UserId { get; init; }
     public User? User { get; init; }
     public DateTime ExpiresAt { get; init; }
+
+    /// <summary>The hash of the account's state for which the link is valid; null if an earlier version has created the link.</summary>
+    public byte[]? AccountHash { get; init; }
+
+    /// <summary>The only environment in which a sign-in link works; null means Development.</summary>
+    public string? Environment { get; init; }
 }

@@ -1,10 +1,11 @@
 using System.Buffers.Text;
 using System.Text;
+using Admin.Data.Audit;
 
 namespace Admin.Data.Auth;
 
 /// <summary>Creates and uses links that work once. Only a hash of the key is stored, so a copy of the table can't be used.</summary>
-public sealed class AccountLinks(AdminDbContext db, TimeProvider time)
+public sealed class AccountLinks(AdminDbContext db, AuditLog audit, IHostEnvironment environment, TimeProvider time)
 {
     /// <summary>How long an invitation is valid.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(7);
@@ -18,12 +19,17 @@ public sealed class AccountLinks(AdminDbContext db, TimeProvider time)
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
     /// <summary>Creates a link with which the user chooses a password, and returns its key. Earlier links of the user stop working.</summary>
-    public async Task<string> CreateAsync(int userId, CancellationToken cancellationToken)
-    {
-        var key = NewKey();
-        await StoreAsync(userId, AccountLinkKind.NewPassword, key, cancellationToken);
-        return key;
-    }
+    /// <param name="address">The IP address of the actor, for the audit log.</param>
+    public Task<string> CreateAsync(User user, string actor, string? address, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                await db.AccountLinks.Where(link => link.UserId == user.Id).ExecuteDeleteAsync(token);
+                audit.Add(AuditKind.UserChanged, actor, address, $"user {user.Label}", "link for a new password created");
+                return await SaveAsync(user.Id, AccountLinkKind.NewPassword, NewKey(), Lifetime, token);
+            },
+            cancellationToken
+        );
 
     /// <summary>Whether a user can get another link for a forgotten password. The limit protects the mailbox.</summary>
     public async Task<bool> CanRequestAsync(int userId, CancellationToken cancellationToken)
@@ -36,12 +42,11 @@ public sealed class AccountLinks(AdminDbContext db, TimeProvider time)
     }
 
     /// <summary>Creates a link for a forgotten password. Earlier links keep working, because anybody can ask for a link.</summary>
-    public async Task<string> RequestAsync(int userId, CancellationToken cancellationToken)
+    public Task<string> RequestAsync(User user, string address, CancellationToken cancellationToken)
     {
-        var key = NewKey();
-        db.AccountLinks.Add(Create(userId, AccountLinkKind.NewPassword, key, RequestedLifetime));
-        await db.SaveChangesAsync(cancellationToken);
-        return key;
+        // Anybody can request a link, so the user isn't the actor.
+        audit.Add(AuditKind.UserChanged, "sign-in page", address, $"user {user.Label}", "link for a forgotten password created");
+        return SaveAsync(user.Id, AccountLinkKind.NewPassword, NewKey(), RequestedLifetime, cancellationToken);
     }
 
     public Task DeleteAsync(string key, CancellationToken cancellationToken)
@@ -50,29 +55,34 @@ public sealed class AccountLinks(AdminDbContext db, TimeProvider time)
         return db.AccountLinks.Where(link => link.Hash == hash).ExecuteDeleteAsync(cancellationToken);
     }
 
-    /// <summary>Stores a link whose key the caller has created. It replaces the earlier links of the user.</summary>
-    public Task StoreAsync(int userId, AccountLinkKind kind, string key, CancellationToken cancellationToken) =>
+    /// <summary>Stores a link that signs the user in, in this environment only. It replaces all earlier sign-in links.</summary>
+    public Task StoreSignInAsync(User user, string key, string actor, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
-                await db.AccountLinks.Where(link => link.UserId == userId).ExecuteDeleteAsync(token);
-                db.AccountLinks.Add(Create(userId, kind, key, Lifetime));
-                return await db.SaveChangesAsync(token);
+                await db.AccountLinks.Where(link => link.Kind == AccountLinkKind.SignIn).ExecuteDeleteAsync(token);
+                audit.Add(AuditKind.UserChanged, actor, null, $"user {user.Label}", "sign-in link created");
+                return await SaveAsync(user.Id, AccountLinkKind.SignIn, key, Lifetime, token);
             },
             cancellationToken
         );
 
-    /// <summary>Returns the link with its user; null if it has been used or has expired, or if the user can't sign in.</summary>
-    public Task<AccountLink?> FindAsync(string key, CancellationToken cancellationToken)
+    /// <summary>Returns the link with its user; null if it has been used or has expired, or if its account has changed.</summary>
+    public async Task<AccountLink?> FindAsync(string key, CancellationToken cancellationToken)
     {
         var (hash, now) = (ComputeHash(key), Now);
-        return db
+        var found = await db
             .AccountLinks.AsNoTracking()
             .Include(link => link.User)
             .SingleOrDefaultAsync(
                 link => link.Hash == hash && link.ExpiresAt > now && link.User!.IsActive && link.User.IsStaff,
                 cancellationToken
             );
+        if (found is null || !WorksInThisEnvironment(found))
+            return null;
+
+        var current = await AccountStates.ReadHashAsync(db, found.UserId, cancellationToken);
+        return found.AccountHash is null || found.AccountHash.SequenceEqual(current) ? found : null;
     }
 
     /// <summary>Makes a link and the others of its user invalid. Returns false if another request has used it first.</summary>
@@ -85,14 +95,31 @@ public sealed class AccountLinks(AdminDbContext db, TimeProvider time)
         return true;
     }
 
-    private AccountLink Create(int userId, AccountLinkKind kind, string key, TimeSpan lifetime) =>
-        new()
+    private bool WorksInThisEnvironment(AccountLink link) =>
+        link.Kind != AccountLinkKind.SignIn || environment.IsEnvironment(link.Environment ?? Environments.Development);
+
+    /// <summary>Saves a link together with the added audit entry, and returns the key.</summary>
+    private async Task<string> SaveAsync(
+        int userId,
+        AccountLinkKind kind,
+        string key,
+        TimeSpan lifetime,
+        CancellationToken cancellationToken
+    )
+    {
+        var link = new AccountLink
         {
             Hash = ComputeHash(key),
             Kind = kind,
             UserId = userId,
             ExpiresAt = Now + lifetime,
+            AccountHash = await AccountStates.ReadHashAsync(db, userId, cancellationToken),
+            Environment = environment.EnvironmentName,
         };
+        db.AccountLinks.Add(link);
+        await db.SaveChangesAsync(cancellationToken);
+        return key;
+    }
 
     private static string NewKey() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(32));
 

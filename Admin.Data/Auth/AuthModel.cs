@@ -35,6 +35,8 @@ internal sealed class AuthModel
     {
         link.ToTable("account_links");
         link.Property(l => l.Hash).HasColumnType("binary(32)");
+        link.Property(l => l.AccountHash).HasColumnType("binary(32)");
+        link.Property(l => l.Environment).HasMaxLength(100);
         link.Property(l => l.Kind).HasConversion<string>().HasMaxLength(20);
         link.HasIndex(l => l.Hash).IsUnique().HasDatabaseName("ux_account_links_hash");
         link.HasIndex(l => l.ExpiresAt).HasDatabaseName("ix_account_links_expires_at");

@@ -2,6 +2,8 @@ namespace Admin.Data.Users;
 
 internal sealed class UserModel : IEntityTypeConfiguration<User>
 {
+    internal const string Memberships = "user_groups";
+
     public void Configure(EntityTypeBuilder<User> user)
     {
         user.ToTable("users");
@@ -35,7 +37,7 @@ internal sealed class UserModel : IEntityTypeConfiguration<User>
         user.HasMany(u => u.Groups)
             .WithMany(g => g.Users)
             .UsingEntity(
-                "user_groups",
+                Memberships,
                 right => right.HasOne(typeof(Group)).WithMany().HasForeignKey("group_id").HasConstraintName("fk_user_groups_group"),
                 left => left.HasOne(typeof(User)).WithMany().HasForeignKey("user_id").HasConstraintName("fk_user_groups_user"),
                 join => join.HasKey("user_id", "group_id")

@@ -47,7 +47,7 @@ internal sealed partial class FirstSuperuser(
             .ThenBy(user => user.Id)
             .FirstOrDefaultAsync(cancellationToken);
         if (superuser is not null)
-            await links.StoreAsync(superuser.Id, AccountLinkKind.SignIn, key, cancellationToken);
+            await links.StoreSignInAsync(superuser, key, CommandTrail.Actor, cancellationToken);
     }
 
     private async Task ApplyPasswordAsync(CancellationToken cancellationToken)

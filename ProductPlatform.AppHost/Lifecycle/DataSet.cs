@@ -9,6 +9,10 @@ internal static class DataSet
     private const string Development = "development";
     private const string Production = "production";
     private const string DirectoryKey = "DataDirectory";
+    private const string FolderKey = "AppHost:DataSetFolder";
+
+    /// <summary>Returns the folder for the files of the selected data set, with any kind of servers.</summary>
+    public static string FindFolder(IDistributedApplicationBuilder builder) => builder.Configuration[FolderKey] ?? DataFolder.Find(builder);
 
     /// <summary>Adds the servers with the folder or the volumes of the selected data set.</summary>
     /// <exception cref="DistributedApplicationException">The servers can't be used. The message says what to do.</exception>
@@ -38,6 +42,7 @@ internal static class DataSet
     {
         var folder = Path.Combine(DataFolder.Find(builder), Production);
         builder.UsePictureFolder(folder);
+        builder.Configuration[FolderKey] = folder;
         builder.Configuration[DirectoryKey] = folder;
         var source = await ServerSource.ChooseAsync(builder, ["maindb", "admindb", "messaging"]);
         builder.Configuration["Servers"] = source;

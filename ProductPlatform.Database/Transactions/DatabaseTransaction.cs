@@ -42,6 +42,9 @@ public static class DatabaseTransaction
         TransactionOptions? options = null
     )
     {
+        if (db.ChangeTracker.HasChanges())
+            throw new InvalidOperationException("The context has unsaved changes, which would be lost. Make them inside the transaction.");
+
         options ??= TransactionOptions.Default;
         var strategy = options.Retry ? db.Database.CreateExecutionStrategy() : new SingleAttempt(db);
         return strategy.ExecuteAsync(

@@ -34,6 +34,7 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
             using var staff = new Visitor(_admin);
             using var shopper = new Visitor(_shop);
             Assert.Equal("[]", await staff.ReadAsync("/api/products"));
+            Assert.Equal(401, await staff.StatusAsync("/api/products?visible=false"));
             Assert.Equal(302, await staff.StatusAsync(SignInLink().Match(first.Output).Value));
             await AssertAssetsAsync(staff, "/admin");
             await AssertAssetsAsync(shopper, "/");
@@ -44,6 +45,8 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
             password = (string)JsonNode.Parse(await File.ReadAllTextAsync(secrets))!["Parameters:admin-password"]!;
         }
 
+        // The data of an earlier version lacks this file.
+        File.Delete(Path.Combine(_folder, "data", "hidden-products-need-token"));
         await using var second = Start(new() { ["ASPNETCORE_ENVIRONMENT"] = "Production" });
         await second.WaitUntilReadyAsync();
 
@@ -52,6 +55,8 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
         Assert.Equal("/admin", await returning.SignInAsync("admin", password));
         Assert.Contains("Kettle", await returning.ReadAsync("/admin/products"), StringComparison.Ordinal);
         Assert.Equal(401, await returning.PostStatusAsync("/api/products"));
+        Assert.Equal(200, await returning.StatusAsync("/api/products?visible=false"));
+        Assert.Contains("Anybody can read hidden products", await returning.ReadAsync("/admin"), StringComparison.Ordinal);
         Assert.Equal(0, _aws.Reads);
     }
 

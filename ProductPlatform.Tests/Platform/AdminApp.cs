@@ -7,6 +7,9 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Platform;
@@ -58,6 +61,20 @@ public sealed class AdminApp : WebApplicationFactory<AdminApiMarker>
     /// <summary>Creates a visitor with new or shared cookies.</summary>
     public Visitor NewVisitor(User? user = null, CookieContainer? cookies = null, string? from = null) =>
         new(ClientOptions.BaseAddress, Certificate, user, cookies, from);
+
+    /// <summary>Collects the log from now on.</summary>
+    internal FakeLogCollector CollectLog()
+    {
+        var log = new FakeLogCollector();
+        Services.GetRequiredService<ILoggerFactory>().AddProvider(new FakeLoggerProvider(log));
+        return log;
+    }
+
+    internal Task WaitForHealthAsync(string check, HealthStatus status) =>
+        Eventually.IsTrueAsync(
+            async () => (await Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries[check].Status == status,
+            $"the check {check} is {status}"
+        );
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Admin.Data;
+using Admin.Data.Auth;
 using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -41,6 +42,27 @@ public sealed class DashboardFixture : IAsyncLifetime
 
     /// <summary>Starts another Admin.Api with HTTPS.</summary>
     public AdminApp StartWith(X509Certificate2 certificate) => AdminApp.Start(Database, Broker, certificate, ManyFailures);
+
+    /// <summary>Starts another Admin.Api in its own process, for variables that apply to a whole process. The caller disposes it.</summary>
+    internal async Task<ServiceProcess> StartProcessAsync(params (string Name, string? Value)[] variables)
+    {
+        var environment = variables.ToDictionary();
+        environment["ASPNETCORE_ENVIRONMENT"] = "Development";
+        environment["ConnectionStrings__admindb"] = Database;
+        environment["ConnectionStrings__messaging"] = Broker;
+        var process = new ServiceProcess("Admin.Api", environment);
+        await process.WaitUntilAliveAsync();
+        return process;
+    }
+
+    /// <summary>Creates an API token and returns its key.</summary>
+    internal Task<string> AddTokenAsync(User owner, string scope) =>
+        QueryAsync(async db =>
+        {
+            var (_, key) = new ApiTokens(db, TimeProvider.System).Add(NewName("token"), [scope], owner.Id, expiresAt: null);
+            await db.SaveChangesAsync();
+            return key;
+        });
 
     public static string NewName(string prefix = "person") =>
         string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{prefix}{Interlocked.Increment(ref _numbers)}");

@@ -80,7 +80,7 @@ public sealed partial class AccountLinkTests(DashboardFixture dashboard)
         var user = await dashboard.AddUserAsync();
         var key = Guid.NewGuid().ToString("N");
         await dashboard.WithAsync(services =>
-            services.GetRequiredService<AccountLinks>().StoreAsync(user.Id, AccountLinkKind.SignIn, key, CancellationToken.None)
+            services.GetRequiredService<AccountLinks>().StoreSignInAsync(user, key, "test", CancellationToken.None)
         );
         using var developer = dashboard.NewVisitor();
         using var preview = await developer.Http.SendAsync(new HttpRequestMessage(HttpMethod.Head, $"/admin/welcome?key={key}"));

@@ -5,6 +5,7 @@ using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 
@@ -98,7 +99,7 @@ public sealed partial class ForgottenPasswordTests(DashboardFixture dashboard)
         var (user, last) = (await dashboard.AddUserAsync(), await dashboard.AddUserAsync());
         var invitation = "";
         await dashboard.WithAsync(async services =>
-            invitation = await services.GetRequiredService<AccountLinks>().CreateAsync(user.Id, CancellationToken.None)
+            invitation = await services.GetRequiredService<AccountLinks>().CreateAsync(user, "test", null, CancellationToken.None)
         );
         using var visitor = app.NewVisitor();
 
@@ -164,6 +165,22 @@ public sealed partial class ForgottenPasswordTests(DashboardFixture dashboard)
         Assert.Contains("An administrator can give you a link", page, StringComparison.Ordinal);
         Assert.Contains("change-password", page, StringComparison.Ordinal);
         Assert.Equal(200, await visitor.PostStatusAsync("/admin/forgotten", ("username", "somebody")));
+    }
+
+    [Fact]
+    public async Task A_mail_is_repeated_after_a_temporary_reply()
+    {
+        await using var server = new MailServer { Errors = { ["RCPT"] = 451 } };
+        await using var app = dashboard.Start(server.Settings);
+        var user = await dashboard.AddUserAsync();
+        using var visitor = app.NewVisitor();
+        await AskAsync(visitor, user.Email!);
+        await app.WaitForHealthAsync("mail", HealthStatus.Degraded);
+
+        server.Errors.Clear();
+
+        var link = Link().Match((await server.ReceiveAsync(user.Email!)).TextBody!).Value;
+        Assert.Contains("Choose a password", await visitor.ReadAsync(link), StringComparison.Ordinal);
     }
 
     /// <summary>Adds a user who signs in with an OpenID Connect provider and has no password.</summary>

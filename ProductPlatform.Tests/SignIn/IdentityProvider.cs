@@ -38,7 +38,7 @@ internal sealed class IdentityProvider : IAsyncDisposable
                 server.SetAuthorizationEndpointUris("authorize").SetTokenEndpointUris("token").SetUserInfoEndpointUris("userinfo");
                 server.AllowAuthorizationCodeFlow().RequireProofKeyForCodeExchange();
                 server.RegisterScopes(Scopes.Email, Scopes.Profile);
-                server.AddEphemeralEncryptionKey().AddEphemeralSigningKey();
+                server.AddEphemeralEncryptionKey().AddEphemeralSigningKey().DisableAccessTokenEncryption();
                 // In this mode, the server needs no database and leaves the checks of clients to these handlers.
                 server.EnableDegradedMode();
                 server.AddEventHandler<ValidateAuthorizationRequestContext>(handler =>
@@ -76,6 +76,14 @@ internal sealed class IdentityProvider : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
+    private static string GetValueType(string value) =>
+        value switch
+        {
+            "true" or "false" => ClaimValueTypes.Boolean,
+            ['{', ..] => "JSON",
+            _ => ClaimValueTypes.String,
+        };
+
     private IResult Authorize()
     {
         const string Scheme = OpenIddictServerAspNetCoreDefaults.AuthenticationScheme;
@@ -84,11 +92,12 @@ internal sealed class IdentityProvider : IAsyncDisposable
 
         var identity = new ClaimsIdentity(Scheme, Claims.Name, Claims.Role);
         foreach (var (type, value) in Person)
-            identity.AddClaim(new Claim(type, value, type == Claims.EmailVerified ? ClaimValueTypes.Boolean : ClaimValueTypes.String));
+            identity.AddClaim(new Claim(type, value, GetValueType(value)));
         identity.SetScopes(Scopes.OpenId, Scopes.Email, Scopes.Profile);
         // Like many providers, this one sends the address only from the endpoint for user information.
+        // Like Keycloak, it has the roles of the realm only in the access token.
         identity.SetDestinations(claim =>
-            claim.Type is Claims.Email or Claims.EmailVerified
+            claim.Type is Claims.Email or Claims.EmailVerified or "realm_access"
                 ? [Destinations.AccessToken]
                 : [Destinations.AccessToken, Destinations.IdentityToken]
         );

@@ -24,14 +24,14 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     private readonly Task _run;
 
     /// <param name="certificate">The certificate for STARTTLS; null for a server without TLS.</param>
-    internal MailServer(X509Certificate2? certificate = null)
+    internal MailServer(X509Certificate2? certificate = null, bool isImplicitTls = false)
     {
         var options = new SmtpServerOptionsBuilder()
             .Endpoint(endpoint =>
             {
                 endpoint.Endpoint(new IPEndPoint(IPAddress.Loopback, 0)).AllowUnsecureAuthentication(certificate is null);
                 if (certificate is not null)
-                    endpoint.Certificate(certificate);
+                    endpoint.Certificate(certificate).IsSecure(isImplicitTls);
             })
             .Build();
         var services = new SmtpServer.ComponentModel.ServiceProvider();
@@ -39,10 +39,13 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
         listeners.EndpointStarted += (_, started) => Port = ((IPEndPoint)started.LocalEndPoint).Port;
         services.Add((IEndpointListenerFactory)listeners);
         services.Add((IMessageStore)this);
-        services.Add(new DelegatingUserAuthenticator((user, password) => (user, password) == (User, Password)));
-        services.Add(new DelegatingMailboxFilter((_, _) => true, (_, to, _) => to.Host != "nowhere.example"));
+        services.Add(new DelegatingUserAuthenticator((user, password) => Accept("AUTH") && (user, password) == (User, Password)));
+        services.Add(new DelegatingMailboxFilter((_, _) => Accept("MAIL"), (_, to, _) => Accept("RCPT") && to.Host != "nowhere.example"));
         _run = new SmtpServer.SmtpServer(options, services).StartAsync(_stop.Token);
     }
+
+    /// <summary>The reply codes of commands that fail.</summary>
+    internal ConcurrentDictionary<string, int> Errors { get; } = new();
 
     internal int Port { get; private set; }
 
@@ -85,4 +88,7 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
         await _run;
         _stop.Dispose();
     }
+
+    private bool Accept(string command) =>
+        Errors.TryGetValue(command, out var code) ? throw new SmtpResponseException(new SmtpResponse((SmtpReplyCode)code, "Error")) : true;
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 
@@ -109,6 +110,59 @@ public sealed partial class MailTests(DashboardFixture dashboard)
 
         Assert.Matches(Link(), page);
         Assert.DoesNotContain("Send by email", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("MAIL", 530, "requires sign-in or encryption")]
+    [InlineData("RCPT", 451, "can't accept mail at the moment")]
+    [InlineData("AUTH", 454, "can't accept mail at the moment")]
+    public async Task A_reply_is_explained_and_degrades_health_until_mail_is_accepted(string command, int code, string reason)
+    {
+        await using var server = new MailServer { Errors = { [command] = code } };
+        await using var app = dashboard.Start(server.Settings);
+        var user = await dashboard.AddUserAsync();
+        using var administrator = await VisitAsync(app);
+
+        var (_, page) = await SendAsync(administrator, user.Id);
+
+        Assert.Contains(reason, WebUtility.HtmlDecode(page), StringComparison.Ordinal);
+        Assert.Matches(Link(), page);
+        await app.WaitForHealthAsync("mail", HealthStatus.Degraded);
+        server.Errors.Clear();
+        Assert.Equal(302, (await SendAsync(administrator, user.Id)).Status);
+        await app.WaitForHealthAsync("mail", HealthStatus.Healthy);
+    }
+
+    [Fact]
+    public async Task A_wrong_password_degrades_health_before_the_first_mail()
+    {
+        await using var server = new MailServer();
+        await using var app = dashboard.Start([.. server.Settings, ("Smtp:Password", "wrong")]);
+
+        await app.WaitForHealthAsync("mail", HealthStatus.Degraded);
+    }
+
+    [Fact]
+    public async Task Any_port_can_have_implicit_TLS_and_the_certificate_is_not_monitored()
+    {
+        var directory = Directory.CreateTempSubdirectory("productplatform-");
+        using var authority = new TestAuthority(directory.FullName, "mail-ca");
+        var (certificate, key) = authority.Issue("mail", "127.0.0.1");
+        using var pem = X509Certificate2.CreateFromPemFile(certificate, key);
+        await using var server = new MailServer(pem, isImplicitTls: true);
+        await using var app = dashboard.Start([
+            .. server.Settings,
+            ("Smtp:Tls", "true"),
+            ("Smtp:TlsMode", "Implicit"),
+            ("Smtp:CaFile", authority.File),
+            (Scenario.DisableTelemetry.Key, "false"),
+        ]);
+        using var administrator = await VisitAsync(app);
+
+        Assert.Equal(302, (await SendAsync(administrator, (await dashboard.AddUserAsync()).Id)).Status);
+
+        Assert.DoesNotContain("Smtp:CaFile", await administrator.ReadAsync("/metrics"), StringComparison.Ordinal);
+        directory.Delete(recursive: true);
     }
 
     private async Task<Visitor> VisitAsync(AdminApp app)

@@ -121,7 +121,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
 
         var (address, page) = await contoso.FollowAsync(visitor, person: null, "/admin/products/add");
 
-        Assert.Contains("The sign-in with Contoso was not completed. Try again.", page, StringComparison.Ordinal);
+        Assert.Contains("Contoso refused the sign-in, or you cancelled it.", page, StringComparison.Ordinal);
         Assert.Equal("/admin/login?next=%2Fadmin%2Fproducts%2Fadd", address.PathAndQuery);
         foreach (var query in new[] { "", "?code=1", "?state=1&code=1", "?error=server_error" })
             Assert.Equal(302, await visitor.StatusAsync($"/admin/login/callback{query}"));
@@ -154,6 +154,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
 
     [Theory]
     [InlineData("OpenIdConnect:ClientId", "")]
+    [InlineData("OpenIdConnect:AllowedDomains", "@contoso.example")]
     [InlineData("OpenIdConnect:Authority", "login.contoso.example")]
     public void Incomplete_settings_stop_the_start(string key, string value) =>
         Assert.Throws<OptionsValidationException>(() => contoso.Start((key, value)));

@@ -41,6 +41,7 @@ public static class ListCopies
     private static bool IsSimple(HttpRequest request) =>
         !request.QueryString.HasValue
         && request.Headers.Origin.Count == 0
+        && request.Headers.Authorization.Count == 0
         && request.Headers.Accept is [] or ["*/*"] or [CompactJson.MediaType];
 
     private static async Task RespondAsync(HttpContext context, ListCopySource source, RequestDelegate next)

@@ -18,6 +18,7 @@ internal static class DashboardAccess
         // PostConfigure, because the setup of Razor Pages replaces the list of conventions.
         builder.Services.PostConfigure<RazorPagesOptions>(pages => pages.Conventions.AuthorizeFolder("/", Staff));
         builder.Services.AddScoped<PasswordSignIn>();
+        builder.Services.AddScoped<AccessWarnings>();
         builder.AddPasswordLinks();
         builder.Services.AddSingleton<SignInMetrics>();
         builder.Services.AddSingleton<DeviceCookie>();

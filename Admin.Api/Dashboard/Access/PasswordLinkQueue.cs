@@ -14,13 +14,25 @@ internal sealed partial class PasswordLinkQueue(
     IServiceScopeFactory scopes,
     Mailer mailer,
     IHostEnvironment environment,
+    TimeProvider time,
     ILogger<PasswordLinkQueue> logger
 ) : BackgroundService
 {
     private const int MaxWaiting = 100;
 
+    /// <summary>Together they outlast greylisting, and leave the user more than half of the link's hour.</summary>
+    private static readonly TimeSpan[] RetryDelays =
+    [
+        TimeSpan.FromSeconds(3),
+        TimeSpan.FromSeconds(15),
+        TimeSpan.FromMinutes(1),
+        TimeSpan.FromMinutes(5),
+        TimeSpan.FromMinutes(15),
+    ];
+
     private readonly Channel<PasswordLinkRequest> _waiting = Channel.CreateBounded<PasswordLinkRequest>(
-        new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.DropWrite }
+        new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.DropWrite },
+        _ => Log.Dropped(logger, MaxWaiting)
     );
 
     /// <summary>Whether users can get links by mail. A link to a host that the client has sent would give it the key.</summary>
@@ -38,19 +50,48 @@ internal sealed partial class PasswordLinkQueue(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        // The limit of links per account also limits this list.
+        List<Task> retries = [];
         await foreach (var request in _waiting.Reader.ReadAllAsync(CancellationToken.None))
         {
-            try
-            {
-                CultureInfo.CurrentUICulture = request.Language;
-                await using var scope = scopes.CreateAsyncScope();
-                await scope.ServiceProvider.GetRequiredService<PasswordLinkSender>().SendAsync(request);
-            }
-            catch (Exception exception)
-            {
-                // One failed request must not stop the others.
-                Log.Failed(logger, exception);
-            }
+            CultureInfo.CurrentUICulture = request.Language;
+            retries.RemoveAll(retry => retry.IsCompleted);
+            if (await RunAsync(sender => sender.CreateAsync(request)) is not { } key)
+                continue;
+
+            var needsRetry = await RunAsync(sender => sender.SendAsync(request, key, isLastAttempt: false));
+            if (needsRetry)
+                retries.Add(RetryAsync(request, key, stoppingToken));
+        }
+
+        await Task.WhenAll(retries);
+    }
+
+    /// <summary>Repeats a mail without delaying the others. When the process stops, it makes the last attempt immediately.</summary>
+    private async Task RetryAsync(PasswordLinkRequest request, string key, CancellationToken stoppingToken)
+    {
+        foreach (var delay in RetryDelays)
+        {
+            await Task.Delay(delay, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var isLastAttempt = delay == RetryDelays[^1] || stoppingToken.IsCancellationRequested;
+            var needsRetry = await RunAsync(sender => sender.SendAsync(request, key, isLastAttempt));
+            if (!needsRetry)
+                return;
+        }
+    }
+
+    private async Task<T?> RunAsync<T>(Func<PasswordLinkSender, Task<T>> step)
+    {
+        try
+        {
+            await using var scope = scopes.CreateAsyncScope();
+            return await step(scope.ServiceProvider.GetRequiredService<PasswordLinkSender>());
+        }
+        catch (Exception exception)
+        {
+            // One failed request must not stop the others.
+            Log.Failed(logger, exception);
+            return default;
         }
     }
 
@@ -59,6 +100,9 @@ internal sealed partial class PasswordLinkQueue(
 
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Warning, "A request for a forgotten password was dropped, because {Count} others are waiting.")]
+        internal static partial void Dropped(ILogger logger, int count);
+
         [LoggerMessage(LogLevel.Error, "A link for a forgotten password was not sent.")]
         internal static partial void Failed(ILogger logger, Exception exception);
     }

@@ -2,9 +2,17 @@ using Admin.Api.Mail;
 
 namespace Admin.Api.Dashboard.Access;
 
-internal sealed class PasswordLinkSender(AdminDbContext db, UserManager<User> users, AccountLinks links, AuditLog audit, Mailer mailer)
+internal sealed partial class PasswordLinkSender(
+    AdminDbContext db,
+    UserManager<User> users,
+    AccountLinks links,
+    AuditLog audit,
+    Mailer mailer,
+    ILogger<PasswordLinkSender> logger
+)
 {
-    internal async Task SendAsync(PasswordLinkRequest request)
+    /// <summary>Creates a link and returns its key; null if the account gets none.</summary>
+    internal async Task<string?> CreateAsync(PasswordLinkRequest request)
     {
         var user = await users.FindByNameAsync(request.Name) ?? await db.Users.SingleOrDefaultAsync(found => found.Email == request.Name);
         var refusal =
@@ -26,14 +34,32 @@ internal sealed class PasswordLinkSender(AdminDbContext db, UserManager<User> us
                 $"no link for a forgotten password: {refusal}",
                 CancellationToken.None
             );
-            return;
+            return null;
         }
 
-        // Anybody can request a link, so the user isn't the actor.
-        audit.Add(AuditKind.UserChanged, "sign-in page", request.Address, $"user {user.Label}", "link for a forgotten password created");
-        var key = await links.RequestAsync(user.Id, CancellationToken.None);
+        return await links.RequestAsync(user, request.Address, CancellationToken.None);
+    }
+
+    /// <summary>Sends a link unless it has ended meanwhile.</summary>
+    /// <returns>Whether the caller should try again later.</returns>
+    internal async Task<bool> SendAsync(PasswordLinkRequest request, string key, bool isLastAttempt)
+    {
+        if (await links.FindAsync(key, CancellationToken.None) is not { } link)
+            return false;
+        if (await mailer.TrySendForgottenAsync(link.User!, $"{request.Page}?key={key}") is not { } failure)
+            return false;
+        if (failure.IsTemporary && !isLastAttempt)
+            return true;
+
         // A link that wasn't sent doesn't count towards the limit.
-        if (await mailer.TrySendForgottenAsync(user, $"{request.Page}?key={key}") is not null)
-            await links.DeleteAsync(key, CancellationToken.None);
+        await links.DeleteAsync(key, CancellationToken.None);
+        Log.GivenUp(logger, link.UserId, failure.Fault);
+        return false;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Error, "The link for the forgotten password of user {Id} was not sent ({Fault}). The user must ask again.")]
+        internal static partial void GivenUp(ILogger logger, int id, MailFault fault);
     }
 }

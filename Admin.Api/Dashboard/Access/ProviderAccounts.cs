@@ -27,6 +27,7 @@ internal sealed partial class ProviderAccounts(
     Accounts accounts,
     UserManager<User> users,
     ProviderLogins logins,
+    ProviderProfiles profiles,
     IOptions<ProviderOptions> options,
     AuditLog audit,
     TimeProvider time,
@@ -47,7 +48,7 @@ internal sealed partial class ProviderAccounts(
             return (null, ProviderRefusal.NoEmail);
 
         var existing = connected ?? await FindByEmailAsync(identity.Email!, cancellationToken);
-        var getsRoles = existing is null || (options.Value.Roles.Count > 0 && !existing.IsSuperuser);
+        var getsRoles = existing is null || (options.Value.Roles.Count > 0 && !existing.IsSuperuser && !identity.AreRolesOmitted);
         if (getsRoles && !await HasKnownRolesAsync(identity, cancellationToken))
             return (existing, ProviderRefusal.UnknownRole);
 
@@ -72,6 +73,8 @@ internal sealed partial class ProviderAccounts(
 
         if (connected is not null && getsRoles)
             await UpdateRolesAsync(connected.Id, identity, address, cancellationToken);
+        if (connected is { IsActive: true })
+            await profiles.UpdateAsync(connected.Id, identity, address, cancellationToken);
         var user = connected is null
             ? null
             : await db.Users.AsNoTracking().SingleAsync(found => found.Id == connected.Id, cancellationToken);

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Admin.Api.Dashboard.Access;
@@ -11,6 +12,11 @@ internal static class ProviderExtensions
     /// <summary>Adds the sign-in with an OpenID Connect provider if one is configured.</summary>
     internal static void AddProvider(this WebApplicationBuilder builder, AuthenticationBuilder schemes)
     {
+        // Like the other lists in the settings, the domains can also be an array.
+        var domains = builder.Configuration.GetSection($"{ProviderOptions.SectionName}:{nameof(ProviderOptions.AllowedDomains)}");
+        if (domains.GetChildren().Any())
+            domains.Value = string.Join(',', domains.GetChildren().Select(domain => domain.Value));
+
         var isDevelopment = builder.Environment.IsDevelopment();
         builder
             .AddSettings<ProviderOptions>(ProviderOptions.SectionName)
@@ -20,9 +26,18 @@ internal static class ProviderExtensions
             );
         builder.Services.AddScoped<ProviderAccounts>();
         builder.Services.AddScoped<ProviderLogins>();
+        builder.Services.AddScoped<ProviderProfiles>();
         builder.Services.AddScoped<ProviderSignIn>();
         if (string.IsNullOrWhiteSpace(builder.Configuration[$"{ProviderOptions.SectionName}:{nameof(ProviderOptions.Authority)}"]))
             return;
+
+        if (builder.Configuration.GetSection(ProviderOptions.SectionName).Get<ProviderOptions>() is { HasUnlimitedDefaultRole: true })
+        {
+            builder.Services.AddStartWarning(
+                "People of any organization who can sign in to the provider get OpenIdConnect:DefaultRole. "
+                    + "Set OpenIdConnect:AllowedDomains to your domains."
+            );
+        }
 
         schemes.AddOpenIdConnect(ProviderSignIn.Scheme, handler => handler.RequireHttpsMetadata = !isDevelopment);
         builder
@@ -54,12 +69,41 @@ internal static class ProviderExtensions
         handler.MapInboundClaims = false;
         handler.GetClaimsFromUserInfoEndpoint = true;
         handler.ClaimActions.Remove(ProviderIdentity.IssuerClaim);
-        handler.ClaimActions.MapUniqueJsonKey(ProviderIdentity.EmailVerifiedClaim, ProviderIdentity.EmailVerifiedClaim);
-        handler.ClaimActions.MapUniqueJsonKey("preferred_username", "preferred_username");
-        handler.ClaimActions.MapJsonKey(provider.RoleClaim, provider.RoleClaim);
 
+        handler.Events.OnTokenValidated = AddKeycloakRolesAsync;
+        handler.Events.OnUserInformationReceived = AddUserInformationAsync;
         handler.Events.OnTicketReceived = context => GetSignIn(context.HttpContext).CompleteAsync(context);
         handler.Events.OnRemoteFailure = context => GetSignIn(context.HttpContext).FailAsync(context);
+    }
+
+    /// <summary>Adds all claims after those of the ID token, which take precedence. The framework's mapping skips nested claims.</summary>
+    private static Task AddUserInformationAsync(UserInformationReceivedContext context)
+    {
+        var claims =
+            from member in context.User.RootElement.EnumerateObject()
+            from value in ProviderClaims.ToValues(member.Value)
+            select new Claim(member.Name, value);
+        context.Principal!.Identities.First().AddClaims(claims);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// By default, Keycloak has roles only in the access token. Its signature needs no check, because it comes directly from the provider's
+    /// token endpoint.
+    /// </summary>
+    private static Task AddKeycloakRolesAsync(TokenValidatedContext context)
+    {
+        try
+        {
+            var token = new JsonWebToken(context.TokenEndpointResponse?.AccessToken);
+            context.Principal!.Identities.First().AddClaims(token.Claims.Where(claim => claim.Type is "realm_access" or "resource_access"));
+        }
+        catch (Exception exception) when (exception is ArgumentException or FormatException)
+        {
+            // The access tokens of other providers can have any format.
+        }
+
+        return Task.CompletedTask;
     }
 
     private static ProviderSignIn GetSignIn(HttpContext context) => context.RequestServices.GetRequiredService<ProviderSignIn>();

@@ -14,12 +14,15 @@ internal sealed record ProviderIdentity(
 {
     internal const string IssuerClaim = "iss";
     internal const string SubjectClaim = "sub";
-    internal const string EmailVerifiedClaim = "email_verified";
+
+    /// <summary>Whether the provider has left out the role claim because of its size. The person may have other roles then.</summary>
+    internal bool AreRolesOmitted { get; init; }
 
     internal string Label => Email ?? Name ?? Subject;
 
     internal static ProviderIdentity From(ClaimsPrincipal person, ProviderOptions options)
     {
+        var claims = new ProviderClaims(person);
         var email = person.FindFirstValue("email");
         // Microsoft Entra ID sends no address for accounts without a mailbox, but their user names have the same form.
         var address = new[] { email, person.FindFirstValue("preferred_username") }.FirstOrDefault(text =>
@@ -32,8 +35,11 @@ internal sealed record ProviderIdentity(
             address,
             // The provider verifies only the email address, not the user name.
             address == email
-                && string.Equals(person.FindFirstValue(EmailVerifiedClaim), "true", StringComparison.OrdinalIgnoreCase),
-            options.FindRoles(person.FindAll(options.RoleClaim).Select(claim => claim.Value))
-        );
+                && claims.IsEmailVerified,
+            options.FindRoles(claims)
+        )
+        {
+            AreRolesOmitted = options.Roles.Count > 0 && claims.IsOmitted(options.RoleClaim),
+        };
     }
 }

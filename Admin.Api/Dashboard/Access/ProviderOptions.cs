@@ -18,7 +18,7 @@ internal sealed class ProviderOptions : IValidatableObject
     /// <summary>Scopes in addition to <c>openid profile email</c>, separated by spaces.</summary>
     public string? Scope { get; set; }
 
-    /// <summary>The claim whose values <see cref="Roles"/> contains.</summary>
+    /// <summary>The claim whose values <see cref="Roles"/> contains, or a path such as <c>realm_access.roles</c>.</summary>
     public string RoleClaim { get; set; } = "roles";
 
     /// <summary>The values of the claim for each role, separated by commas. If it is empty, the dashboard manages the roles.</summary>
@@ -27,26 +27,38 @@ internal sealed class ProviderOptions : IValidatableObject
     /// <summary>The role of users for whom <see cref="Roles"/> has none. Without it, they can't sign in.</summary>
     public string? DefaultRole { get; set; }
 
+    /// <summary>The domains whose people get <see cref="DefaultRole"/>, separated by commas. Without them, all organizations do.</summary>
+    public string? AllowedDomains { get; set; }
+
+    internal bool HasUnlimitedDefaultRole => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
+
+    private string[] Domains => (AllowedDomains ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
     internal bool IsConfigured => !string.IsNullOrWhiteSpace(Authority);
 
     internal string DisplayName => string.IsNullOrWhiteSpace(Name) ? new Uri(Authority!).Host : Name;
 
-    /// <summary>Returns the roles for the values of the claim.</summary>
-    internal IReadOnlyList<string> FindRoles(IEnumerable<string> values)
+    /// <summary>Returns the roles of a person.</summary>
+    internal IReadOnlyList<string> FindRoles(ProviderClaims person)
     {
-        var found = values.ToHashSet(StringComparer.Ordinal);
+        var found = person.FindValues(RoleClaim).ToHashSet(StringComparer.Ordinal);
         var roles = Roles
             .Where(role =>
                 role.Value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Any(found.Contains)
             )
             .Select(role => role.Key);
         return roles.ToList() is { Count: > 0 } mapped ? mapped
-            : string.IsNullOrWhiteSpace(DefaultRole) ? []
+            : string.IsNullOrWhiteSpace(DefaultRole) || !GetsDefaultRole(person) ? []
             : [DefaultRole];
     }
 
+    private bool GetsDefaultRole(ProviderClaims person) =>
+        !person.IsPersonalAccount && (Domains.Length == 0 || Domains.Contains(person.VerifiedDomain, StringComparer.OrdinalIgnoreCase));
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
+        foreach (var wrong in Domains.Where(domain => Uri.CheckHostName(domain) != UriHostNameType.Dns))
+            yield return new ValidationResult($"{SectionName}:{nameof(AllowedDomains)}: '{wrong}' is not a domain such as example.com.");
         if (IsConfigured && !Uri.TryCreate(Authority, UriKind.Absolute, out _))
             yield return new ValidationResult($"{SectionName}:{nameof(Authority)} must be a URL such as https://login.example.com.");
         if (IsConfigured && string.IsNullOrWhiteSpace(ClientId))

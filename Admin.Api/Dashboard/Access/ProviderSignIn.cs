@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
@@ -26,7 +27,12 @@ internal sealed partial class ProviderSignIn(
     {
         try
         {
-            await context.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = destination });
+            var challenge = new OpenIdConnectChallengeProperties
+            {
+                RedirectUri = destination,
+                Prompt = ProviderPrompt.Find(context, options.Value),
+            };
+            await context.ChallengeAsync(Scheme, challenge);
             return true;
         }
         catch (Exception exception)
@@ -38,7 +44,7 @@ internal sealed partial class ProviderSignIn(
             )
         {
             Log.Unavailable(logger, options.Value.Authority!, exception.GetBaseException().Message);
-            Show(context, Flash.Fail(T("{0} is not responding. Try again later.", Provider)));
+            Show(context, Flash.Fail(Explain(exception) ?? T("{0} is not responding. Try again later.", Provider)));
             return false;
         }
     }
@@ -49,14 +55,20 @@ internal sealed partial class ProviderSignIn(
         context.HandleResponse();
         var (http, address) = (context.HttpContext, ClientAddress.From(context.HttpContext));
         var identity = ProviderIdentity.From(context.Principal!, options.Value);
+        if (identity.AreRolesOmitted)
+            Log.RolesOmitted(logger, options.Value.RoleClaim, identity.Subject);
         var (user, refusal) = await accounts.FindOrAddAsync(identity, address, http.RequestAborted);
         if (refusal is null)
         {
             await signIn.StartAsync(http, user!, http.RequestAborted, identity.Issuer);
+            ProviderPrompt.Clear(http);
             http.Response.Redirect(context.ReturnUri ?? Addresses.Root);
             return;
         }
 
+        var claims = string.Join(", ", context.Principal!.Claims.Select(claim => claim.Type).Distinct().Order(StringComparer.Ordinal));
+        Log.Refused(logger, identity.Subject, refusal.Value, claims);
+        ProviderPrompt.Require(http);
         metrics.Refused($"provider: {refusal}");
         await audit.WriteAsync(
             AuditKind.SignInRefused,
@@ -77,7 +89,11 @@ internal sealed partial class ProviderSignIn(
     {
         context.HandleResponse();
         Log.Failed(logger, options.Value.Authority!, context.Failure?.GetBaseException().Message);
-        Show(context.HttpContext, Flash.Warn(T("The sign-in with {0} was not completed. Try again.", Provider)));
+        ProviderPrompt.Require(context.HttpContext);
+        Show(
+            context.HttpContext,
+            Flash.Warn(Explain(context.Failure) ?? T("The sign-in with {0} was not completed. Try again.", Provider))
+        );
         RedirectToLogin(context.HttpContext, context.Properties?.RedirectUri);
         return Task.CompletedTask;
     }
@@ -112,6 +128,22 @@ internal sealed partial class ProviderSignIn(
     private static void RedirectToLogin(HttpContext context, string? next) =>
         context.Response.Redirect(context.Request.PathBase + SessionCookie.LoginPath + QueryString.Create("next", next ?? ""));
 
+    /// <summary>Explains the errors of OAuth 2.0 (RFC 6749) that another attempt doesn't fix; null for other failures.</summary>
+    private string? Explain(Exception? failure) =>
+        failure?.Data["error"] switch
+        {
+            "access_denied" => T("{0} refused the sign-in, or you cancelled it. If you need access, ask an administrator.", Provider),
+            "invalid_client" or "unauthorized_client" => T(
+                "{0} did not accept the client ID or secret of the dashboard. Ask an administrator.",
+                Provider
+            ),
+            "invalid_request" or "invalid_scope" or "invalid_redirect_uri" or "unsupported_response_type" => T(
+                "{0} did not accept the settings of the dashboard. Ask an administrator.",
+                Provider
+            ),
+            _ => null,
+        };
+
     private string Explain(ProviderRefusal refusal, string person) =>
         refusal switch
         {
@@ -145,6 +177,16 @@ internal sealed partial class ProviderSignIn(
 
     private static partial class Log
     {
+        [LoggerMessage(LogLevel.Warning, "The sign-in of {Subject} was refused ({Refusal}). The provider sent these claims: {Claims}")]
+        internal static partial void Refused(ILogger logger, string subject, ProviderRefusal refusal, string claims);
+
+        [LoggerMessage(
+            LogLevel.Warning,
+            "The provider left out the claim {Claim} of {Subject} because of an overage, so the groups of the account were not updated. "
+                + "Let the provider send only the groups that are assigned to the application, or use application roles."
+        )]
+        internal static partial void RolesOmitted(ILogger logger, string claim, string subject);
+
         [LoggerMessage(LogLevel.Warning, "The OpenID Connect provider {Authority} can't be used: {Message}")]
         internal static partial void Unavailable(ILogger logger, string authority, string message);
 

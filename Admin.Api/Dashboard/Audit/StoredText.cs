@@ -35,6 +35,8 @@ internal static partial class StoredText
             Translatable("no link for a forgotten password"),
             Translatable("link for a forgotten password created"),
             Translatable("link for a new password created"),
+            Translatable("sign-in link created"),
+            Translatable("unknown user"),
             Translatable("sign-in unlocked"),
             Translatable("by the user"),
             Translatable("by the setting admin-password"),

@@ -70,7 +70,7 @@ internal sealed class AddModel(
         var address = Url.Page("/Users/Change", new { id = added.Id });
         TempData.Add(Flash.Done(T("The user {0} was added."), added.Label, address));
         if (Role is not null && password is null)
-            return await LinkModel.CreateAsync(this, links, added.Id, cancellationToken);
+            return await LinkModel.CreateAsync(this, links, added, cancellationToken);
 
         return User.Can(Permissions.ViewUsers) ? LocalRedirect(address!) : RedirectToPage("/Index");
     }

@@ -4,7 +4,7 @@ namespace Admin.Api.Dashboard.Users;
 
 /// <summary>Creates a link with which another user chooses a password: an invitation, or help after a forgotten password.</summary>
 [Authorize(Policy = Permissions.ChangeUsers)]
-internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer mailer, AuditLog audit) : AccountPage
+internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer mailer) : AccountPage
 {
     private const string NewKey = "link";
 
@@ -20,36 +20,37 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
 
     public async Task<IActionResult> OnGetAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
-        if (await LoadAsync(db, id, cancellationToken) is { } elsewhere)
+        if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
 
-        Key = TempData[NewKey] as string;
+        // The account may have got more rights while the link was created, so only the page of this account shows it.
+        if (TempData[NewKey] is string key && (await links.FindAsync(key, cancellationToken))?.UserId == id)
+            Key = key;
         return Page();
     }
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
-        if (await LoadAsync(db, id, cancellationToken) is { } elsewhere)
+        if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
         if (!CanSignIn)
             return Page();
 
-        audit.Add(HttpContext, AuditKind.UserChanged, $"user {Account.Label}", "link for a new password created");
-        return await CreateAsync(this, links, id, cancellationToken);
+        return await CreateAsync(this, links, Account, cancellationToken);
     }
 
     /// <summary>Sends a new link. If that fails, the page shows the link again, with the reason.</summary>
     public async Task<IActionResult> OnPostSendAsync([FromRoute] int id, string? key, CancellationToken cancellationToken)
     {
-        if (await LoadAsync(db, id, cancellationToken) is { } elsewhere)
+        if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
         if (!CanSend || key is null || await links.FindAsync(key, cancellationToken) is not { } link || link.UserId != id)
             return RedirectToPage(new { id });
 
         Key = key;
-        if (await mailer.TrySendInvitationAsync(Account, Address!) is { } reason)
+        if (await mailer.TrySendInvitationAsync(Account, Address!) is { } failure)
         {
-            ModelState.AddModelError("", T("The link was not sent. {0} Copy it, and send it yourself.", reason));
+            ModelState.AddModelError("", T("The link was not sent. {0} Copy it, and send it yourself.", failure.Reason));
             return Page();
         }
 
@@ -58,9 +59,18 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
     }
 
     /// <summary>Creates a link and shows it on this page.</summary>
-    internal static async Task<IActionResult> CreateAsync(PageModel page, AccountLinks links, int id, CancellationToken cancellationToken)
+    internal static async Task<IActionResult> CreateAsync(
+        PageModel page,
+        AccountLinks links,
+        User user,
+        CancellationToken cancellationToken
+    )
     {
-        page.TempData[NewKey] = await links.CreateAsync(id, cancellationToken);
-        return page.RedirectToPage("/Users/Link", new { id });
+        page.TempData[NewKey] = await links.CreateAsync(user, page.User.Name(), ClientAddress.From(page.HttpContext), cancellationToken);
+        return page.RedirectToPage("/Users/Link", new { id = user.Id });
     }
+
+    /// <summary>Users change their own password on another page, which asks for the current one.</summary>
+    private async Task<IActionResult?> LoadOtherAsync(int id, CancellationToken cancellationToken) =>
+        id == User.Id() ? RedirectToPage("/Password") : await LoadAsync(db, id, cancellationToken);
 }

@@ -11,13 +11,6 @@ namespace Admin.Api.Rest.Access;
 /// </summary>
 internal sealed class WriteAccess(IOptions<ApiOptions> options) : IEndpointFilter
 {
-    private static readonly ApiError NoCredentials = new(
-        StatusCodes.Status401Unauthorized,
-        "Authentication credentials were not provided."
-    );
-    private static readonly ApiError Unknown = new(StatusCodes.Status401Unauthorized, "Invalid token.");
-    private static readonly ApiError OutOfScope = new(StatusCodes.Status403Forbidden, "You do not have permission to perform this action.");
-
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         var http = context.HttpContext;
@@ -27,20 +20,14 @@ internal sealed class WriteAccess(IOptions<ApiOptions> options) : IEndpointFilte
 
         return token switch
         {
-            { Failure: not null } => Refuse(Unknown, " error=\"invalid_token\""),
-            { Succeeded: true } when !http.User.HasClaim(Scopes.ClaimType, Scopes.WriteProducts) => Refuse(
-                OutOfScope,
-                $" error=\"insufficient_scope\", scope=\"{Scopes.WriteProducts}\""
+            { Failure: not null } => TokenErrors.Invalid(http),
+            { Succeeded: true } when !http.User.HasClaim(Scopes.ClaimType, Scopes.WriteProducts) => TokenErrors.OutOfScope(
+                http,
+                Scopes.WriteProducts
             ),
-            { Succeeded: false } when options.Value.AnonymousWrites != true => Refuse(NoCredentials, ""),
+            { Succeeded: false } when options.Value.AnonymousWrites != true => TokenErrors.Missing(http),
             _ => await next(context),
         };
-
-        ApiError Refuse(ApiError error, string reason)
-        {
-            http.Response.Headers[HeaderNames.WWWAuthenticate] = TokenHandler.Bearer + reason;
-            return error;
-        }
     }
 
     /// <summary>Returns the name of the client for the product history.</summary>
@@ -89,4 +76,7 @@ internal sealed class ApiOptions
 
     /// <summary>Whether clients without credentials can write. The default is true in Development and false elsewhere.</summary>
     public bool? AnonymousWrites { get; set; }
+
+    /// <summary>Whether only clients with a token get hidden products. The default is false.</summary>
+    public bool? HiddenProductsNeedToken { get; set; }
 }

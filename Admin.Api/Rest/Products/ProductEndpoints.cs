@@ -24,11 +24,12 @@ internal static class ProductEndpoints
         var products = app.MapGroup("/api/products").WithTags("Products");
         products
             .MapGetAndHead("/", ListAsync)
+            .AcceptReadToken(app.ServiceProvider)
             .WithName("listProducts")
             .WithSummary("All products by id")
             .Produces<IEnumerable<ProductBody>>()
             .Produces<Dictionary<string, string[]>>(400)
-            .WithMetadata(new ListCopySource(static services => services.GetRequiredService<ProductList>().GetAsync(), "Accept, Origin"))
+            .WithMetadata(CreateAnonymousSource(app.ServiceProvider))
             .DescribePage()
             .DescribeParameter("search", "Only titles with all of these words, or with a phrase in quotation marks.")
             .DescribeParameter(
@@ -40,6 +41,7 @@ internal static class ProductEndpoints
             .DescribeExample(200, new[] { Example });
         products
             .MapGetAndHead("/{id}", (string id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db, ProductBody.From))
+            .AcceptReadToken(app.ServiceProvider)
             .WithName("getProduct")
             .WithSummary("One product")
             .ProducesExample(200, Example)
@@ -74,9 +76,24 @@ internal static class ProductEndpoints
         products.MapVisibility();
     }
 
-    private static async Task<IResult> ListAsync(HttpContext context, AdminDbContext db, TitleIndex<AdminDbContext> titles)
+    private static ListCopySource CreateAnonymousSource(IServiceProvider application) =>
+        HiddenProductAccess.NeedsToken(application)
+            ? new(static services => services.GetRequiredService<ProductList>().GetVisibleAsync(), "Accept, Authorization, Origin")
+            : new(static services => services.GetRequiredService<ProductList>().GetAsync(), "Accept, Origin");
+
+    private static ValueTask<ListCopy?> GetCopyAsync(HttpContext context, ProductList list) =>
+        context.Request.Headers.Authorization.Count > 0 && HiddenProductAccess.IsGranted(context)
+            ? list.GetAsync()
+            : context.GetListCopyAsync();
+
+    private static async Task<IResult> ListAsync(
+        HttpContext context,
+        AdminDbContext db,
+        ProductList list,
+        TitleIndex<AdminDbContext> titles
+    )
     {
-        if (!context.Request.QueryString.HasValue && await context.GetListCopyAsync() is { } copy)
+        if (!context.Request.QueryString.HasValue && await GetCopyAsync(context, list) is { } copy)
         {
             await context.SendCopyAsync(copy);
             return TypedResults.Empty;
@@ -89,6 +106,13 @@ internal static class ProductEndpoints
             errors["visible"] = [FieldFault.NotBoolean.ToMessage(FieldValue.Missing)];
         if (errors.Count > 0)
             return ApiError.FromFields(errors);
+
+        if (!HiddenProductAccess.IsGranted(context))
+        {
+            if (isVisible == false)
+                return TokenErrors.Missing(context);
+            isVisible = true;
+        }
 
         var search = context.Request.Query["search"].LastOrDefault()?.Trim() ?? "";
         var matches = search.Length > 0 ? await titles.FindAsync(db, search, context.RequestAborted) : null;
@@ -112,7 +136,7 @@ internal static class ProductEndpoints
     /// <summary>Returns a product with its entity tag, or 304 if the client has it already.</summary>
     internal static async Task<IResult> GetAsync<TBody>(string id, HttpContext context, AdminDbContext db, Func<Product, TBody> createBody)
     {
-        if (await FindAsync(id, db, context.RequestAborted) is not { } product)
+        if (await FindAsync(id, context, db) is not { } product)
             return NotFound;
 
         ProductTag.Set(context.Response, product);
@@ -165,7 +189,7 @@ internal static class ProductEndpoints
     /// <exception cref="ApiException">The product doesn't exist, or it has another version.</exception>
     internal static async Task<(int Id, long? Version)> FindForChangeAsync(string id, HttpContext context, AdminDbContext db)
     {
-        var product = await FindAsync(id, db, context.RequestAborted) ?? throw new ApiException(NotFound);
+        var product = await FindAsync(id, context, db) ?? throw new ApiException(NotFound);
         if (!ProductTag.HasCondition(context.Request))
             return (product.Id, null);
 
@@ -176,8 +200,14 @@ internal static class ProductEndpoints
     internal static Product GetChanged(ProductChange change) =>
         change.Outcome == ProductChangeOutcome.Stale ? throw new ApiException(Stale) : change.Product ?? throw new ApiException(NotFound);
 
-    private static async Task<Product?> FindAsync(string id, AdminDbContext db, CancellationToken cancellationToken) =>
-        ToId(id) is { } key ? await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == key, cancellationToken) : null;
+    private static async Task<Product?> FindAsync(string id, HttpContext context, AdminDbContext db)
+    {
+        if (ToId(id) is not { } key)
+            return null;
+
+        var found = await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == key, context.RequestAborted);
+        return found is { IsHidden: true } && !HiddenProductAccess.IsGranted(context) ? null : found;
+    }
 
     private static int? ToId(string id) =>
         int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var key) && key > 0 ? key : null;

@@ -11,6 +11,12 @@ internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimePr
         time
     );
 
+    private readonly CachedList<ProductBody> _visible = new(
+        versions.ReadAsync,
+        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, "", 0, isVisible: true).Take(maxRows).ToListAsync()),
+        time
+    );
+
     private readonly VersionedCopy<int> _length = new(
         versions.ReadAsync,
         () => versions.ReadWithVersionAsync(db => db.Products.CountAsync()),
@@ -18,6 +24,8 @@ internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimePr
     );
 
     internal ValueTask<ListCopy?> GetAsync() => _list.GetAsync();
+
+    internal ValueTask<ListCopy?> GetVisibleAsync() => _visible.GetAsync();
 
     internal ValueTask<int> CountAsync() => _length.GetAsync();
 }

@@ -22,6 +22,7 @@ internal static class VisibilityEndpoints
                 "/{id}/visibility",
                 (string id, HttpContext context, AdminDbContext db) => ProductEndpoints.GetAsync(id, context, db, VisibilityBody.From)
             )
+            .AcceptReadToken(products.ServiceProvider)
             .WithName("getProductVisibility")
             .WithSummary("Whether the shop shows a product")
             .ProducesExample(200, Example)
