@@ -1,4 +1,3 @@
-using System.Net;
 using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
@@ -7,20 +6,22 @@ using Amazon.S3.Model;
 namespace ProductPlatform.Pictures;
 
 /// <summary>Stores pictures in an S3 bucket or in a bucket of a compatible service.</summary>
-internal sealed class BucketStorage : IPictureStorage, IDisposable
+internal sealed class BucketStorage(PictureOptions options) : IPictureStorage, IDisposable
 {
-    private readonly string _bucket;
-    private readonly AmazonS3Client _client;
+    /// <summary>The status 404 alone can also mean that the bucket or the endpoint is wrong.</summary>
+    private const string MissingFile = "NoSuchKey";
 
-    internal BucketStorage(PictureOptions options)
+    // Creating the client fails while the SDK finds no region or credentials. This mode doesn't keep the exception.
+    private readonly Lazy<AmazonS3Client> _client = new(() => CreateClient(options), LazyThreadSafetyMode.PublicationOnly);
+
+    private static AmazonS3Client CreateClient(PictureOptions options)
     {
-        _bucket = options.Bucket!;
         var config = new AmazonS3Config
         {
             // Many compatible services don't support the checksums that the SDK adds by default.
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
-            Timeout = TimeSpan.FromSeconds(30),
+            MaxErrorRetry = 2,
         };
         if (options.Endpoint is { } endpoint)
         {
@@ -34,7 +35,7 @@ internal sealed class BucketStorage : IPictureStorage, IDisposable
             config.RegionEndpoint = RegionEndpoint.GetBySystemName(region);
         }
 
-        _client = options.AccessKey is { } key
+        return options.AccessKey is { } key
             ? new AmazonS3Client(new BasicAWSCredentials(key, options.SecretKey), config)
             : new AmazonS3Client(config);
     }
@@ -43,38 +44,25 @@ internal sealed class BucketStorage : IPictureStorage, IDisposable
     {
         try
         {
-            using var response = await _client.GetObjectAsync(_bucket, file, cancellationToken);
+            using var response = await _client.Value.GetObjectAsync(options.Bucket, file, cancellationToken);
             var content = new MemoryStream();
             await response.ResponseStream.CopyToAsync(content, cancellationToken);
             content.Position = 0;
             return content;
         }
-        catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.NotFound)
+        catch (AmazonS3Exception exception) when (exception.ErrorCode == MissingFile)
         {
             return null;
-        }
-    }
-
-    public async Task<bool> ExistsAsync(string file, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await _client.GetObjectMetadataAsync(_bucket, file, cancellationToken);
-            return true;
-        }
-        catch (AmazonS3Exception exception) when (exception.StatusCode == HttpStatusCode.NotFound)
-        {
-            return false;
         }
     }
 
     public async Task SaveAsync(string file, byte[] content, CancellationToken cancellationToken)
     {
         using var stream = new MemoryStream(content, writable: false);
-        await _client.PutObjectAsync(
+        await _client.Value.PutObjectAsync(
             new PutObjectRequest
             {
-                BucketName = _bucket,
+                BucketName = options.Bucket,
                 Key = file,
                 InputStream = stream,
                 ContentType = "image/webp",
@@ -84,8 +72,21 @@ internal sealed class BucketStorage : IPictureStorage, IDisposable
         );
     }
 
-    public Task DeleteAsync(string file, CancellationToken cancellationToken) =>
-        _client.DeleteObjectAsync(_bucket, file, cancellationToken);
+    public async Task DeleteAsync(string file, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _client.Value.DeleteObjectAsync(options.Bucket, file, cancellationToken);
+        }
+        catch (AmazonS3Exception exception) when (exception.ErrorCode == MissingFile)
+        {
+            // Unlike S3, Google Cloud Storage reports the deletion of a missing file as an error.
+        }
+    }
 
-    public void Dispose() => _client.Dispose();
+    public void Dispose()
+    {
+        if (_client.IsValueCreated)
+            _client.Value.Dispose();
+    }
 }

@@ -24,9 +24,6 @@ internal sealed class FolderStorage(string folder) : IPictureStorage
         }
     }
 
-    public Task<bool> ExistsAsync(string file, CancellationToken cancellationToken) =>
-        Task.FromResult(File.Exists(Path.Combine(folder, file)));
-
     public async Task SaveAsync(string file, byte[] content, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(folder);
@@ -34,7 +31,13 @@ internal sealed class FolderStorage(string folder) : IPictureStorage
         var unfinished = Path.Combine(folder, $".{Guid.NewGuid():N}");
         try
         {
-            await File.WriteAllBytesAsync(unfinished, content, cancellationToken);
+            await using (var stream = File.Create(unfinished))
+            {
+                await stream.WriteAsync(content, cancellationToken);
+                // Otherwise, a power failure can leave an empty file with the final name.
+                stream.Flush(flushToDisk: true);
+            }
+
             File.Move(unfinished, Path.Combine(folder, file), overwrite: true);
         }
         finally

@@ -11,12 +11,9 @@ public static class PictureStorageExtensions
                 options => string.IsNullOrEmpty(options.AccessKey) == string.IsNullOrEmpty(options.SecretKey),
                 "Set both Pictures:AccessKey and Pictures:SecretKey, or neither."
             );
-        builder.Services.AddSingleton<IPictureStorage>(services =>
-        {
-            var options = services.GetRequiredService<IOptions<PictureOptions>>().Value;
-            return string.IsNullOrEmpty(options.Bucket)
-                ? new FolderStorage(string.IsNullOrEmpty(options.Folder) ? FolderStorage.DefaultFolder : options.Folder)
-                : new BucketStorage(options);
-        });
+        builder.Services.AddSingleton<MonitoredStorage>();
+        builder.Services.AddSingleton<IPictureStorage>(services => services.GetRequiredService<MonitoredStorage>());
+        builder.Services.AddSingleton<PictureHealthCheck>();
+        builder.Services.AddHealthChecks().AddCheck<PictureHealthCheck>("pictures");
     }
 }

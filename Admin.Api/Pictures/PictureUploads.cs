@@ -1,17 +1,15 @@
 using System.Security.Cryptography;
 using Admin.Data.Pictures;
-using Amazon.Runtime;
 using ProductPlatform.Pictures;
 
 namespace Admin.Api.Pictures;
 
-/// <summary>Stores uploaded pictures. A picture that is uploaded again keeps its name and isn't converted again.</summary>
-internal sealed partial class PictureUploads(
+/// <summary>Stores uploaded pictures. A picture that is uploaded again keeps its name and gets new files, which repairs damaged ones.</summary>
+internal sealed class PictureUploads(
     StoredPictures pictures,
     IPictureStorage storage,
     PictureConverter converter,
-    IOptions<StorefrontOptions> storefront,
-    ILogger<PictureUploads> logger
+    IOptions<StorefrontOptions> storefront
 )
 {
     /// <param name="file">A stream that supports seeking.</param>
@@ -26,35 +24,23 @@ internal sealed partial class PictureUploads(
         var (large, small) = (PictureName.LargeFile(name), PictureName.SmallFile(name));
         try
         {
-            // After a restore, the database can have pictures without files.
-            if (
-                await pictures.FindAgainAsync(name, actor, cancellationToken) is { } known
-                && await storage.ExistsAsync(large, cancellationToken)
-                && await storage.ExistsAsync(small, cancellationToken)
-            )
-            {
-                return known;
-            }
-
+            // Prevents the clean-up from deleting the new files of an old picture.
+            await pictures.RenewAsync(name, actor, cancellationToken);
             var picture = await converter.ConvertAsync(file, cancellationToken);
             await storage.SaveAsync(small, picture.Small, cancellationToken);
             await storage.SaveAsync(large, picture.Large, cancellationToken);
             var size = picture.Large.Length + picture.Small.Length;
             return await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
         }
-        catch (Exception exception) when (IsStorageFailure(exception))
+        catch (PictureStorageException exception)
         {
-            Log.StorageFailed(logger, exception);
             throw new PictureException(PictureFault.Unavailable, exception);
         }
     }
 
-    private static bool IsStorageFailure(Exception exception) =>
-        exception is IOException or UnauthorizedAccessException or HttpRequestException or AmazonServiceException or AmazonClientException;
-
     /// <summary>Treats a chosen picture as uploaded again, so that it isn't deleted as unused before a product has it.</summary>
     internal Task KeepAsync(string image, string actor, CancellationToken cancellationToken) =>
-        PictureName.FromAddress(image) is { } name ? pictures.FindAgainAsync(name, actor, cancellationToken) : Task.CompletedTask;
+        PictureName.FromAddress(image) is { } name ? pictures.RenewAsync(name, actor, cancellationToken) : Task.CompletedTask;
 
     /// <summary>Returns the image of products with this picture.</summary>
     internal string GetAddress(string name) => GetFileAddress(PictureName.LargeFile(name));
@@ -69,15 +55,6 @@ internal sealed partial class PictureUploads(
         return storefront.Value.Address is { } shop && shop.TrimEnd('/') + path is { Length: <= Product.MaxTextLength } address
             ? address
             : path;
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(
-            LogLevel.Error,
-            "A picture could not be stored. Check Pictures:Folder, which must be writable, or Pictures:Bucket and its credentials."
-        )]
-        internal static partial void StorageFailed(ILogger logger, Exception exception);
     }
 }
 

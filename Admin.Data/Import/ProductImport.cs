@@ -18,6 +18,7 @@ public sealed class ProductImport(AdminDbContext db, TimeProvider time)
                 var added = products.Where(product => !known.Contains(product.Id)).Select(product => Create(product, now)).ToList();
                 db.Products.AddRange(added);
                 added.ForEach(new ProductJournal(db, "import", now).AddCreated);
+                await ProductJournal.SaveAsync(db, token);
                 await db.SaveChangesAsync(token);
                 return new ImportOutcome(added.Count, []);
             },

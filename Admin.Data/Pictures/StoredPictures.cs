@@ -5,20 +5,14 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
 {
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
-    /// <summary>Records that a stored picture was uploaded again; returns null if there is no such picture.</summary>
-    public async Task<StoredPicture?> FindAgainAsync(string name, string actor, CancellationToken cancellationToken)
-    {
-        // Waits if DeleteUnusedAsync is deleting the picture.
-        var updated = await db
+    /// <summary>Records that a picture was uploaded again, if it exists. Waits if the picture is being deleted.</summary>
+    public Task RenewAsync(string name, string actor, CancellationToken cancellationToken) =>
+        db
             .Pictures.Where(picture => picture.Name == name)
             .ExecuteUpdateAsync(
                 set => set.SetProperty(picture => picture.UploadedAt, Now).SetProperty(picture => picture.Actor, actor.Truncate(150)),
                 cancellationToken
             );
-        return updated == 0
-            ? null
-            : await db.Pictures.AsNoTracking().SingleOrDefaultAsync(picture => picture.Name == name, cancellationToken);
-    }
 
     /// <summary>Adds a picture whose files are stored.</summary>
     public async Task<StoredPicture> AddAsync(
@@ -76,7 +70,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             )
             .ToListAsync(cancellationToken);
 
-    /// <summary>Deletes a picture and its files, unless it was uploaded again.</summary>
+    /// <summary>Deletes a picture and its files, unless it was uploaded or used since <paramref name="oldest"/>.</summary>
     /// <param name="deleteFiles">Runs while the row is locked, which delays other uploads of the same picture.</param>
     public Task<bool> DeleteUnusedAsync(
         string name,
@@ -90,9 +84,19 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
                 var deleted = await db
                     .Pictures.Where(picture => picture.Name == name && picture.UploadedAt < oldest)
                     .ExecuteDeleteAsync(token);
-                if (deleted > 0)
-                    await deleteFiles(token);
-                return deleted > 0;
+                if (deleted == 0)
+                    return false;
+
+                // The deletion has waited for each PictureLock, so the history has all products that got the picture since it was found.
+                var path = PictureLock.PathPrefix + name;
+                if (await db.ProductHistory.AnyAsync(entry => entry.ChangedAt >= oldest && entry.Image.Contains(path), token))
+                {
+                    await db.Database.RollbackTransactionAsync(token);
+                    return false;
+                }
+
+                await deleteFiles(token);
+                return true;
             },
             cancellationToken
         );

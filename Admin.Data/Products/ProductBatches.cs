@@ -128,20 +128,15 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     public async Task<BatchChange> ChangeAsync(IReadOnlyCollection<ProductEdit> edits, string actor, CancellationToken cancellationToken)
     {
         var now = Now;
-        var changed = await ChangeAtAsync(now, edits, actor, cancellationToken);
-        return new BatchChange(changed, edits.Count - changed, now);
-    }
-
-    private Task<int> ChangeAtAsync(DateTime now, IEnumerable<ProductEdit> edits, string actor, CancellationToken cancellationToken)
-    {
         var wanted = edits.ToDictionary(edit => edit.Id);
         var journal = new ProductJournal(db, actor, now);
-        return ChangeEachAsync(
+        var changed = await ChangeEachAsync(
             wanted.Keys,
             product => product.Version == wanted[product.Id].Version,
             product => journal.Update(product, wanted[product.Id].Title, wanted[product.Id].Image, wanted[product.Id].IsHidden),
             cancellationToken
         );
+        return new BatchChange(changed, edits.Count - changed, now);
     }
 
     /// <summary>
@@ -152,35 +147,28 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
     public async Task<Reversion> RevertAsync(DateTime at, string actor, bool mayDelete, CancellationToken cancellationToken)
     {
-        var now = Now;
+        var journal = new ProductJournal(db, actor, Now);
         var all = await db
             .ProductHistory.AsNoTracking()
             .Where(entry => entry.ChangedAt == at && entry.Actor == actor)
             .Where(entry => entry.Kind == RevisionKind.Updated || entry.Kind == RevisionKind.Created)
             .WithPrevious(db)
             .ToListAsync(cancellationToken);
-        var added = all.Where(entry => entry.Revision.Kind == RevisionKind.Created)
-            .ToDictionary(entry => entry.Revision.ProductId, entry => entry.Revision.Version);
-        var deleted = mayDelete
-            ? await ChangeEachAsync(
-                added.Keys,
-                product => product.Version == added[product.Id],
-                new ProductJournal(db, actor, now).Delete,
-                cancellationToken
-            )
-            : 0;
-        var edits =
-            from entry in all
-            where entry.Revision.Kind == RevisionKind.Updated && entry.PreviousTitle is not null
-            select new ProductEdit(
-                entry.Revision.ProductId,
-                entry.Revision.Version,
-                entry.PreviousTitle!,
-                entry.PreviousImage!,
-                entry.PreviousHidden
-            );
-        var changed = await ChangeAtAsync(now, edits, actor, cancellationToken);
+        var added = all.Where(entry => entry.Revision.Kind == RevisionKind.Created).Select(entry => entry.Revision.ProductId);
+        var deleted = mayDelete ? await ChangeEachAsync(added, IsUnchangedSince, journal.Delete, cancellationToken) : 0;
+        var updated = all.Where(entry => entry.Revision.Kind == RevisionKind.Updated && entry.PreviousTitle is not null)
+            .ToDictionary(entry => entry.Revision.ProductId);
+        var changed = await ChangeEachAsync(updated.Keys, IsUnchangedSince, Revert, cancellationToken);
         return new Reversion(changed, deleted, all.Count - changed - deleted);
+
+        // The version can't show this, because it also increases when a product is only announced again.
+        bool IsUnchangedSince(Product product) => product.UpdatedAt == at;
+
+        void Revert(Product product)
+        {
+            var entry = updated[product.Id];
+            journal.Update(product, entry.PreviousTitle!, entry.PreviousImage!, entry.PreviousHidden);
+        }
     }
 
     /// <summary>Returns whether at least one of the products that were changed together has not changed since.</summary>
@@ -193,7 +181,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                 cancellationToken
             )
             : await entries.AnyAsync(
-                entry => db.Products.Any(product => product.Id == entry.ProductId && product.Version == entry.Version),
+                entry => db.Products.Any(product => product.Id == entry.ProductId && product.UpdatedAt == at),
                 cancellationToken
             );
     }

@@ -16,8 +16,35 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
     /// <summary>Saves the added history entries and events, each with one statement. Call it in the transaction of their changes.</summary>
     internal static async Task SaveAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
+        var added = db
+            .ChangeTracker.Entries<ProductRevision>()
+            .Where(entry => entry.State == EntityState.Added)
+            .Select(entry => entry.Entity)
+            .ToList();
+        await db.LockPicturesAsync(added.Select(revision => revision.Image), cancellationToken);
+        if (added.Exists(revision => revision.Kind == RevisionKind.Updated))
+            await SaveMissingOriginalsAsync(db, cancellationToken);
         await db.InsertAddedAsync<ProductRevision>(cancellationToken);
         await db.InsertAddedAsync<OutboxMessage>(cancellationToken);
+    }
+
+    /// <summary>Records the previous values of changed products that have no history, so that the change can be undone.</summary>
+    private static async Task SaveMissingOriginalsAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var changed = db.ChangeTracker.Entries<Product>().Where(entry => entry.State == EntityState.Modified).ToList();
+        var ids = changed.ConvertAll(entry => entry.Entity.Id);
+        var recorded = await db
+            .ProductHistory.Where(entry => ids.Contains(entry.ProductId))
+            .Select(entry => entry.ProductId)
+            .Distinct()
+            .ToHashSetAsync(cancellationToken);
+        var originals =
+            from entry in changed
+            where !recorded.Contains(entry.Entity.Id)
+            let original = (Product)entry.OriginalValues.ToObject()
+            let kind = original.UpdatedAt == original.CreatedAt ? RevisionKind.Created : RevisionKind.Updated
+            select new ProductJournal(db, "unknown user", original.UpdatedAt).CreateRevision(original, kind, original.Version);
+        await db.InsertAsync(originals.ToList(), cancellationToken);
     }
 
     internal void AddCreated(Product product)
@@ -69,21 +96,22 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
     }
 
     private void AddRevision(Product product, RevisionKind kind, long version) =>
-        db.ProductHistory.Add(
-            new ProductRevision
-            {
-                ProductId = product.Id,
-                Version = version,
-                Kind = kind,
-                Title = product.Title,
-                Image = product.Image,
-                Hidden = product.IsHidden,
-                Likes = product.Likes,
-                InitialLikes = product.InitialLikes,
-                Actor = actor,
-                ChangedAt = now,
-            }
-        );
+        db.ProductHistory.Add(CreateRevision(product, kind, version));
+
+    private ProductRevision CreateRevision(Product product, RevisionKind kind, long version) =>
+        new()
+        {
+            ProductId = product.Id,
+            Version = version,
+            Kind = kind,
+            Title = product.Title,
+            Image = product.Image,
+            Hidden = product.IsHidden,
+            Likes = product.Likes,
+            InitialLikes = product.InitialLikes,
+            Actor = actor,
+            ChangedAt = now,
+        };
 
     internal static ProductState CreateState(Product product) => new(product.Id, product.Title, product.Image, product.Likes);
 }

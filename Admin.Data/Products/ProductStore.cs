@@ -110,6 +110,7 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                     return new ProductChange(ProductChangeOutcome.Stale, product);
 
                 change(product);
+                await ProductJournal.SaveAsync(db, cancellationToken);
                 await db.SaveChangesAsync(cancellationToken);
                 return new ProductChange(ProductChangeOutcome.Done, product);
             },

@@ -37,7 +37,7 @@ public static class RetentionExtensions
         builder.AddSettings<RetentionOptions>(RetentionOptions.SectionName);
         builder.AddSettings<SignInLimits>(SignInLimits.SectionName);
         builder.AddRetention(
-            RetentionRule.Create<AdminDbContext>("product_history", "changed_at < {0}", Option(options => options.ProductHistory)),
+            new RetentionRule<AdminDbContext>("product_history", Option(options => options.ProductHistory), DeleteHistoryAsync),
             RetentionRule.Create<AdminDbContext>("product_likes_hourly", "hour < {0}", Option(options => options.HourlyLikes)),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
@@ -51,6 +51,22 @@ public static class RetentionExtensions
                 services => services.GetRequiredService<IOptions<SignInLimits>>().Value.RetentionPeriod
             )
         );
+    }
+
+    /// <summary>Keeps the newest expired entry of each existing product, because undoing the change after it restores its values.</summary>
+    private static async Task<int> DeleteHistoryAsync(AdminDbContext db, DateTime oldest, CancellationToken cancellationToken)
+    {
+        var expired = db.ProductHistory.Where(entry => entry.ChangedAt < oldest);
+        var ids = await expired
+            .Where(entry =>
+                !db.Products.Any(product => product.Id == entry.ProductId)
+                || expired.Any(later => later.ProductId == entry.ProductId && later.Version > entry.Version)
+            )
+            .OrderBy(entry => entry.ChangedAt)
+            .Select(entry => entry.Id)
+            .Take(RetentionRule.MaxBatchSize)
+            .ToListAsync(cancellationToken);
+        return await db.ProductHistory.Where(entry => ids.Contains(entry.Id)).ExecuteDeleteAsync(cancellationToken);
     }
 
     private static Func<IServiceProvider, TimeSpan> Option(Func<RetentionOptions, TimeSpan> keep) =>

@@ -14,6 +14,8 @@ internal sealed partial class UnusedPictures(
     ILogger<UnusedPictures> logger
 ) : BackgroundService
 {
+    private const int MaxFailuresInARow = 10;
+
     private static readonly TimeSpan FirstRun = TimeSpan.FromMinutes(10);
 
     /// <summary>A run reads all products and their history.</summary>
@@ -26,10 +28,20 @@ internal sealed partial class UnusedPictures(
         await using var scope = scopes.CreateAsyncScope();
         var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
         var deleted = 0;
+        var failuresInARow = 0;
         foreach (var name in await pictures.FindUnusedAsync(oldest, cancellationToken))
         {
-            if (await pictures.DeleteUnusedAsync(name, oldest, token => DeleteFilesAsync(name, token), cancellationToken))
-                deleted++;
+            try
+            {
+                if (await pictures.DeleteUnusedAsync(name, oldest, token => DeleteFilesAsync(name, token), cancellationToken))
+                    deleted++;
+                failuresInARow = 0;
+            }
+            catch (PictureStorageException) when (failuresInARow < MaxFailuresInARow)
+            {
+                // One file that can't be deleted must not keep all later ones. The storage has logged the cause.
+                failuresInARow++;
+            }
         }
 
         if (deleted > 0)

@@ -16,6 +16,9 @@ internal sealed class BucketServer : IAsyncDisposable
 
     internal ConcurrentDictionary<string, byte[]> Objects { get; } = new();
 
+    /// <summary>Replaces the responses of the server while it is set.</summary>
+    internal RequestDelegate? Fault { get; set; }
+
     internal string Address => _app.Urls.Single();
 
     internal static async Task<BucketServer> StartAsync()
@@ -38,6 +41,10 @@ internal sealed class BucketServer : IAsyncDisposable
         if (!request.Headers.Authorization.ToString().StartsWith("AWS4-HMAC-SHA256 Credential=key/", StringComparison.Ordinal))
         {
             await RefuseAsync(response, StatusCodes.Status403Forbidden, "InvalidAccessKeyId");
+        }
+        else if (Fault is { } fault)
+        {
+            await fault(context);
         }
         else if (HttpMethods.IsPut(request.Method))
         {
@@ -63,7 +70,7 @@ internal sealed class BucketServer : IAsyncDisposable
         }
     }
 
-    private static Task RefuseAsync(HttpResponse response, int status, string code)
+    internal static Task RefuseAsync(HttpResponse response, int status, string code)
     {
         (response.StatusCode, response.ContentType) = (status, "application/xml");
         return HttpMethods.IsHead(response.HttpContext.Request.Method)

@@ -56,13 +56,11 @@ public sealed class StorageTests
         var content = new byte[100_000];
         Random.Shared.NextBytes(content);
 
-        Assert.False(await storage.ExistsAsync(File, CancellationToken.None));
         Assert.Null(await storage.OpenAsync(File, CancellationToken.None));
         await storage.DeleteAsync(File, CancellationToken.None);
         await storage.SaveAsync(File, content, CancellationToken.None);
         await storage.SaveAsync(File, content, CancellationToken.None);
 
-        Assert.True(await storage.ExistsAsync(File, CancellationToken.None));
         await using (var stream = (await storage.OpenAsync(File, CancellationToken.None))!)
         {
             var stored = new byte[stream.Length];
@@ -71,6 +69,6 @@ public sealed class StorageTests
         }
 
         await storage.DeleteAsync(File, CancellationToken.None);
-        Assert.False(await storage.ExistsAsync(File, CancellationToken.None));
+        Assert.Null(await storage.OpenAsync(File, CancellationToken.None));
     }
 }

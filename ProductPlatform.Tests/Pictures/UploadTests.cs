@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using Admin.Api.Pictures;
+using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Worker.Pictures;
@@ -164,6 +165,55 @@ public sealed class UploadTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(unused));
     }
 
+    [Fact]
+    public async Task A_picture_is_kept_if_a_product_gets_it_during_the_clean_up()
+    {
+        var image = await UploadAsync(4);
+        var name = PictureName.FromAddress(image)!;
+        var oldest = DateTime.UtcNow;
+        await using var cleaning = _app.Services.CreateAsyncScope();
+        await using var writing = _app.Services.CreateAsyncScope();
+        var pictures = cleaning.ServiceProvider.GetRequiredService<StoredPictures>();
+        var batches = writing.ServiceProvider.GetRequiredService<ProductBatches>();
+        Assert.Contains(name, await pictures.FindUnusedAsync(oldest, CancellationToken.None));
+        Task<bool> deletion = null!;
+
+        // The deletion starts before the commit of the product.
+        await batches.ImportAsync(
+            [new ProductDraft(null, "Stool", image, 0)],
+            "test",
+            CancellationToken.None,
+            _ => deletion = pictures.DeleteUnusedAsync(name, oldest, _ => Task.CompletedTask, CancellationToken.None)
+        );
+
+        Assert.False(await deletion);
+        Assert.Contains(await pictures.ListAsync(0, 100, CancellationToken.None), picture => picture.Name == name);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(20)]
+    public async Task An_incomplete_file_is_not_served_and_another_upload_repairs_it(int length)
+    {
+        var image = await UploadAsync(5);
+        var file = Path.Combine(_folder.FullName, Path.GetFileName(image));
+        var original = await File.ReadAllBytesAsync(file);
+        await File.WriteAllBytesAsync(file, original[..length]);
+        Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(image));
+
+        await UploadAsync(5);
+
+        Assert.Equal(original, await _http.GetByteArrayAsync(new Uri(image).AbsolutePath));
+    }
+
+    [Fact]
+    public async Task A_form_without_its_closing_boundary_is_an_error_of_the_client()
+    {
+        var body = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\nabc"u8.ToArray();
+
+        Assert.Equal(400, (await PostAsync(body, "multipart/form-data; boundary=b")).Status);
+    }
+
     private async Task<int> DeleteUnusedAsync(TimeSpan later)
     {
         using var worker = new UnusedPictures(
@@ -203,7 +253,7 @@ public sealed class UploadTests : IAsyncLifetime
 
     private async Task<Answer> PostAsync(byte[] file, string type)
     {
-        using var content = new ByteArrayContent(file) { Headers = { ContentType = new MediaTypeHeaderValue(type) } };
+        using var content = new ByteArrayContent(file) { Headers = { ContentType = MediaTypeHeaderValue.Parse(type) } };
         using var response = await _http.PostAsync("/api/pictures", content);
         return await Answer.FromAsync(response);
     }

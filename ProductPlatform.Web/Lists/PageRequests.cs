@@ -52,6 +52,11 @@ public static class PageRequests
                 {
                     context.Result = new StatusCodeResult(exception.StatusCode);
                 }
+                catch (IOException exception) when (RequestBuffers.IsFailure(exception))
+                {
+                    RequestBuffers.ReportFailure(context.HttpContext, exception);
+                    context.Result = new StatusCodeResult(StatusCodes.Status503ServiceUnavailable);
+                }
                 catch (Exception exception) when (exception is InvalidDataException or IOException)
                 {
                     // The body isn't a form, or it has too many fields.

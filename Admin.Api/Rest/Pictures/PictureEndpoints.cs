@@ -38,7 +38,7 @@ internal static class PictureEndpoints
     {
         try
         {
-            var file = await ReadAsync(context.Request, cancellationToken);
+            var file = await BufferAsync(context.Request, cancellationToken);
             var picture = await uploads.SaveAsync(file, WriteAccess.GetActor(context), cancellationToken);
             context.Response.Headers.Location = $"{context.Request.PathBase}/pictures/{picture.Name}.webp";
             return new CompactJsonResult<PictureBody>(
@@ -51,6 +51,19 @@ internal static class PictureEndpoints
             if (exception.Fault == PictureFault.Unavailable)
                 context.Response.Headers.RetryAfter = "5";
             return ToError(exception.Fault);
+        }
+    }
+
+    private static async Task<Stream> BufferAsync(HttpRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await ReadAsync(request, cancellationToken);
+        }
+        catch (Exception exception) when (RequestBuffers.IsFailure(exception))
+        {
+            RequestBuffers.ReportFailure(request.HttpContext, exception);
+            throw new PictureException(PictureFault.Unavailable, exception);
         }
     }
 
@@ -73,6 +86,10 @@ internal static class PictureEndpoints
                     { Length: 0 } => throw Invalid("The submitted file is empty."),
                     var file => file.OpenReadStream(),
                 };
+            }
+            catch (IOException exception) when (exception is not BadHttpRequestException && !RequestBuffers.IsFailure(exception))
+            {
+                throw new ApiException("Multipart form parse error - The body ends before its closing boundary.");
             }
             catch (InvalidDataException exception)
             {
