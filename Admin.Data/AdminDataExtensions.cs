@@ -1,6 +1,7 @@
 using ProductPlatform.Database;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging;
+using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data;
 
@@ -21,5 +22,6 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<ITitleSource<AdminDbContext>, ProductTitles>();
     }
 
-    public static void AddAdminPublishing(this IHostApplicationBuilder builder) => builder.AddPublishing<AdminDbContext>();
+    public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>
+        builder.AddPublishing<AdminDbContext>(Topology.MainQueue);
 }

@@ -32,22 +32,20 @@ public static class DatabaseExtensions
                     Dialect,
                     mysql => mysql.ExecutionStrategy(dependencies => new RetryingStrategy(dependencies))
                 );
-                options.AddInterceptors(new DatabaseAddressInterceptor(addresses), new ReadOnlyServerInterceptor());
+                var primary = services.GetRequiredKeyedService<PrimaryFinder>(connectionName);
+                options.AddInterceptors(new DatabaseAddressInterceptor(addresses, primary), new ReadOnlyServerInterceptor());
                 options.AddInterceptors(services.GetServices<IInterceptor>());
                 options.UseNamedCollation();
                 options.ConfigureWarnings(ReduceErrorLogs);
             }
         );
+        builder.AddSettings<CommitLookupOptions>(CommitLookupOptions.SectionName);
+        builder.Services.AddSingleton<DatabaseHealthCheck<TContext>>();
         builder.Services.AddHostedService<ServerSettingsCheck<TContext>>();
         builder.EnrichMySqlDbContext<TContext>(settings => settings.DisableHealthChecks = true);
         builder
             .Services.AddHealthChecks()
-            .AddCheck<DatabaseHealthCheck<TContext>>(
-                "database",
-                HealthStatus.Unhealthy,
-                [HealthTags.Database],
-                timeout: TimeSpan.FromSeconds(5)
-            );
+            .AddCheck<DatabaseHealthCheck<TContext>>("database", HealthStatus.Unhealthy, [HealthTags.Database]);
     }
 
     /// <summary>Logs failed connections and transactions at the Debug level. EF Core would log them as errors also when a client has
@@ -68,6 +66,14 @@ public static class DatabaseExtensions
                     provider,
                     connectionName,
                     ActivatorUtilities.CreateInstance<DatabaseSecret>(provider, productionSecret)
+                )
+        );
+        services.AddKeyedSingleton(
+            connectionName,
+            (provider, _) =>
+                ActivatorUtilities.CreateInstance<PrimaryFinder>(
+                    provider,
+                    provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName)
                 )
         );
         services.AddSingleton<IHostedService>(provider => provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName));

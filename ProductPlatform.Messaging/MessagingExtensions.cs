@@ -18,15 +18,22 @@ public static class MessagingExtensions
     private static readonly Action<Activity, IDictionary<string, object?>> DefaultInjector = RabbitMQActivitySource.ContextInjector;
 
     /// <summary>Adds the relay, which publishes the events in the outbox of <typeparamref name="TContext"/>.</summary>
+    /// <param name="queue">The queue of the worker that consumes the events.</param>
     /// <param name="bindings">The bindings that only this service can declare.</param>
-    public static void AddPublishing<TContext>(this IHostApplicationBuilder builder, params IReadOnlyList<QueueBinding> bindings)
+    public static void AddPublishing<TContext>(
+        this IHostApplicationBuilder builder,
+        string queue,
+        params IReadOnlyList<QueueBinding> bindings
+    )
         where TContext : DbContext
     {
         builder.AddBroker();
         builder.Services.AddSingleton<OutboxSignal>();
         // Wakes the relay after each commit.
         builder.Services.AddSingleton<IInterceptor>(services => services.GetRequiredService<OutboxSignal>());
-        builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, bindings));
+        builder.Services.AddHostedService(services =>
+            ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, Topology.WorkerQueues(queue), bindings)
+        );
         builder.Services.AddHostedService<OutboxMonitor<TContext>>();
         builder.Services.AddSingleton<ReadyCondition>(services => services.GetRequiredService<BrokerStatus>().WaitForTopologyAsync);
         builder
@@ -94,11 +101,13 @@ public static class MessagingExtensions
             return;
 
         builder.AddSettings<MessagingOptions>(MessagingOptions.SectionName);
+        IReadOnlyList<Uri> nodes = [];
         builder.AddRabbitMQClient(
             ConnectionName,
             settings =>
             {
-                settings.ConnectionString = BrokerAddress.Find(settings.ConnectionString, builder.Configuration);
+                nodes = BrokerAddress.Find(settings.ConnectionString, builder.Configuration);
+                settings.ConnectionString = nodes[0].OriginalString;
 
                 // BrokerSupervisor opens the connections. The integration's connection would block the start while the broker is
                 // unavailable.
@@ -115,6 +124,11 @@ public static class MessagingExtensions
                 factory.ContinuationTimeout = TimeSpan.FromSeconds(10);
             }
         );
+        builder.Services.AddSingleton(services => new BrokerConnector(
+            (ConnectionFactory)services.GetRequiredService<IConnectionFactory>(),
+            nodes
+        ));
+        builder.Services.AddSingleton<ConsumerWatch>();
         builder.Services.AddSingleton<MessagingMetrics>();
         builder.Services.AddSingleton<BrokerStatus>();
         builder.Services.AddSingleton<BrokerSupervisor>();

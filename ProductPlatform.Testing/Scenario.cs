@@ -30,7 +30,11 @@ internal sealed class Scenario : IAsyncDisposable
 
     internal IConnection Connection => _connection ?? throw new InvalidOperationException("Open a channel first.");
 
-    internal required ServerPair Servers { get; init; }
+    internal ServerPair Servers
+    {
+        get => field ?? throw new InvalidOperationException("This scenario runs on servers that it doesn't control.");
+        init;
+    }
 
     internal required string AdminDatabase { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.WebUtilities;
 using ProductPlatform.Database.Transactions;
 
@@ -39,6 +40,8 @@ internal static class ApiErrors
             StatusCodes.Status405MethodNotAllowed => $"Method \"{context.Request.Method.ToUpperInvariant()}\" not allowed.",
             StatusCodes.Status429TooManyRequests =>
                 $"Too many likes from your address. Try again in {context.Response.Headers.RetryAfter} s.",
+            _ when DatabaseFailure.IsOutcomeUnknown(context.Features.Get<IExceptionHandlerFeature>()?.Error) =>
+                OutcomeUnknownException.Explanation,
             StatusCodes.Status500InternalServerError => "A server error occurred.",
             StatusCodes.Status503ServiceUnavailable => "The service is unavailable at the moment. Try again in a few seconds.",
             var other => ReasonPhrases.GetReasonPhrase(other),

@@ -24,6 +24,7 @@ internal sealed class ErrorModel : PageModel
             404 => T("This page doesn't exist, or the product is no longer available."),
             429 => T("Try again in a moment."),
             403 => T("It came from another site. Open the product in this shop and try again."),
+            500 when HttpMethods.IsPost(Request.Method) => T("Your change may have been saved. Reload the page to check."),
             >= 500 => T("It is not your fault. Try again in a moment."),
             _ => T("Go back and try again."),
         };

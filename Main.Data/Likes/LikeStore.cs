@@ -20,7 +20,10 @@ public sealed class LikeStore(IServiceScopeFactory scopes, TimeProvider time, IM
         (changes, token) => LikeBatch.StoreAsync(scopes, changes, token),
         MaxBatchSize,
         time
-    );
+    )
+    {
+        GetKey = change => change.ProductId,
+    };
 
     private readonly PartitionedRateLimiter<int> _waiting = PartitionedRateLimiter.Create<int, int>(product =>
         RateLimitPartition.GetConcurrencyLimiter(product, _ => new ConcurrencyLimiterOptions { PermitLimit = MaxWaitingPerProduct })

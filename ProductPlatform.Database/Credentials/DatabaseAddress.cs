@@ -1,5 +1,3 @@
-using System.Net.Security;
-
 namespace ProductPlatform.Database.Credentials;
 
 /// <summary>The address, credentials and TLS settings of the database. A record's ToString would include the password.</summary>
@@ -8,13 +6,14 @@ internal sealed class DatabaseAddress
     /// <summary>In seconds. After a DNS failover, pooled connections would otherwise stay connected to the old server.</summary>
     private const uint DnsCheckInterval = 5;
 
-    private readonly RemoteCertificateValidationCallback? _verifyCertificate;
-    private readonly string _serverConnectionString;
+    /// <summary>In seconds, for a list of hosts. A longer wait for a silent host would delay the change to the next primary.</summary>
+    private const uint ClusterConnectionTimeout = 5;
 
     /// <param name="source">A description of the configuration source, for log messages.</param>
     internal DatabaseAddress(MySqlConnectionStringBuilder connection, string source, IConfiguration configuration)
     {
-        _verifyCertificate = DatabaseTls.Apply(connection, configuration) is { } trust ? trust.Verify : null;
+        var hosts = connection.Server.Split(',', StringSplitOptions.TrimEntries).Select(host => ParseHost(host, connection.Port)).ToList();
+        var trust = DatabaseTls.Apply(connection, hosts.Select(host => host.Name), configuration);
 
         // Pomelo requires the first two settings. The third removes the password from the connection string of an open connection.
         connection.AllowUserVariables = true;
@@ -22,15 +21,20 @@ internal sealed class DatabaseAddress
         connection.PersistSecurityInfo = false;
         if (connection.DnsCheckInterval == 0)
             connection.DnsCheckInterval = DnsCheckInterval;
-        (ConnectionString, Source) = (connection.ConnectionString, source);
-        (connection.Database, connection.Pooling) = ("", false);
-        _serverConnectionString = connection.ConnectionString;
+        if (hosts.Count > 1 && !connection.ContainsKey(nameof(connection.ConnectionTimeout)))
+            connection.ConnectionTimeout = ClusterConnectionTimeout;
+        ConnectionString = connection.ConnectionString;
+        Source = source;
+        Hosts = [.. hosts.Distinct().Select(host => new DatabaseHost(ConnectionString, host.Name, host.Port, trust))];
     }
 
     /// <summary>The complete connection string, including the password.</summary>
     internal string ConnectionString { get; }
 
     internal string Source { get; }
+
+    /// <summary>One host, or the members of a cluster.</summary>
+    internal IReadOnlyList<DatabaseHost> Hosts { get; }
 
     /// <exception cref="ConfigurationException">The value is not a valid connection string.</exception>
     internal static DatabaseAddress Parse(string connectionString, string setting, IConfiguration configuration)
@@ -49,11 +53,12 @@ internal sealed class DatabaseAddress
         }
     }
 
-    /// <summary>Changes a closed connection to this address.</summary>
-    internal void ApplyTo(MySqlConnection connection)
+    /// <summary>Reads <c>host</c>, <c>host:port</c> or <c>[IPv6]:port</c>. The driver knows only one port for all hosts.</summary>
+    private static (string Name, uint Port) ParseHost(string text, uint defaultPort)
     {
-        // The provider creates the database with a connection that has no database name.
-        connection.ConnectionString = connection.Database.Length > 0 ? ConnectionString : _serverConnectionString;
-        connection.RemoteCertificateValidationCallback = _verifyCertificate;
+        var parts = text.StartsWith('[') ? text[1..].Split("]:") : text.Split(':');
+        return parts is [var name, var number] && ushort.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            ? (name, port)
+            : (text, defaultPort);
     }
 }

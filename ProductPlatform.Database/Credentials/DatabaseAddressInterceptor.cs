@@ -4,20 +4,25 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 namespace ProductPlatform.Database.Credentials;
 
 /// <summary>Applies the current address and credentials whenever a context opens a connection, because contexts are pooled.</summary>
-internal sealed class DatabaseAddressInterceptor(DatabaseAddresses addresses) : DbConnectionInterceptor
+internal sealed class DatabaseAddressInterceptor(DatabaseAddresses addresses, PrimaryFinder primary) : DbConnectionInterceptor
 {
-    public override InterceptionResult ConnectionOpening(DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
-    {
-        addresses.Get().ApplyTo((MySqlConnection)connection);
-        return result;
-    }
+    public override InterceptionResult ConnectionOpening(
+        DbConnection connection,
+        ConnectionEventData eventData,
+        InterceptionResult result
+    ) => ConnectionOpeningAsync(connection, eventData, result).AsTask().GetAwaiter().GetResult();
 
-    public override ValueTask<InterceptionResult> ConnectionOpeningAsync(
+    public override async ValueTask<InterceptionResult> ConnectionOpeningAsync(
         DbConnection connection,
         ConnectionEventData eventData,
         InterceptionResult result,
         CancellationToken cancellationToken = default
-    ) => ValueTask.FromResult(ConnectionOpening(connection, eventData, result));
+    )
+    {
+        var host = await primary.FindAsync(cancellationToken);
+        host.ApplyTo((MySqlConnection)connection);
+        return result;
+    }
 
     public override void ConnectionOpened(DbConnection connection, ConnectionEndEventData eventData) => addresses.ClearProblem();
 

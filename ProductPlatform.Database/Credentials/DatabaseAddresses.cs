@@ -43,8 +43,8 @@ internal sealed partial class DatabaseAddresses(
 
     /// <summary>Looks for newer credentials after the server has rejected the used ones. Concurrent calls cause one read.</summary>
     internal Task HandleRejectionAsync(string rejected, CancellationToken cancellationToken) =>
-        rejected == Get().ConnectionString
-            ? RunExclusiveAsync(token => ReplaceAsync(rejected, token), cancellationToken)
+        Get() is var used && used.Hosts.Any(host => host.ConnectionString == rejected)
+            ? RunExclusiveAsync(token => ReplaceAsync(used.ConnectionString, token), cancellationToken)
             : Task.CompletedTask;
 
     /// <summary>Logs a problem with the server, unless it was the last one logged.</summary>

@@ -15,10 +15,10 @@ internal static class DatabaseTls
 
     /// <returns>The verification of the server's certificate; null when it isn't verified.</returns>
     /// <exception cref="ConfigurationException">SQL_SSL_MODE isn't a valid mode.</exception>
-    internal static ServerTrust? Apply(MySqlConnectionStringBuilder connection, IConfiguration configuration)
+    internal static ServerTrust? Apply(MySqlConnectionStringBuilder connection, IEnumerable<string> hosts, IConfiguration configuration)
     {
         var caFile = Array.Find([connection.SslCa, configuration[CaSetting]], file => !string.IsNullOrEmpty(file));
-        var mode = GetMode(connection, configuration, caFile);
+        var mode = GetMode(connection, hosts, configuration, caFile);
         if (mode is { } configured)
             connection.SslMode = configured;
 
@@ -32,7 +32,12 @@ internal static class DatabaseTls
         return new ServerTrust(CaSetting, caFile, anyName: mode == MySqlSslMode.VerifyCA);
     }
 
-    private static MySqlSslMode? GetMode(MySqlConnectionStringBuilder connection, IConfiguration configuration, string? caFile)
+    private static MySqlSslMode? GetMode(
+        MySqlConnectionStringBuilder connection,
+        IEnumerable<string> hosts,
+        IConfiguration configuration,
+        string? caFile
+    )
     {
         if (connection.ContainsKey(nameof(connection.SslMode)))
             return connection.SslMode;
@@ -46,12 +51,11 @@ internal static class DatabaseTls
                 );
         }
 
-        return caFile is not null || connection.Server.Split(',').Any(RequiresVerification) ? MySqlSslMode.VerifyFull : null;
+        return caFile is not null || hosts.Any(RequiresVerification) ? MySqlSslMode.VerifyFull : null;
     }
 
     private static bool RequiresVerification(string host)
     {
-        host = host.Trim();
         if (IPAddress.TryParse(host, out var address))
             return !IPAddress.IsLoopback(address);
 

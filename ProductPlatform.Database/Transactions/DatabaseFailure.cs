@@ -39,17 +39,18 @@ public static class DatabaseFailure
 
     /// <summary>Whether the exception comes from the database or the connection to it.</summary>
     public static bool IsDatabaseError(Exception exception) =>
-        GetCauses(exception).Any(cause => cause is DbException || IsNetworkError(cause));
+        GetCauses(exception).Any(cause => cause is DbException or OutcomeUnknownException || IsNetworkError(cause));
 
     /// <summary>Whether the database can't be used now: it or the connection reports an error, or no database is configured.</summary>
     public static bool IsUnusable(Exception exception) =>
         IsDatabaseError(exception) || GetCauses(exception).Any(cause => cause is ConfigurationException);
 
-    /// <summary>Whether the same operation can succeed later. This excludes rejected values and invalid statements.</summary>
+    /// <summary>Whether the same operation can succeed later. This excludes rejected values, invalid statements and unknown outcomes.</summary>
     public static bool IsUnavailable(Exception exception) =>
         GetCauses(exception).Any(cause => cause is DatabaseBusyException)
         || (
             IsDatabaseError(exception)
+            && !IsOutcomeUnknown(exception)
             && GetKind(exception) != FailureKind.Message
             && !GetCauses(exception).Any(cause => cause is DbUpdateConcurrencyException)
             && FindMySqlError(exception)
@@ -70,11 +71,18 @@ public static class DatabaseFailure
     internal static bool HasRejectedCredentials(Exception exception) =>
         exception is MySqlException error && AuthenticationErrors.Contains(error.Number);
 
-    /// <summary>Whether the server may have executed the statement although no response arrived.</summary>
-    public static bool IsOutcomeUnknown(Exception exception) =>
-        IsConnectionLost(exception)
-        || FindMySqlError(exception) is { ErrorCode: MySqlErrorCode.CommandTimeoutExpired or MySqlErrorCode.QueryInterrupted }
-        || GetCauses(exception).Any(cause => cause is IOException or SocketException or TimeoutException);
+    /// <summary>
+    /// Whether the server has answered that it didn't execute a statement or commit. After any other exception, it may have done so. This
+    /// includes the errors of Group Replication, which can also mean that a member has left before it learned the result.
+    /// </summary>
+    public static bool IsRefused(Exception exception) =>
+        IsReadOnly(exception) || IsLockTimeout(exception) || IsInvalidData(exception) || FindMySqlError(exception) is { Number: 1213 };
+
+    /// <summary>Whether the server has rejected a value: the SQLSTATE classes 22 (data exception) and 23 (constraint violation).</summary>
+    public static bool IsInvalidData(Exception exception) => FindMySqlError(exception) is { SqlState: ['2', '2' or '3', _, _, _] };
+
+    /// <summary>Whether the exception is or contains an <see cref="OutcomeUnknownException"/>.</summary>
+    public static bool IsOutcomeUnknown(Exception? exception) => GetCauses(exception).Any(cause => cause is OutcomeUnknownException);
 
     public static FailureKind GetKind(Exception exception)
     {
@@ -94,13 +102,12 @@ public static class DatabaseFailure
                 // Another consumer has processed the same message. The next attempt finds its ID.
                 { ErrorCode: MySqlErrorCode.DuplicateKeyEntry } => FailureKind.Transient,
                 _ when WaitErrors.Contains(error.Number) || LimitErrors.Contains(error.Number) => FailureKind.Transient,
-                // The SQLSTATE classes 22 (data exception) and 23 (constraint violation).
-                { SqlState: { Length: 5 } state } when state[..2] is "22" or "23" => FailureKind.Message,
+                _ when IsInvalidData(error) => FailureKind.Message,
                 _ => FailureKind.Database,
             };
         }
 
-        if (causes.Any(cause => cause is ConfigurationException))
+        if (causes.Any(cause => cause is ConfigurationException or OutcomeUnknownException))
             return FailureKind.Database;
 
         return causes.Any(cause => cause is DbException or SocketException or IOException or TimeoutException)
@@ -112,9 +119,15 @@ public static class DatabaseFailure
 
     private static MySqlException? FindMySqlError(Exception exception) => GetCauses(exception).OfType<MySqlException>().FirstOrDefault();
 
-    private static IEnumerable<Exception> GetCauses(Exception exception)
+    private static IEnumerable<Exception> GetCauses(Exception? exception)
     {
         for (var cause = exception; cause is not null; cause = cause.InnerException)
+        {
             yield return cause;
+
+            // Its cause, such as a lost connection, would look like a reason to retry.
+            if (cause is OutcomeUnknownException)
+                yield break;
+        }
     }
 }

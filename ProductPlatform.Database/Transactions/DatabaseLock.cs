@@ -63,6 +63,18 @@ public sealed class DatabaseLock(DbContext db, string purpose)
             && Convert.ToInt64(held, CultureInfo.InvariantCulture) == 1;
     }
 
+    /// <summary>
+    /// Checks that the server still accepts writes. Locks belong to one server, and an idle holder wouldn't notice that another server has
+    /// become the primary.
+    /// </summary>
+    /// <exception cref="LockConnectionLostException">The server is read-only, or the connection is lost.</exception>
+    public async Task EnsurePrimaryAsync(CancellationToken cancellationToken)
+    {
+        var connection = (MySqlConnection)db.Database.GetDbConnection();
+        if (connection.State != ConnectionState.Open || await connection.IsReadOnlyAsync(cancellationToken))
+            throw new LockConnectionLostException();
+    }
+
     public async Task ReleaseAsync(CancellationToken cancellationToken)
     {
         // Bypasses the context for the same reason.

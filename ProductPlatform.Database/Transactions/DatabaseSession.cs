@@ -17,6 +17,13 @@ internal static class DatabaseSession
 
     private const string InsertId = $"INSERT INTO {CommittedTransaction.Table} (id, started_at) VALUES ({{2}}, UTC_TIMESTAMP(6))";
 
+    /// <summary>Whether the server is a replica, or has left its cluster. Amazon Aurora sets only the second variable.</summary>
+    internal static async Task<bool> IsReadOnlyAsync(this MySqlConnection connection, CancellationToken cancellationToken)
+    {
+        await using var command = new MySqlCommand("SELECT @@global.read_only OR @@global.innodb_read_only", connection);
+        return Convert.ToBoolean(await command.ExecuteScalarAsync(cancellationToken), CultureInfo.InvariantCulture);
+    }
+
     /// <summary>
     /// Sets the timeouts, in whole seconds. The server closes an idle connection and releases its locks. By default, the locks of a process
     /// that has crashed or lost its network would remain for eight hours.

@@ -26,11 +26,6 @@ public sealed record TransactionOptions
 /// <summary>Runs transactions that are retried after transient errors, and never committed twice.</summary>
 public static class DatabaseTransaction
 {
-    /// <summary>How long to check the outcome of a commit. This is enough time for a restart or a failover of the server.</summary>
-    private static readonly TimeSpan MaxCheckTime = TimeSpan.FromSeconds(30);
-
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(250);
-
     /// <summary>
     /// Runs <paramref name="operation"/> in a transaction and commits it, unless the operation has rolled it back. After a transient error,
     /// the operation runs again from the start, with an empty change tracker.
@@ -88,32 +83,11 @@ public static class DatabaseTransaction
 
             return result;
         }
-        catch (Exception exception) when (committing && id is not null && DatabaseFailure.IsOutcomeUnknown(exception))
+        catch (Exception exception) when (committing && id is not null && !DatabaseFailure.IsRefused(exception))
         {
-            if (await db.WasCommittedAsync(id.Value))
+            if (await CommitLookup.WasCommittedAsync(db, id.Value, exception))
                 return result;
             throw;
-        }
-    }
-
-    /// <summary>Checks whether a transaction was committed. It retries until the database responds.</summary>
-    private static async Task<bool> WasCommittedAsync(this DbContext db, Guid id)
-    {
-        using var timeout = new CancellationTokenSource(MaxCheckTime);
-        while (true)
-        {
-            try
-            {
-                // The lock makes the query wait if the server is still processing the transaction.
-                var found = await db
-                    .Database.SqlQuery<Guid>($"SELECT id AS Value FROM committed_transactions WHERE id = {id} LOCK IN SHARE MODE")
-                    .ToListAsync(timeout.Token);
-                return found.Count > 0;
-            }
-            catch (Exception exception) when (DatabaseFailure.IsUnavailable(exception) && !timeout.IsCancellationRequested)
-            {
-                await Task.Delay(CheckInterval, timeout.Token);
-            }
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Threading.Channels;
 
@@ -17,9 +18,13 @@ public sealed class GroupCommit<TItem, TResult>
     /// <summary>If a commit takes longer, for example because it waits for a lock, the next one starts without waiting for it.</summary>
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How long the items of a failed commit are retried one by one. After this time, the remaining items fail, too.</summary>
+    /// <summary>How long the items of one key are retried one by one. After this time, the remaining items fail, too.</summary>
     private static readonly TimeSpan MaxSplitTime = TimeSpan.FromSeconds(10);
 
+    /// <summary>How long a key gets commits of its own after it was part of one that waited too long for a lock.</summary>
+    private static readonly TimeSpan SeparationTime = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<int, long> _separatedAt = new();
     private readonly Func<IReadOnlyList<TItem>, CancellationToken, Task<IReadOnlyList<TResult>>> _commit;
     private readonly int _maxItems;
     private readonly TimeProvider _time;
@@ -36,13 +41,17 @@ public sealed class GroupCommit<TItem, TResult>
             _ = Task.Run(RunAsync);
     }
 
+    /// <summary>Returns the same key for items that can need the same locks. A locked row then fails no item with another key.</summary>
+    public Func<TItem, int> GetKey { get; init; } = _ => 0;
+
     /// <summary>Writes an item and waits for the commit. If the call is cancelled before the commit starts, the item isn't
     /// written.</summary>
     /// <exception cref="DatabaseBusyException">Too many items are waiting.</exception>
     /// <exception cref="System.Data.Common.DbException">The commit failed, and the item isn't stored.</exception>
+    /// <exception cref="OutcomeUnknownException">The item may be stored.</exception>
     public Task<TResult> WriteAsync(TItem item, CancellationToken cancellationToken)
     {
-        var entry = new Entry(item, cancellationToken);
+        var entry = new Entry(item, GetKey(item), cancellationToken);
         return _waiting.Writer.TryWrite(entry)
             ? entry.Task.WaitAsync(cancellationToken)
             : throw new DatabaseBusyException($"{MaxWaiting} changes are waiting for the database.");
@@ -57,11 +66,11 @@ public sealed class GroupCommit<TItem, TResult>
             if (commits.Count == MaxConcurrentCommits)
                 await Task.WhenAny(commits);
 
-            if (TakeEntries() is { Count: > 0 } entries)
-            {
-                commits.Add(CommitAsync(entries));
-                await commits[^1].WaitAsync(SlowCommit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
+            foreach (var expired in _separatedAt.Where(key => _time.GetElapsedTime(key.Value) > SeparationTime))
+                _separatedAt.TryRemove(expired);
+
+            commits.Add(CommitGroupsAsync(TakeEntries().GroupBy(entry => _separatedAt.ContainsKey(entry.Key) ? entry.Key : (int?)null)));
+            await commits[^1].WaitAsync(SlowCommit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -77,6 +86,13 @@ public sealed class GroupCommit<TItem, TResult>
         return entries;
     }
 
+    private Task CommitGroupsAsync(IEnumerable<IEnumerable<Entry>> groups) =>
+        Parallel.ForEachAsync(
+            groups,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentCommits },
+            async (group, _) => await CommitAsync([.. group])
+        );
+
     private async Task CommitAsync(List<Entry> entries)
     {
         // The commit belongs to the trace of the first item, because a span has only one parent. Usually there is only one item.
@@ -88,31 +104,47 @@ public sealed class GroupCommit<TItem, TResult>
             for (var i = 0; i < entries.Count; i++)
                 entries[i].SetResult(results[i]);
         }
-        catch (Exception exception) when (entries.Count > 1 && IsCausedByOneItem(exception))
+        catch (Exception exception) when (DatabaseFailure.IsLockTimeout(exception))
         {
-            // One item is invalid or waits for a lock. The others must not fail because of it.
-            var started = _time.GetTimestamp();
-            foreach (var entry in entries)
-            {
-                if (_time.GetElapsedTime(started) < MaxSplitTime)
-                    await CommitAsync([entry]);
-                else
-                    entry.SetException(exception);
-            }
+            entries.ForEach(entry => _separatedAt[entry.Key] = _time.GetTimestamp());
+            await SplitAsync(entries, exception);
+        }
+        catch (Exception exception) when (DatabaseFailure.IsInvalidData(exception))
+        {
+            await SplitAsync(entries, exception);
         }
         catch (Exception exception)
         {
+            // Only the two refusals above prove that nothing was stored and that fewer items can succeed.
             entries.ForEach(entry => entry.SetException(exception));
         }
     }
 
-    private static bool IsCausedByOneItem(Exception exception) =>
-        DatabaseFailure.GetKind(exception) == FailureKind.Message || DatabaseFailure.IsLockTimeout(exception);
+    /// <summary>Commits the items again by key, and then one by one, so that one item doesn't make the others fail.</summary>
+    private async Task SplitAsync(List<Entry> entries, Exception refusal)
+    {
+        if (entries.ToLookup(entry => entry.Key) is { Count: > 1 } groups)
+        {
+            await CommitGroupsAsync(groups);
+            return;
+        }
 
-    private sealed class Entry(TItem item, CancellationToken cancellationToken)
+        var started = _time.GetTimestamp();
+        foreach (var entry in entries)
+        {
+            if (entries.Count > 1 && _time.GetElapsedTime(started) < MaxSplitTime)
+                await CommitAsync([entry]);
+            else
+                entry.SetException(refusal);
+        }
+    }
+
+    private sealed class Entry(TItem item, int key, CancellationToken cancellationToken)
         : TaskCompletionSource<TResult>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         internal TItem Item => item;
+
+        internal int Key => key;
 
         internal bool IsAbandoned => cancellationToken.IsCancellationRequested;
 

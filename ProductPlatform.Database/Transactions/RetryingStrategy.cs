@@ -2,7 +2,10 @@ using Microsoft.EntityFrameworkCore.Storage;
 
 namespace ProductPlatform.Database.Transactions;
 
-/// <summary>Retries transient errors except lock timeouts, and errors after which the next connection can reach another server.</summary>
+/// <summary>
+/// Retries transient errors, and errors after which the next connection can reach another server. It doesn't retry a lock timeout, which
+/// would multiply the wait, or a commit with an unknown outcome.
+/// </summary>
 internal sealed class RetryingStrategy(ExecutionStrategyDependencies dependencies)
     : MySqlRetryingExecutionStrategy(dependencies, MaxRetries, MaxDelay, DatabaseFailure.AuthenticationErrors)
 {

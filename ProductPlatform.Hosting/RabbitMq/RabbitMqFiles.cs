@@ -44,7 +44,7 @@ internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string dire
             // Without this, the scripts of the broker could start a name server that never stops.
             ["ERL_FLAGS"] = "-start_epmd false",
             // rabbitmqctl also opens a port while it runs.
-            ["RABBITMQ_CTL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1}",
+            ["RABBITMQ_CTL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none",
             // Listens on loopback only, and disables busy waiting.
             ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none",
         };

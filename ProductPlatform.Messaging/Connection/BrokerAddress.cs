@@ -1,31 +1,58 @@
 using System.Net.Security;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Messaging.Connection;
 
 /// <summary>Reads the broker's address and configures the client for it.</summary>
-internal static class BrokerAddress
+internal static partial class BrokerAddress
 {
     private const string CaSetting = $"{MessagingOptions.SectionName}__{nameof(MessagingOptions.CaFile)}";
     private const string Settings = $"ConnectionStrings__{MessagingExtensions.ConnectionName}, or RABBIT_MQ_URL,";
 
-    /// <summary>Returns the connection string or, without one, the value of RABBIT_MQ_URL.</summary>
+    /// <summary>
+    /// Returns a URL for each node in the connection string or, without one, in RABBIT_MQ_URL. The value can be a URL with a list of hosts,
+    /// or a list of URLs.
+    /// </summary>
     /// <exception cref="ConfigurationException">The address is missing or invalid. The message does not
     /// contain the address, because it includes a password.</exception>
-    internal static string Find(string? connectionString, IConfiguration configuration)
+    internal static IReadOnlyList<Uri> Find(string? connectionString, IConfiguration configuration)
     {
         var address = string.IsNullOrWhiteSpace(connectionString) ? configuration["RABBIT_MQ_URL"] : connectionString;
         if (string.IsNullOrWhiteSpace(address))
             throw new ConfigurationException($"No broker is configured. Set {Settings} to an amqp:// or amqps:// address.");
 
-        return Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Scheme is "amqp" or "amqps" && uri.Segments.Length <= 2
-            ? address
+        List<Uri> nodes = [.. UrlSeparator().Split(address.Trim()).SelectMany(ExpandHosts).Select(Parse)];
+        return nodes.DistinctBy(node => (node.Scheme, node.UserInfo, node.AbsolutePath)).Count() == 1
+            ? nodes
             : throw new ConfigurationException(
-                $"The broker's address is not valid. Set {Settings} to amqp://user:password@host:port/vhost (or amqps://), "
-                    + "with special characters percent-encoded (/ as %2F, @ as %40, # as %23)."
+                $"The broker's addresses differ in more than host and port. Set {Settings} to amqp://user:password@a:5672,b:5672/vhost."
             );
     }
+
+    private static IEnumerable<string> ExpandHosts(string url)
+    {
+        var hosts = HostList().Match(url).Groups[1];
+        return hosts
+            .Value.Split(',', StringSplitOptions.TrimEntries)
+            .Select(host => url[..hosts.Index] + host + url[(hosts.Index + hosts.Length)..]);
+    }
+
+    private static Uri Parse(string url) =>
+        Uri.TryCreate(url, UriKind.Absolute, out var uri) && uri.Scheme is "amqp" or "amqps" && uri.Segments.Length <= 2
+            ? uri
+            : throw new ConfigurationException(
+                $"The broker's address is not valid. Set {Settings} to amqp://user:password@host:port/vhost (or amqps://), "
+                    + "with special characters percent-encoded (/ as %2F, @ as %40, # as %23). Separate the hosts of a cluster with commas."
+            );
+
+    [GeneratedRegex(@"[,;\s]+(?=amqps?://)", RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex UrlSeparator();
+
+    /// <summary>Matches the hosts, but not the password, which can also contain a comma.</summary>
+    [GeneratedRegex("://(?:[^/?#]*@)?([^/?#]*)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex HostList();
 
     /// <summary>The largest message that a RabbitMQ broker accepts.</summary>
     private const uint MaxMessageBytes = 512 * 1024 * 1024;
@@ -44,15 +71,15 @@ internal static class BrokerAddress
     }
 }
 
-/// <summary>Reads the user and password whenever a connection opens, because they can change. The host is read at startup.</summary>
+/// <summary>Reads the user and password whenever a connection opens, because they can change. The hosts are read at startup.</summary>
 internal sealed class BrokerCredentials(IConfiguration configuration) : ICredentialsProvider
 {
     public string Name => nameof(BrokerCredentials);
 
     public Task<Credentials> GetCredentialsAsync(CancellationToken cancellationToken = default)
     {
-        var address = BrokerAddress.Find(configuration.GetConnectionString(MessagingExtensions.ConnectionName), configuration);
-        var read = new ConnectionFactory { Uri = new Uri(address) };
+        var nodes = BrokerAddress.Find(configuration.GetConnectionString(MessagingExtensions.ConnectionName), configuration);
+        var read = new ConnectionFactory { Uri = nodes[0] };
         return Task.FromResult(new Credentials(Name, read.UserName, read.Password, validUntil: null));
     }
 }

@@ -16,13 +16,16 @@ internal sealed class BrokerHealthCheck(BrokerStatus status) : IHealthCheck
         );
 }
 
-/// <summary>Reports Degraded while a queue is used that exists with different arguments.</summary>
-internal sealed class QueueHealthCheck(BrokerStatus status) : IHealthCheck
+/// <summary>Reports Degraded while a queue has no consumer, or is used although it exists with different arguments.</summary>
+internal sealed class QueueHealthCheck(BrokerStatus status, ConsumerWatch consumers) : IHealthCheck
 {
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        Task.FromResult(
-            status.MismatchedQueues is { Count: > 0 } mismatched
-                ? HealthCheckResult.Degraded($"declared with other arguments: {string.Join(", ", mismatched)}{status.DropWarning}")
-                : HealthCheckResult.Healthy()
-        );
+    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        List<string> problems = [];
+        if (status.MismatchedQueues is { Count: > 0 } mismatched)
+            problems.Add($"declared with other arguments: {string.Join(", ", mismatched)}{status.DropWarning}");
+        if (consumers.UnconsumedQueues is { Count: > 0 } unconsumed)
+            problems.Add($"not consumed, or too slowly: {string.Join(", ", unconsumed)}");
+        return Task.FromResult(problems.Count == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(string.Join("; ", problems)));
+    }
 }

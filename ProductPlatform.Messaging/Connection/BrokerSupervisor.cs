@@ -6,8 +6,9 @@ namespace ProductPlatform.Messaging.Connection;
 /// broker closed and can lose a consumer silently (rabbitmq-dotnet-client #1993).
 /// </summary>
 internal sealed partial class BrokerSupervisor(
-    IConnectionFactory factory,
+    BrokerConnector connector,
     BrokerStatus status,
+    ConsumerWatch consumers,
     IHostEnvironment environment,
     IOptions<MessagingOptions> options,
     TimeProvider time,
@@ -24,7 +25,8 @@ internal sealed partial class BrokerSupervisor(
     private readonly long _started = time.GetTimestamp();
 
     /// <summary>Runs <paramref name="work"/> in consecutive sessions until the process stops.</summary>
-    internal async Task RunAsync(BrokerRole role, Func<BrokerSession, Task> work, CancellationToken stopping)
+    /// <param name="queues">The queues that the work consumes or publishes to. Health is degraded while they have no consumer.</param>
+    internal async Task RunAsync(BrokerRole role, IReadOnlyList<string> queues, Func<BrokerSession, Task> work, CancellationToken stopping)
     {
         var failures = 0;
         string? reason = null;
@@ -34,7 +36,7 @@ internal sealed partial class BrokerSupervisor(
             var started = time.GetTimestamp();
             try
             {
-                await RunSessionAsync(role, health, work, stopping);
+                await RunSessionAsync(role, health, session => consumers.WatchDuringAsync(work, session, role, queues), stopping);
             }
             catch (Exception exception)
             {
@@ -53,7 +55,7 @@ internal sealed partial class BrokerSupervisor(
     }
 
     private Task<IConnection> ConnectAsync(BrokerRole role, CancellationToken cancellationToken) =>
-        factory.CreateConnectionAsync($"{environment.ApplicationName} {role}".ToLowerInvariant(), cancellationToken);
+        connector.ConnectAsync($"{environment.ApplicationName} {role}".ToLowerInvariant(), cancellationToken);
 
     /// <summary>Logs why a session ended. A repeated reason is logged at debug level.</summary>
     /// <returns>The reason, or null if the broker may still be starting.</returns>

@@ -73,6 +73,10 @@ public sealed class MessagingOptions : IValidatableObject
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan OutboxAgeLimit { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>The health check reports Degraded if a queue has had no consumer, or no fewer waiting messages, for longer than this.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
+    public TimeSpan NoConsumerLimit { get; set; } = TimeSpan.FromSeconds(10);
+
     /// <summary>How often a message can fail while the database works, before it is moved to the dead-letter queue.</summary>
     [Range(1, 100)]
     public int MaxAttempts { get; set; } = 5;

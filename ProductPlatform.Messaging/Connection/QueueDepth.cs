@@ -1,9 +1,13 @@
 namespace ProductPlatform.Messaging.Connection;
 
 /// <summary>Counts the messages of a queue. If the count is uncertain, it throws an exception instead of returning 0.</summary>
-public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
+public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
 {
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>A consumer that stays for longer may belong to a node that is down.</summary>
+    private static readonly TimeSpan UsualReturnTime = TimeSpan.FromSeconds(1);
+
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
@@ -17,11 +21,11 @@ public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
     /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
     public async Task<long> CountWaitingAsync(IReadOnlyList<string> queues, CancellationToken cancellationToken)
     {
-        var connection = await BrokerUnavailableException.ConnectAsync(factory, "queue depth", cancellationToken);
+        var connection = await connector.ConnectForOperatorAsync("queue depth", cancellationToken);
         await using var closing = connection.CloseOnDispose();
         var count = 0L;
         foreach (var queue in queues)
-            count += await CountAsync(connection, queue, time, cancellationToken);
+            count += await CountAsync(connection, queue, cancellationToken);
         return count;
     }
 
@@ -29,12 +33,7 @@ public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
     /// Repeats the query until the count is certain. A dead-letter queue must also have no consumer: the broker returns the messages of a
     /// consumer when it removes the consumer, which can be long after the consumer closed its channel.
     /// </summary>
-    internal static async Task<long> CountAsync(
-        IConnection connection,
-        string queue,
-        TimeProvider time,
-        CancellationToken cancellationToken
-    )
+    internal async Task<long> CountAsync(IConnection connection, string queue, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
         while (time.GetElapsedTime(started) <= ReturnTimeout)
@@ -43,10 +42,13 @@ public sealed class QueueDepth(IConnectionFactory factory, TimeProvider time)
             {
                 await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
                 var state = await channel.QueueDeclarePassiveAsync(queue, cancellationToken);
-                var isCertain =
-                    state.ConsumerCount > 0
-                        ? !Topology.IsDeadQueue(queue)
-                        : state.MessageCount > 0 || await IsEmptyAsync(channel, queue, cancellationToken);
+                var hasConsumer =
+                    time.GetElapsedTime(started) < UsualReturnTime
+                        ? state.ConsumerCount > 0
+                        : await new QueueLock(connector, queue).HasLiveConsumerAsync(state.ConsumerCount, cancellationToken);
+                var isCertain = hasConsumer
+                    ? !Topology.IsDeadQueue(queue)
+                    : state.MessageCount > 0 || await IsEmptyAsync(channel, queue, cancellationToken);
                 if (isCertain)
                     return state.MessageCount;
             }

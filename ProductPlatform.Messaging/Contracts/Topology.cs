@@ -69,11 +69,15 @@ public static class Topology
 
     internal static bool IsDeadQueue(string queue) => queue == DeadQueue(MainQueue) || queue == DeadQueue(AdminQueue);
 
-    /// <summary>Returns the name of the exclusive queue that locks the dead letters of <paramref name="queue"/> for one operator.</summary>
-    internal static string DeadQueueLock(string queue) => DeadQueue(queue) + ".lock";
-
-    /// <summary>Returns the exclusive queue that locks <paramref name="queue"/> for one consumer, to apply its events in order.</summary>
-    internal static string ConsumerLock(string queue) => queue + ".consumer";
+    /// <summary>
+    /// Returns the names for the exclusive queue that locks <paramref name="queue"/> for one consumer or operator. Each node that is down
+    /// can keep one name, and a cluster of seven works without three nodes.
+    /// </summary>
+    internal static IReadOnlyList<string> LockNames(string queue)
+    {
+        var first = queue + (IsDeadQueue(queue) ? ".lock" : ".consumer");
+        return [first, $"{first}.1", $"{first}.2", $"{first}.3"];
+    }
 
     /// <summary>Returns the name of the exclusive queue that receives the outcomes of one replay.</summary>
     internal static string ReplayQueue(Guid replay) => $"{ReplayQueuePrefix}{replay:n}";

@@ -12,10 +12,10 @@ internal sealed record TakenDeadLetter(ulong Tag, DeadLetter DeadLetter, DeadMes
 
 /// <summary>
 /// Gives one operator access to a dead-letter queue. Messages are consumed without acknowledgement. When the channel closes, the broker
-/// returns the remaining messages in their order. Another operator would see an incomplete queue during this time, so an exclusive queue
-/// serves as a lock. The broker deletes it when the connection of its owner closes.
+/// returns the remaining messages in their order. Another operator would see an incomplete queue during this time, so the session
+/// holds a <see cref="QueueLock"/>. A lock in the database would make dead letters unavailable together with it.
 /// </summary>
-internal sealed class DeadLetterSession(string queue, int total, IConnection connection, IChannel channel, TimeProvider time)
+internal sealed class DeadLetterSession(string queue, int total, IConnection connection, IChannel channel, QueueDepth depth)
     : IAsyncDisposable
 {
     /// <summary>The maximum number of messages that a consumer can hold (AMQP 0-9-1, basic.qos: 16 bits).</summary>
@@ -25,7 +25,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
     private const long MaxMessageBytes = 32 * 1024 * 1024;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly Acknowledgements _acknowledgements = new();
     private long _messageBytes;
@@ -36,20 +36,21 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
     /// <exception cref="BrokerUnavailableException">The broker cannot be reached, or another operator holds the lock for too
     /// long.</exception>
     internal static async Task<DeadLetterSession> OpenAsync(
-        IConnectionFactory factory,
+        BrokerConnector connector,
         string queue,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var connection = await BrokerUnavailableException.ConnectAsync(factory, "dead letters", cancellationToken);
+        var connection = await connector.ConnectForOperatorAsync("dead letters", cancellationToken);
         try
         {
-            await AcquireLockAsync(connection, queue, time, cancellationToken);
-            var total = await QueueDepth.CountAsync(connection, Topology.DeadQueue(queue), time, cancellationToken);
+            await AcquireLockAsync(connector, connection, queue, time, cancellationToken);
+            var depth = new QueueDepth(connector, time);
+            var total = await depth.CountAsync(connection, Topology.DeadQueue(queue), cancellationToken);
             var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
             var channel = await connection.CreateChannelAsync(confirms, cancellationToken);
-            return new DeadLetterSession(queue, (int)total, connection, channel, time);
+            return new DeadLetterSession(queue, (int)total, connection, channel, depth);
         }
         catch
         {
@@ -148,7 +149,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
             if (channel.IsOpen)
             {
                 await channel.CloseAsync();
-                await QueueDepth.CountAsync(connection, Topology.DeadQueue(queue), time, CancellationToken.None);
+                await depth.CountAsync(connection, Topology.DeadQueue(queue), CancellationToken.None);
             }
         }
         catch (Exception exception) when (exception is BrokerUnavailableException or OperationInterruptedException or TimeoutException)
@@ -207,10 +208,16 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
     private static long GetSize(DeadMessage message) =>
         message.Body.Length + (message.Properties.Headers is { } headers ? DeadLetterHeaders.GetSize(headers) : 0);
 
-    private static async Task AcquireLockAsync(IConnection connection, string queue, TimeProvider time, CancellationToken cancellationToken)
+    private static async Task AcquireLockAsync(
+        BrokerConnector connector,
+        IConnection connection,
+        string queue,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var started = time.GetTimestamp();
-        while (!await ExclusiveQueue.TryDeclareAsync(connection, Topology.DeadQueueLock(queue), cancellationToken))
+        while (!await new QueueLock(connector, Topology.DeadQueue(queue)).TryAcquireAsync(connection, cancellationToken))
         {
             if (time.GetElapsedTime(started) > Timeout)
             {

@@ -10,23 +10,19 @@ namespace ProductPlatform.Messaging.DeadLetters;
 /// processed only once, even if several operators replay it. All methods expect the name of the live queue, and throw a
 /// <see cref="BrokerUnavailableException"/> if the broker cannot be used.
 /// </summary>
-public sealed partial class DeadLetterStore(IConnectionFactory factory, TimeProvider time, ILogger<DeadLetterStore> logger)
+public sealed partial class DeadLetterStore(BrokerConnector connector, TimeProvider time, ILogger<DeadLetterStore> logger)
 {
     private const int BatchSize = 200;
 
     /// <summary>Creates a store for a broker address, for processes that do not register messaging services.</summary>
     /// <param name="configuration">The section <c>Messaging</c> can specify the certificate authority of an amqps:// broker.</param>
-    public static DeadLetterStore Create(string brokerAddress, IConfiguration configuration)
-    {
-        var connections = new ConnectionFactory { Uri = new Uri(brokerAddress), AutomaticRecoveryEnabled = false };
-        BrokerAddress.Configure(connections, configuration);
-        return new DeadLetterStore(connections, TimeProvider.System, NullLogger<DeadLetterStore>.Instance);
-    }
+    public static DeadLetterStore Create(string brokerAddress, IConfiguration configuration) =>
+        new(BrokerConnector.Create(brokerAddress, configuration), TimeProvider.System, NullLogger<DeadLetterStore>.Instance);
 
     /// <summary>Lists dead letters, oldest first.</summary>
     public async Task<DeadLetterPage> ListAsync(string queue, int skip, int limit, CancellationToken cancellationToken)
     {
-        await using var session = await DeadLetterSession.OpenAsync(factory, queue, time, cancellationToken);
+        await using var session = await DeadLetterSession.OpenAsync(connector, queue, time, cancellationToken);
         var letters = session.TakeAsync(_ => false, cancellationToken).Skip(skip).Take(limit).Select(taken => taken.DeadLetter);
         return new DeadLetterPage(await letters.ToListAsync(cancellationToken), session.Total);
     }
@@ -36,7 +32,7 @@ public sealed partial class DeadLetterStore(IConnectionFactory factory, TimeProv
     public async Task<DeadLetterContent?> FindAsync(string queue, string idOrNumber, CancellationToken cancellationToken)
     {
         var number = int.TryParse(idOrNumber, out var parsed) ? parsed : 0;
-        await using var session = await DeadLetterSession.OpenAsync(factory, queue, time, cancellationToken);
+        await using var session = await DeadLetterSession.OpenAsync(connector, queue, time, cancellationToken);
         var found = await session
             .TakeAsync(letter => letter.Id == idOrNumber || --number == 0, cancellationToken)
             .Where(taken => taken.Message is not null)
@@ -59,7 +55,7 @@ public sealed partial class DeadLetterStore(IConnectionFactory factory, TimeProv
         CancellationToken cancellationToken
     )
     {
-        await using var outcomes = await ReplayOutcomes.OpenAsync(factory, cancellationToken);
+        await using var outcomes = await ReplayOutcomes.OpenAsync(connector, cancellationToken);
         List<DeadLetter> sent = [];
         List<ReplayResult> tooLarge = [];
         string? problem = null;
@@ -111,7 +107,7 @@ public sealed partial class DeadLetterStore(IConnectionFactory factory, TimeProv
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        await using var session = await DeadLetterSession.OpenAsync(factory, queue, time, cancellationToken);
+        await using var session = await DeadLetterSession.OpenAsync(connector, queue, time, cancellationToken);
         var letters = session.TakeAsync(_ => false, cancellationToken).Where(taken => chosen(taken.DeadLetter));
         await foreach (var window in letters.Chunk(BatchSize).WithCancellation(cancellationToken))
         {
@@ -132,7 +128,7 @@ public sealed partial class DeadLetterStore(IConnectionFactory factory, TimeProv
     )
     {
         HashSet<(string, long, DateTimeOffset?)> notLoaded = [];
-        await using var session = await DeadLetterSession.OpenAsync(factory, queue, time, cancellationToken);
+        await using var session = await DeadLetterSession.OpenAsync(connector, queue, time, cancellationToken);
         var letters = session
             .TakeAsync(letter => letter.Size <= IncomingMessage.MaxBodyBytes && chosen(letter), cancellationToken)
             .Where(taken => chosen(taken.DeadLetter));

@@ -23,9 +23,9 @@ internal sealed class ReplayOutcomes(IConnection connection) : IAsyncDisposable
     internal string Queue { get; } = Topology.ReplayQueue(Guid.CreateVersion7());
 
     /// <exception cref="BrokerUnavailableException">The broker cannot be used.</exception>
-    internal static async Task<ReplayOutcomes> OpenAsync(IConnectionFactory factory, CancellationToken cancellationToken)
+    internal static async Task<ReplayOutcomes> OpenAsync(BrokerConnector connector, CancellationToken cancellationToken)
     {
-        var connection = await BrokerUnavailableException.ConnectAsync(factory, "replay", cancellationToken);
+        var connection = await connector.ConnectForOperatorAsync("replay", cancellationToken);
         var outcomes = new ReplayOutcomes(connection);
         try
         {

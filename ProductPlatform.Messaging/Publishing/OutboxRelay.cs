@@ -1,8 +1,10 @@
 namespace ProductPlatform.Messaging.Publishing;
 
 /// <summary>Publishes the events in the outbox and deletes them after their confirms. A lock allows one relay per database.</summary>
+/// <param name="queues">The queues that receive the events.</param>
 /// <param name="bindings">The bindings that only this service can declare.</param>
 internal sealed partial class OutboxRelay<TContext>(
+    IReadOnlyList<string> queues,
     IReadOnlyList<QueueBinding> bindings,
     IServiceScopeFactory scopes,
     BrokerSupervisor broker,
@@ -32,7 +34,7 @@ internal sealed partial class OutboxRelay<TContext>(
     private TimeSpan LeaderTimeout => PingInterval + options.Value.PollInterval + TimeSpan.FromSeconds(8);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        broker.RunAsync(BrokerRole.Publisher, RelayAsync, stoppingToken);
+        broker.RunAsync(BrokerRole.Publisher, queues, RelayAsync, stoppingToken);
 
     private async Task RelayAsync(BrokerSession session)
     {
@@ -86,6 +88,7 @@ internal sealed partial class OutboxRelay<TContext>(
             var due = await outbox.ReadDueAsync(options.Value.RelayBatchSize, ending);
             if (due.Count == 0)
             {
+                await outbox.EnsurePrimaryAsync(ending);
                 var isSignaled = await signal.WaitAsync(interval, ending);
                 interval = isSignaled || interval * 2 > MaxIdleInterval ? interval : interval * 2;
                 continue;

@@ -18,6 +18,9 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
         // The server blocks the call for up to a second while another relay holds the lock.
         _leaderLock.AcquireAsync(TimeSpan.FromSeconds(1), cancellationToken);
 
+    /// <inheritdoc cref="DatabaseLock.EnsurePrimaryAsync"/>
+    internal Task EnsurePrimaryAsync(CancellationToken cancellationToken) => _leaderLock.EnsurePrimaryAsync(cancellationToken);
+
     /// <summary>Executes a statement, so that the server does not close the connection as idle.</summary>
     internal async Task PingAsync()
     {

@@ -4,6 +4,8 @@ namespace ProductPlatform.Messaging.Receiving;
 internal sealed class BatchConsumer<TContext, TEvent>(
     string queue,
     BrokerSupervisor broker,
+    BrokerConnector connector,
+    IServiceScopeFactory scopes,
     BatchProcessor<TContext, TEvent> processor,
     BatchTransaction<TContext, TEvent> transaction,
     IOptions<MessagingOptions> options,
@@ -15,13 +17,29 @@ internal sealed class BatchConsumer<TContext, TEvent>(
     where TEvent : class, IIncomingEvent<TEvent>
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        broker.RunAsync(BrokerRole.Consumer, ConsumeAsync, stoppingToken);
+        broker.RunAsync(BrokerRole.Consumer, [queue], TEvent.NeedsSingleConsumer ? ConsumeAloneAsync : ConsumeAsync, stoppingToken);
+
+    private async Task ConsumeAloneAsync(BrokerSession session)
+    {
+        await using var lease = new ConsumerLease<TContext>(scopes, queue, logger);
+
+        // Without the lease, the consumer ends as it does when the process stops: it finishes and acknowledges its current batch.
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(session.Stopping, lease.Lost);
+        var leased = session with { Stopping = stopping.Token };
+        try
+        {
+            await lease.Acquired.WaitAsync(session.Stopping).WaitAsync(session.Lost);
+            await SingleConsumer.WaitAsync(leased, connector, queue, time, logger);
+            await ConsumeAsync(leased);
+        }
+        catch (OperationCanceledException) when (lease.Lost.IsCancellationRequested)
+        {
+            throw new IOException($"Another process has taken over the queue '{queue}'.");
+        }
+    }
 
     private async Task ConsumeAsync(BrokerSession session)
     {
-        if (TEvent.NeedsSingleConsumer)
-            await SingleConsumer.WaitAsync(session, queue, time, logger);
-
         while (true)
             await ConsumeUntilSilentAsync(session);
     }

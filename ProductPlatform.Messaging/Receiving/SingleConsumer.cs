@@ -1,8 +1,8 @@
 namespace ProductPlatform.Messaging.Receiving;
 
 /// <summary>
-/// Ensures that only one process consumes a queue whose events must be applied in order of arrival. The "single active consumer" feature of
-/// RabbitMQ requires a queue argument, which cannot be added to an existing queue.
+/// Makes the holder of the <see cref="ConsumerLease{TContext}"/> wait for the previous consumer. That one may still have unacknowledged
+/// messages, or belong to a version that knows only the <see cref="QueueLock"/>.
 /// </summary>
 internal static partial class SingleConsumer
 {
@@ -11,11 +11,12 @@ internal static partial class SingleConsumer
     /// <summary>How long to wait for consumers without the lock. RabbitMQ 3.10 also counts those of deleted quorum queues.</summary>
     private static readonly TimeSpan MaxWaitForOthers = TimeSpan.FromSeconds(30);
 
-    /// <summary>Waits until this connection holds the lock of the queue. It holds the lock until it closes.</summary>
-    internal static async Task WaitAsync(BrokerSession session, string queue, TimeProvider time, ILogger logger)
+    /// <summary>Waits until no other worker consumes the queue.</summary>
+    internal static async Task WaitAsync(BrokerSession session, BrokerConnector connector, string queue, TimeProvider time, ILogger logger)
     {
         var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Stopping);
         await using var closing = channel.CloseOnDispose();
+        var queueLock = new QueueLock(connector, queue);
         var started = time.GetTimestamp();
         for (var isWaiting = false; ; isWaiting = true)
         {
@@ -24,9 +25,9 @@ internal static partial class SingleConsumer
 
             // Wait until the queue has no consumer: the broker has then returned all unacknowledged messages. This also avoids many attempts
             // to get the lock, because the broker logs an error for each one that it refuses.
-            if (consumers == 0 || time.GetElapsedTime(started) > MaxWaitForOthers)
+            if (!await queueLock.HasLiveConsumerAsync(consumers, session.Stopping) || time.GetElapsedTime(started) > MaxWaitForOthers)
             {
-                if (await ExclusiveQueue.TryDeclareAsync(session.Connection, Topology.ConsumerLock(queue), session.Stopping))
+                if (await queueLock.TryAcquireAsync(session.Connection, session.Stopping))
                     return;
 
                 started = time.GetTimestamp();
@@ -43,7 +44,7 @@ internal static partial class SingleConsumer
     {
         [LoggerMessage(
             LogLevel.Information,
-            "Another process consumes '{Queue}'. This process waits, so that events are applied in order."
+            "The previous consumer of '{Queue}' has not ended yet. This process waits, so that events are applied in order."
         )]
         internal static partial void WaitingForConsumer(ILogger logger, string queue);
     }

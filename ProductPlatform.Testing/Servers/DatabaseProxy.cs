@@ -39,6 +39,12 @@ internal sealed class DatabaseProxy : IAsyncDisposable
         set => _serverPort = value;
     }
 
+    /// <summary>Called after the server has committed and before the client loses its connection.</summary>
+    internal Action? OnCommitLost { get; set; }
+
+    /// <summary>Commits wait for this task, like those of a server without a majority of its cluster.</summary>
+    internal Task CommitGate { get; set; } = Task.CompletedTask;
+
     /// <summary>The number of commits whose response the client has not received.</summary>
     internal int LostCommits => Volatile.Read(ref _lostCommits);
 
@@ -117,11 +123,12 @@ internal sealed class DatabaseProxy : IAsyncDisposable
         }
     }
 
+    private static bool IsCommit(ReadOnlySpan<byte> request) =>
+        request.Length < MaxCommitLength
+        && Encoding.ASCII.GetString(request).TrimEnd(';').EndsWith("commit", StringComparison.OrdinalIgnoreCase);
+
     private bool IsCommitToLose(ReadOnlySpan<byte> request) =>
-        Volatile.Read(ref _commitsUntilLoss) > 0
-        && request.Length < MaxCommitLength
-        && Encoding.ASCII.GetString(request).Contains("commit", StringComparison.OrdinalIgnoreCase)
-        && Interlocked.Decrement(ref _commitsUntilLoss) == 0;
+        Volatile.Read(ref _commitsUntilLoss) > 0 && IsCommit(request) && Interlocked.Decrement(ref _commitsUntilLoss) == 0;
 
     public async ValueTask DisposeAsync()
     {
@@ -141,6 +148,8 @@ internal sealed class DatabaseProxy : IAsyncDisposable
             var buffer = new byte[65536];
             while (await client.ReadAsync(buffer, cancellationToken) is > 0 and var length)
             {
+                if (IsCommit(buffer.AsSpan(0, length)))
+                    await proxy.CommitGate.WaitAsync(cancellationToken);
                 _losesResponse = proxy.IsCommitToLose(buffer.AsSpan(0, length));
                 await server.WriteAsync(buffer.AsMemory(0, length), cancellationToken);
             }
@@ -154,6 +163,7 @@ internal sealed class DatabaseProxy : IAsyncDisposable
                 if (_losesResponse)
                 {
                     Interlocked.Increment(ref proxy._lostCommits);
+                    proxy.OnCommitLost?.Invoke();
                     return;
                 }
 

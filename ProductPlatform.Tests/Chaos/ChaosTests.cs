@@ -15,6 +15,11 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [Fact]
     public Task No_request_fails_or_waits_while_the_broker_is_unavailable() => RunAsync("outage", "--short");
 
+    /// <summary>Needs MySQL: <c>./test --servers conda-forge --filter Category=Cluster</c>.</summary>
+    [Fact]
+    [Trait("Category", "Cluster")]
+    public Task Events_flow_without_a_broker_node_and_a_long_election_repeats_no_change() => RunAsync("--cluster", "--short");
+
     private async Task RunAsync(params string[] arguments)
     {
         Requires.NativeServers();

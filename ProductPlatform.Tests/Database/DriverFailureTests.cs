@@ -99,7 +99,7 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
         var failure = await Assert.ThrowsAsync<MySqlException>(() => command.ExecuteNonQueryAsync());
 
         Assert.Equal((MySqlErrorCode.CommandTimeoutExpired, false), (failure.ErrorCode, failure.IsTransient));
-        Assert.Equal((FailureKind.Transient, true), (DatabaseFailure.GetKind(failure), DatabaseFailure.IsOutcomeUnknown(failure)));
+        Assert.Equal((FailureKind.Transient, true), (DatabaseFailure.GetKind(failure), !DatabaseFailure.IsRefused(failure)));
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
                     DatabaseFailure.GetKind(failure),
                     DatabaseFailure.IsReadOnly(failure),
                     DatabaseFailure.IsUnavailable(failure),
-                    DatabaseFailure.IsOutcomeUnknown(failure)
+                    !DatabaseFailure.IsRefused(failure)
                 )
             );
         }
@@ -174,13 +174,13 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
             (
                 DatabaseFailure.GetKind(failure),
                 DatabaseFailure.IsConnectionLost(failure),
-                DatabaseFailure.IsOutcomeUnknown(failure),
+                !DatabaseFailure.IsRefused(failure),
                 DatabaseFailure.IsUnavailable(failure)
             )
         );
 
     private static void AssertRolledBack(Exception failure) =>
-        Assert.Equal((FailureKind.Transient, false), (DatabaseFailure.GetKind(failure), DatabaseFailure.IsOutcomeUnknown(failure)));
+        Assert.Equal((FailureKind.Transient, false), (DatabaseFailure.GetKind(failure), !DatabaseFailure.IsRefused(failure)));
 
     /// <summary>Returns the exception of a statement that is running when <paramref name="fault"/> happens.</summary>
     private async Task<Exception> FailWhileWaitingAsync(Func<MySqlConnection, Task> fault)

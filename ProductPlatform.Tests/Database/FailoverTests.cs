@@ -1,11 +1,13 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using Main.Data;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using MySqlConnector;
 using ProductPlatform.Database;
+using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 using ProductPlatform.Tests.Platform;
@@ -102,6 +104,43 @@ public sealed class FailoverTests(BreakableServers breakable) : IAsyncLifetime
         await Eventually.IsTrueAsync(() => IsDeletedAsync(after, 3), "the worker writes to the new server", TimeSpan.FromSeconds(15));
         await using var db = Open(after);
         Assert.Equal([2], await db.Likes.Select(like => like.UserId).ToListAsync());
+    }
+
+    [Fact]
+    public async Task With_several_hosts_requests_and_the_idle_relay_move_to_the_writable_one()
+    {
+        var database = $"hosts{Guid.NewGuid():N}"[..30];
+        var first = new MySqlConnectionStringBuilder(await CreateAsync(_old, database));
+        var second = new MySqlConnectionStringBuilder(await CreateAsync(await ServerPair.SharedAsync(), database));
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        var all = $"{first};Server={silent.LocalEndpoint},127.0.0.1:{LoopbackPort.Find()}, 127.0.0.1,127.0.0.1:{second.Port}";
+        await using var scenario = new Scenario
+        {
+            AdminDatabase = all,
+            MainDatabase = all,
+            Broker = await _old.CreateVirtualHostAsync(),
+        };
+        var likes = (await scenario.StartMainApiAsync()).Services.GetRequiredService<LikeStore>();
+        await likes.LikeAsync(1, 1, CancellationToken.None);
+        await scenario.TakeAsync("admin", 1);
+        await Eventually.GetAsync(() => Scenario.OutboxDepthAsync(Open($"{first}")), depth => depth == 0);
+
+        await ExecuteAsync(_old, "SET GLOBAL read_only = 1");
+        try
+        {
+            await Eventually.GetAsync(
+                () => Record.ExceptionAsync(() => likes.LikeAsync(2, 2, CancellationToken.None)),
+                failure => failure is null
+            );
+
+            Assert.Equal("2"u8.ToArray(), (await scenario.TakeAsync("admin", 1))[0].Body.ToArray());
+            Assert.Contains("2", await DatabaseImage.QueryAsync($"{second}", "SELECT user_id FROM product_user"));
+        }
+        finally
+        {
+            await ExecuteAsync(_old, "SET GLOBAL read_only = 0");
+        }
     }
 
     private static async Task<HttpClient> TokenClientAsync(DashboardFixture dashboard)

@@ -1,5 +1,8 @@
+using Dapper;
 using Microsoft.Extensions.Time.Testing;
+using MySqlConnector;
 using ProductPlatform.Database.Transactions;
+using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Database;
 
@@ -59,20 +62,23 @@ public sealed class GroupCommitTests
         _firstCanComplete.SetResult();
 
         Assert.Equal((1, 2), (await first, await good));
-        await Assert.ThrowsAsync<FormatException>(() => bad);
+        await Assert.ThrowsAsync<MySqlException>(() => bad);
         Assert.Equal(4, await WriteAsync("next"));
     }
 
-    [Fact]
-    public async Task Without_a_database_all_items_of_a_commit_fail_at_once()
+    [Theory]
+    [InlineData("unavailable", typeof(TimeoutException))]
+    [InlineData("unclassified", typeof(TaskCanceledException))]
+    [InlineData("unknown", typeof(OutcomeUnknownException))]
+    public async Task Items_are_not_written_again_unless_the_server_has_refused_them(string item, Type failure)
     {
         var first = await BeginAsync("a");
-        var others = Enumerable.Range(0, 3).Select(_ => WriteAsync("unavailable")).ToList();
+        var others = Enumerable.Range(0, 3).Select(_ => WriteAsync(item)).ToList();
         _firstCanComplete.SetResult();
 
         await first;
         foreach (var other in others)
-            await Assert.ThrowsAsync<TimeoutException>(() => other);
+            await Assert.ThrowsAsync(failure, () => other);
         Assert.Equal(2, _commits.Count);
     }
 
@@ -127,6 +133,16 @@ public sealed class GroupCommitTests
             await _firstCanComplete.Task;
         if (items.Contains("unavailable"))
             throw new TimeoutException();
-        return items.Contains("bad") ? throw new FormatException() : [.. items.Select(item => item.Length)];
+        if (items.Contains("unclassified"))
+            throw new TaskCanceledException();
+        if (items.Contains("unknown"))
+            throw new OutcomeUnknownException(new EndOfStreamException());
+        if (items.Contains("bad"))
+        {
+            await using var connection = new MySqlConnection((await ServerPair.SharedAsync()).MySqlConnectionString);
+            await connection.ExecuteAsync("SELECT CAST(0 AS UNSIGNED) - 1");
+        }
+
+        return [.. items.Select(item => item.Length)];
     }
 }

@@ -91,6 +91,21 @@ public sealed class LikeBatchTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Many_locked_likes_of_a_product_fail_no_like_of_another_one()
+    {
+        await using var db = _scenario.OpenMain();
+        await using var transaction = await db.Database.BeginTransactionAsync();
+        db.Likes.AddRange(Enumerable.Range(1, 40).Select(user => new ProductUser { UserId = user, ProductId = 1 }));
+        await db.SaveChangesAsync();
+
+        var pairs = Enumerable.Range(1, 40).Select(user => (Locked: LikeAsync(1, user), Free: LikeAsync(2, user))).ToList();
+
+        Assert.All(await Task.WhenAll(pairs.Select(pair => pair.Free)), outcome => Assert.Equal(LikeOutcome.Liked, outcome));
+        await transaction.RollbackAsync();
+        await Record.ExceptionAsync(() => Task.WhenAll(pairs.Select(pair => pair.Locked)));
+    }
+
+    [Fact]
     public async Task A_locked_total_holds_up_only_the_likes_of_its_product()
     {
         await using var db = _scenario.OpenMain();

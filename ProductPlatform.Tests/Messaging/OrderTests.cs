@@ -1,5 +1,6 @@
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Testing;
@@ -102,7 +103,13 @@ public sealed class OrderTests : IAsyncLifetime, IDisposable
         );
         var time = new FakeTimeProvider();
 
-        var waiting = SingleConsumer.WaitAsync(session, "main", time, NullLogger.Instance);
+        var waiting = SingleConsumer.WaitAsync(
+            session,
+            BrokerConnector.Create(_scenario.Broker, new ConfigurationBuilder().Build()),
+            "main",
+            time,
+            NullLogger.Instance
+        );
         await Eventually.IsTrueAsync(
             () =>
             {

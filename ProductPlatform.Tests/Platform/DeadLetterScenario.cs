@@ -49,11 +49,11 @@ internal sealed class DeadLetterScenario : IAsyncDisposable
     internal DeadLetterStore NewStore() => CreateStore(Scenario);
 
     internal Task<DeadLetterSession> OpenSessionAsync(CancellationToken cancellationToken) =>
-        DeadLetterSession.OpenAsync(NewFactory(), Queue, TimeProvider.System, cancellationToken);
+        DeadLetterSession.OpenAsync(NewConnector(), Queue, TimeProvider.System, cancellationToken);
 
-    internal QueueDepth NewQueueDepth() => new(NewFactory(), TimeProvider.System);
+    internal QueueDepth NewQueueDepth() => new(NewConnector(), TimeProvider.System);
 
-    private ConnectionFactory NewFactory() => new() { Uri = new Uri(Scenario.Broker), AutomaticRecoveryEnabled = false };
+    private BrokerConnector NewConnector() => BrokerConnector.Create(Scenario.Broker, new ConfigurationBuilder().Build());
 
     /// <summary>Adds a like to the dead-letter queue. The like is valid, as after the cause of its failure is fixed.</summary>
     internal ValueTask AddDeadLetterAsync(string? messageId) =>

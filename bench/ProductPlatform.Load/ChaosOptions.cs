@@ -24,8 +24,23 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
         ConvergeWithin = TimeSpan.FromMinutes(3),
     };
 
+    /// <summary>The short run on clusters, which kills a broker node and the primary once.</summary>
+    internal static readonly ChaosOptions ShortCluster = new(TimeSpan.Zero, Seed: 7, Clients: 12)
+    {
+        ChecksGoals = false,
+        ConvergeWithin = TimeSpan.FromMinutes(3),
+    };
+
     /// <summary>In a run of this length, every kind of fault must happen.</summary>
     private static readonly TimeSpan MinDurationForAllFaults = TimeSpan.FromMinutes(5);
+
+    /// <summary>Whether a recovery on clusters that misses its goal fails the run. A test doesn't depend on the speed of its machine.</summary>
+    public bool ChecksGoals { get; init; } = true;
+
+    public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>The time between two requests of a client.</summary>
+    public TimeSpan ClientPause { get; init; }
 
     /// <summary>The number of processes of each service.</summary>
     public int Replicas { get; init; } = 2;

@@ -13,7 +13,7 @@ internal sealed class Fleet : IAsyncDisposable
         _password = options.Password;
         Dictionary<string, string> shared = new(options.Environment)
         {
-            ["ConnectionStrings__messaging"] = scenario.Broker,
+            ["ConnectionStrings__messaging"] = options.Broker ?? scenario.Broker,
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
             ["SECRET_NAME"] = "",
             ["Internal__Secret"] = _password,

@@ -16,6 +16,9 @@ internal sealed record FleetOptions(int Replicas)
     /// <summary>The address of Admin.Api for Main.Api; null for the fleet's own replicas.</summary>
     public Uri? AdminAddress { get; init; }
 
+    /// <summary>The address of the broker; null for that of the scenario.</summary>
+    public string? Broker { get; init; }
+
     /// <summary>Returns the connection string of a service, given the service's name and the scenario's connection string.</summary>
     public Func<string, string, string> Route { get; init; } = (_, database) => database;
 

@@ -14,8 +14,8 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
     /// <summary>The prefix of the titles of the clients' products. Each change has a different title.</summary>
     internal const string TitlePrefix = "client ";
 
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(20);
-    private readonly HttpClient _http = new() { Timeout = RequestTimeout };
+    private readonly HttpClient _http = new() { Timeout = options.RequestTimeout };
+    private readonly ConcurrentBag<string> _refusedTitles = [];
     private readonly ConcurrentDictionary<string, int> _responses = new();
     private readonly ConcurrentDictionary<int, string?> _acknowledged = new();
     private readonly ConcurrentDictionary<int, bool> _known = new();
@@ -39,8 +39,11 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
     /// <summary>The number of accepted likes by product.</summary>
     internal IReadOnlyDictionary<int, int> AcceptedLikes => _acceptedLikes;
 
-    /// <summary>The number of likes by product that may be stored or not, because the response was lost or an error.</summary>
+    /// <summary>The number of likes by product that may be stored or not, because the response was lost or 500.</summary>
     internal IReadOnlyDictionary<int, int> DoubtfulLikes => _doubtfulLikes;
+
+    /// <summary>The titles of the changes with the response 503, which promises that nothing was stored.</summary>
+    internal IEnumerable<string> RefusedTitles => _refusedTitles;
 
     /// <summary>The number of successful product changes.</summary>
     internal int AcceptedChanges => _changes;
@@ -100,6 +103,8 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
         List<int> mine = [];
         for (var step = 0; !stopping.IsCancellationRequested; step++)
         {
+            await Task.Delay(options.ClientPause, CancellationToken.None);
+
             // Usually like products that Main already has. The event of a new product may not have arrived yet.
             var liked =
                 mine.Count < 8 || random.Next(13) == 0 ? []
@@ -118,6 +123,7 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
         if (choice < 2)
         {
             var answer = await SendAsync("create", HttpMethod.Post, adminApi, "/api/products", Content(title), random);
+            RecordRefusal(answer, title);
             if (answer is { Status: HttpStatusCode.Created })
             {
                 var id = JsonDocument.Parse(answer.Body).RootElement.GetProperty("id").GetInt32();
@@ -133,6 +139,7 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
         var change = delete
             ? await SendAsync("delete", HttpMethod.Delete, adminApi, $"/api/products/{product}", JsonContent.Create(0), random)
             : await UpdateAsync(product, title, random);
+        RecordRefusal(change, title);
         if (change is { Status: HttpStatusCode.Accepted or HttpStatusCode.NoContent })
         {
             RecordTitle(product, delete ? null : title);
@@ -169,10 +176,16 @@ internal sealed class Load(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainA
                 _acceptedLikes.AddOrUpdate(product, 1, (_, count) => count + 1);
                 _firstLikeAccepted.TrySetResult();
                 break;
-            case null or HttpStatusCode.InternalServerError or HttpStatusCode.ServiceUnavailable:
+            case null or HttpStatusCode.InternalServerError:
                 _doubtfulLikes.AddOrUpdate(product, 1, (_, count) => count + 1);
                 break;
         }
+    }
+
+    private void RecordRefusal(Reply? reply, string title)
+    {
+        if (reply?.Status == HttpStatusCode.ServiceUnavailable)
+            _refusedTitles.Add(title);
     }
 
     private void RecordTitle(int product, string? title)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using ProductPlatform.Load;
 using ProductPlatform.Load.Bench;
 using ProductPlatform.Load.Bench.Limits;
+using ProductPlatform.Load.Cluster;
 using ProductPlatform.Load.Upgrade;
 
 const string LogLevelVariable = "Logging__LogLevel__Default";
@@ -25,8 +26,12 @@ var clients = new Option<int>("--clients")
 };
 var brief = new Option<bool>("--short")
 {
-    Description = "Runs for 30 seconds or less, like ./test, and ignores the other options.",
+    Description = "Runs the short form that the tests use, and ignores the other options.",
     Recursive = true,
+};
+var cluster = new Option<bool>("--cluster")
+{
+    Description = "Kills, freezes and restarts the nodes of a MySQL group and a RabbitMQ cluster instead.",
 };
 
 var root = new RootCommand(
@@ -37,9 +42,13 @@ var root = new RootCommand(
     seed,
     clients,
     brief,
+    cluster,
 };
 root.SetAction(
-    (parse, cancellationToken) => RunAsync("Chaos", parse, ChaosOptions.Short, options => ChaosRun.RunAsync(options, cancellationToken))
+    (parse, cancellationToken) =>
+        parse.GetValue(cluster)
+            ? RunAsync("Cluster faults", parse, ChaosOptions.ShortCluster, options => ClusterRun.RunAsync(options, cancellationToken))
+            : RunAsync("Chaos", parse, ChaosOptions.Short, options => ChaosRun.RunAsync(options, cancellationToken))
 );
 
 var outage = new Command(

@@ -18,6 +18,7 @@ internal sealed record Verdict(
     int Different,
     int LostChanges,
     int RepeatedChanges,
+    int StoredRefusals,
     int WronglyNotFound,
     IReadOnlyDictionary<string, int> Pending,
     int PoisonMissing,
@@ -45,6 +46,7 @@ internal sealed record Verdict(
         && Different == 0
         && LostChanges == 0
         && RepeatedChanges == 0
+        && StoredRefusals == 0
         && WronglyNotFound == 0
         && Pending.Count == 0
         && PoisonMissing == 0
@@ -52,12 +54,14 @@ internal sealed record Verdict(
         && UnexpectedDeadLetters == 0;
 
     /// <summary>Checks the data repeatedly until it is consistent and every message is acknowledged, or until the timeout.</summary>
+    /// <param name="control">Runs <c>rabbitmqctl</c>; null for the servers of the scenario.</param>
     internal static async Task<Verdict> CheckAsync(
         Scenario scenario,
         Load load,
         Tamperer tamperer,
         ForeignProducer? foreign,
-        ChaosOptions options
+        ChaosOptions options,
+        Func<string[], Task<string>>? control = null
     )
     {
         var started = Stopwatch.GetTimestamp();
@@ -80,21 +84,16 @@ internal sealed record Verdict(
             }
 
             // Check once more after the acknowledgements, because a like can have been counted twice in the meantime.
-            acknowledged = verdict.IsComplete && verdict.Foreign.Lost == 0 && await IsAcknowledgedAsync(scenario);
+            acknowledged =
+                verdict.IsComplete
+                && verdict.Foreign.Lost == 0
+                && await IsAcknowledgedAsync(scenario, control ?? scenario.Servers.RabbitMqCtlAsync);
             await Task.Delay(99);
         }
     }
 
-    private static async Task<bool> IsAcknowledgedAsync(Scenario scenario) =>
-        (
-            await scenario.Servers.RabbitMqCtlAsync(
-                "list_queues",
-                "-p",
-                new Uri(scenario.Broker).AbsolutePath[1..],
-                "--no-table-headers",
-                "messages"
-            )
-        )
+    private static async Task<bool> IsAcknowledgedAsync(Scenario scenario, Func<string[], Task<string>> control) =>
+        (await control(["list_queues", "-p", new Uri(scenario.Broker).AbsolutePath[1..], "--no-table-headers", "messages"]))
             .Split('\n')
             .All(count => count.Trim() is "" or "0");
 
@@ -173,6 +172,7 @@ internal sealed record Verdict(
                 expected.Value != (products.TryGetValue(expected.Key, out var product) ? product.Title : null)
             ),
             RepeatedChanges: await CountRepeatedAsync(admin),
+            StoredRefusals: (await admin.ProductHistory.Select(entry => entry.Title).ToListAsync()).Intersect(load.RefusedTitles).Count(),
             WronglyNotFound: load.WronglyNotFoundChanges,
             Pending: pending,
             PoisonMissing: tamperer.Poison.Missing,
@@ -201,12 +201,13 @@ internal sealed record Verdict(
             .Line("likes stored", Stored)
             .Line("likes counted, without deleted products", Counted)
             .Line("likes lost", Lost)
-            .Line("likes counted twice", Double)
+            .Line("likes counted twice, or although the response was 503", Double)
             .Line("hearts of visitors in the wrong state", WrongHearts)
             .Line("wrong totals in the shop", WrongTotals)
             .Line("products different in the two databases", Different)
             .Line("accepted changes lost", LostChanges)
             .Line("product changes stored more than once", RepeatedChanges)
+            .Line("product changes stored although the response was 503", StoredRefusals)
             .Line("product changes with a wrong 404 response", WronglyNotFound)
             .Line("messages still waiting", Pending.Values.Sum())
             .Lines(Pending)

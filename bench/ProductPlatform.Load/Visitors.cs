@@ -41,12 +41,12 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
     private async Task VisitAsync(Fleet fleet, Random random, CancellationToken stopping)
     {
         var cookies = new CookieContainer();
-        using var http = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies }) { Timeout = TimeSpan.FromSeconds(20) };
+        using var http = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies }) { Timeout = options.RequestTimeout };
         var shops = fleet.MainApi.Select(api => api.Address).ToList();
         var product = 0;
         while (!stopping.IsCancellationRequested)
         {
-            await Task.Delay(random.Next(40), CancellationToken.None);
+            await Task.Delay(options.ClientPause + TimeSpan.FromMilliseconds(random.Next(40)), CancellationToken.None);
 
             // Often stay with a product, so that a removal closely follows its like and can overtake it.
             if (random.Next(2) == 0 && products() is { Count: > 0 } known)

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Diagnostics;
+
 namespace Admin.Api.Rest.Http;
 
 /// <summary>Writes the body of error responses that have none, such as those for unknown paths and exceptions.</summary>
@@ -28,6 +30,8 @@ internal static class ApiErrors
             StatusCodes.Status413PayloadTooLarge => "Request body too large.",
             StatusCodes.Status429TooManyRequests =>
                 $"Request was throttled. Expected available in {context.Response.Headers.RetryAfter} seconds.",
+            _ when DatabaseFailure.IsOutcomeUnknown(context.Features.Get<IExceptionHandlerFeature>()?.Error) =>
+                OutcomeUnknownException.Explanation,
             StatusCodes.Status500InternalServerError => "A server error occurred.",
             StatusCodes.Status503ServiceUnavailable => "The service is unavailable at the moment. Try again in a few seconds.",
             var other => Microsoft.AspNetCore.WebUtilities.ReasonPhrases.GetReasonPhrase(other),

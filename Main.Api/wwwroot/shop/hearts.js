@@ -40,6 +40,7 @@ async function post(address) {
     });
     const { kind, text, liked, likes } = await response.json();
     if (kind) return { kind, text, state: kind === 'bad' ? undefined : { liked, likes } };
+    if (response.status === 500) return { kind: 'bad', text: T('Your change may have been saved. Reload the page to check.') };
     if (response.status !== 429) return failure;
     return { kind: 'bad', text: T('Too many likes. Try again in {0} s.', response.headers.get('Retry-After')) };
   } catch {

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
 using ProductPlatform.Messaging.Connection;
 
 namespace ProductPlatform.Tests.Unit.Messaging;
@@ -46,7 +47,10 @@ public sealed class QueueArgumentsTests
         var status = new BrokerStatus();
         status.Update(["main"], drops);
 
-        var health = await new QueueHealthCheck(status).CheckHealthAsync(new HealthCheckContext());
+        var health = await new QueueHealthCheck(
+            status,
+            new ConsumerWatch(Options.Create(new MessagingOptions()), TimeProvider.System)
+        ).CheckHealthAsync(new HealthCheckContext());
 
         Assert.Equal(HealthStatus.Degraded, health.Status);
         Assert.Contains("main", health.Description, StringComparison.Ordinal);

@@ -1,0 +1,108 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using ProductPlatform.Database.Transactions;
+using ProductPlatform.Hosting;
+using ProductPlatform.Messaging.DeadLetters;
+using ProductPlatform.Testing;
+using ProductPlatform.Tests.Platform;
+using RabbitMQ.Client;
+using RabbitMQ.Client.Events;
+using RabbitMQ.Client.Exceptions;
+
+namespace ProductPlatform.Tests.Messaging;
+
+/// <summary>Tests on one broker what a lost node of a cluster leaves behind: a host that doesn't answer, a lock and a consumer.</summary>
+public sealed class LostNodeTests : IAsyncLifetime
+{
+    private static readonly IConfiguration NoSettings = new ConfigurationBuilder().Build();
+
+    private Scenario _scenario = null!;
+    private IChannel _channel = null!;
+
+    public async Task InitializeAsync()
+    {
+        _scenario = await Scenario.CreateAsync();
+        await _scenario.DeclareTopologyAsync();
+        _channel = await _scenario.OpenChannelAsync();
+    }
+
+    public async Task DisposeAsync() => await _scenario.DisposeAsync();
+
+    [Fact]
+    public async Task A_worker_consumes_although_the_exclusive_queue_of_its_predecessor_remains()
+    {
+        await AbandonAsync("main", "main.consumer");
+        await _channel.SendAsync("main", "product_deleted", "1");
+
+        await _scenario.StartMainWorkerAsync();
+
+        await _scenario.WaitForMessageCountAsync("main", 1);
+    }
+
+    [Fact]
+    public async Task A_version_that_knows_only_the_exclusive_queue_cannot_take_it_from_the_consumer()
+    {
+        await _scenario.StartMainWorkerAsync();
+        await Eventually.GetAsync(() => _channel.ConsumerCountAsync("main"), count => count == 1);
+
+        var refusal = await Assert.ThrowsAsync<OperationInterruptedException>(() => _channel.QueueDeclareAsync("main.consumer"));
+
+        Assert.Equal(Constants.ResourceLocked, refusal.ShutdownReason!.ReplyCode);
+    }
+
+    [Fact]
+    public async Task Dead_letters_can_be_read_although_a_lock_remains_and_two_hosts_are_down()
+    {
+        await AbandonAsync("admin.dead", "admin.dead.lock");
+        await _channel.SendAsync("admin.dead", "product_liked", "1", "letter");
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        var address = _scenario.Broker.Replace("@", $"@127.0.0.1:{LoopbackPort.Find()},{silent.LocalEndpoint},", StringComparison.Ordinal);
+
+        var page = await DeadLetterStore.Create(address, NoSettings).ListAsync("admin", 0, 10, CancellationToken.None);
+
+        Assert.Equal("letter", Assert.Single(page.Letters).Id);
+    }
+
+    [Fact]
+    public async Task The_standby_and_the_publisher_are_degraded_until_a_process_consumes()
+    {
+        await using var db = _scenario.OpenMain();
+        var other = new DatabaseLock(db, "consumer-main");
+        await other.OpenAsync(TimeSpan.FromMinutes(5), CancellationToken.None);
+        await other.AcquireAsync(TimeSpan.Zero, CancellationToken.None);
+        await AbandonAsync("main", "main.consumer");
+        await _channel.SendAsync("main", "product_deleted", "1");
+        var atOnce = ("Messaging:NoConsumerLimit", "00:00:00");
+        IHost[] hosts = [await _scenario.StartMainWorkerAsync(atOnce), await _scenario.StartAdminApiAsync(atOnce)];
+
+        foreach (var host in hosts)
+        {
+            await WaitForHealthAsync(
+                host,
+                report => report.Entries["queues"] is { Status: HealthStatus.Degraded, Description: "not consumed, or too slowly: main" }
+            );
+        }
+
+        await other.ReleaseAsync(CancellationToken.None);
+        foreach (var host in hosts)
+            await WaitForHealthAsync(host, report => report.Status == HealthStatus.Healthy);
+    }
+
+    private static Task<HealthReport> WaitForHealthAsync(IHost host, Predicate<HealthReport> expected) =>
+        Eventually.GetAsync(() => host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(), expected);
+
+    /// <summary>Leaves what RabbitMQ 4.2 shows of a killed node: an exclusive queue that rejects messages, and a consumer that takes none.</summary>
+    private async Task AbandonAsync(string queue, string lockName)
+    {
+        Dictionary<string, object?> rejecting = new() { ["x-max-length"] = 0, ["x-overflow"] = "reject-publish" };
+        await _channel.QueueDeclareAsync(lockName, durable: false, exclusive: true, autoDelete: false, rejecting);
+        await _channel.BasicQosAsync(0, prefetchCount: 1, global: false);
+        await _channel.BasicConsumeAsync(queue, autoAck: false, new AsyncEventingBasicConsumer(_channel));
+        await _channel.SendAsync(queue, "occupies the consumer", "");
+    }
+}

@@ -1,0 +1,128 @@
+using MySqlConnector;
+using ProductPlatform.Load.Upgrade;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Load.Cluster;
+
+/// <summary>Runs load on three MySQL and three RabbitMQ nodes without a balancer, breaks the nodes, and then checks the data.</summary>
+internal static class ClusterRun
+{
+    internal static async Task<(bool Succeeded, string Table)> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
+    {
+        var programs = Requires.NativeServers();
+        if (programs.MySql.IsMariaDb)
+            return (false, "Group Replication needs MySQL. Run ./chaos --cluster, or set SERVER_PROGRAMS to a folder with its mysqld.");
+
+        var folder = Directory.CreateTempSubdirectory("productplatform-cluster-");
+        options.OnProgress?.Invoke($"Starting both clusters in {folder}, which is kept if the run fails");
+        (bool Succeeded, string Table) result;
+        await using (var group = new MySqlGroup(programs.MySql.Server, folder.FullName))
+        await using (var brokers = new BrokerCluster(programs.RabbitMq, folder.FullName))
+        {
+            await Task.WhenAll(group.StartAsync(), brokers.StartAsync());
+
+            // Clients wait for the lookup of a commit. They pause, because fourteen processes share the machine.
+            var paced = options with
+            {
+                RequestTimeout = TimeSpan.FromMinutes(3),
+                ClientPause = TimeSpan.FromMilliseconds(200),
+            };
+            result = await RunAsync(group, brokers, paced, cancellationToken);
+        }
+
+        if (result.Succeeded)
+            folder.Delete(recursive: true);
+        return result;
+    }
+
+    private static async Task<(bool Succeeded, string Table)> RunAsync(
+        MySqlGroup group,
+        BrokerCluster brokers,
+        ChaosOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var before = await ConnectAsync(group, brokers);
+        await using var migration = new Scenario
+        {
+            AdminDatabase = WithAllHosts(before.AdminDatabase),
+            MainDatabase = WithAllHosts(before.MainDatabase),
+            Broker = brokers.Address,
+        };
+        await ReleaseBuild.Current.MigrateAsync(migration, cancellationToken);
+        await ChaosRun.AddUsersAsync(before);
+        options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
+        var fleetOptions = FleetOptions.ForChaos(options.Replicas) with
+        {
+            Route = (_, database) => WithAllHosts(database),
+            Broker = brokers.Address,
+        };
+        await using var fleet = await Fleet.StartAsync(before, fleetOptions, cancellationToken);
+
+        using var load = new Load(fleet, options);
+        var log = new FaultLog(options);
+        var report = new Report().Line("seed", options.Seed);
+        var hasRecovered = await InjectUnderLoadAsync();
+
+        options.OnProgress?.Invoke("Checking the data");
+        await using var after = await ConnectAsync(group, brokers);
+        var tamperer = new Tamperer(after, options);
+        var verdict = await Verdict.CheckAsync(after, load, tamperer, foreign: null, options, brokers.ControlAsync);
+        report.Lines(load.Responses).Lines(load.Visitors.Counts).Lines(log.Counts).Lines(log.Longest);
+        verdict.Describe(report, load, tamperer);
+
+        // No service is killed, and each election ends within the time of the lookup. So each request must get a definite answer.
+        var unclear = load
+            .Responses.Where(answer => answer.Key.Split(": ")[1] is "500" or "timeout" or "connection lost")
+            .Sum(answer => answer.Value);
+        report.Line("requests without a definite answer", unclear);
+        var good = hasRecovered && verdict.Succeeded && log.IsInTime && unclear == 0;
+        if (!good)
+            fleet.KeepLogs(report);
+        return (good, report.ToString());
+
+        string WithAllHosts(string database) =>
+            new MySqlConnectionStringBuilder(database)
+            {
+                Server = string.Join(',', group.Nodes.Select(node => node.Host)),
+            }.ConnectionString;
+
+        async Task<bool> InjectUnderLoadAsync()
+        {
+            using var ending = new CancellationTokenSource();
+            var clients = Task.WhenAll(load.RunAsync(ending.Token), load.Visitors.RunAsync(fleet, ending.Token));
+            try
+            {
+                await load.FirstLikeAccepted.WaitAsync(ClusterNode.StartTimeout, cancellationToken);
+                using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+                stopping.CancelAfter(options.Duration);
+                using var probe = new RecoveryProbe(fleet);
+                await new ClusterFaults(group, brokers, probe, log, options).RunAsync(stopping.Token);
+                return true;
+            }
+            catch (Exception exception)
+            {
+                // Catch everything: the report and the logs show why the platform didn't recover.
+                options.OnProgress?.Invoke($"The faults ended early: {exception}");
+                return false;
+            }
+            finally
+            {
+                await ending.CancelAsync();
+                await clients;
+            }
+        }
+    }
+
+    /// <summary>Connects this program to the current primary and to a running broker node.</summary>
+    private static async Task<Scenario> ConnectAsync(MySqlGroup group, BrokerCluster brokers)
+    {
+        var primary = await group.WaitForPrimaryAsync();
+        return new Scenario
+        {
+            AdminDatabase = group.GetConnectionString(primary.Port, "admindb"),
+            MainDatabase = group.GetConnectionString(primary.Port, "maindb"),
+            Broker = brokers.GetAddress(brokers.Nodes.First(node => node.IsRunning).Host),
+        };
+    }
+}
