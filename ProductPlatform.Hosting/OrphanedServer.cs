@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Diagnostics;
 
 namespace ProductPlatform.Hosting;
@@ -32,7 +33,7 @@ internal static class OrphanedServer
     {
         try
         {
-            var id = int.Parse(File.ReadAllText(pidFile).Trim());
+            var id = int.Parse(File.ReadAllText(pidFile).Trim(), CultureInfo.InvariantCulture);
             // Another program can have the same process ID. Only the server has the directory in its command line or its environment.
             var folder = Path.GetDirectoryName(pidFile)!;
             return

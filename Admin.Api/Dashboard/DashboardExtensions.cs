@@ -65,7 +65,7 @@ internal static class DashboardExtensions
                         CultureInfo.CurrentUICulture = (
                             Preference.ChosenLanguage(context.Request) ?? Language.From(context.Request)
                         ).Culture;
-                        CultureInfo.CurrentCulture = ViewerCulture.From(context.Request);
+                        PageCulture.Current = ViewerCulture.From(context.Request);
                         await next(context);
                     }
                 );

@@ -13,13 +13,14 @@ public sealed class ViewerCultureTests(DashboardFixture dashboard)
 
     [Theory]
     [InlineData(null, "4 Mar 2021, 17:06 UTC", "1,234")]
-    [InlineData("en-GB", "4 Mar 2021, 17:06 UTC", "1,234")]
-    [InlineData("en-US,en;q=0.9", "03/04/2021, 5:06 PM UTC", "1,234")]
+    [InlineData("en-GB", "04/03/2021, 17:06 UTC", "1,234")]
+    [InlineData("th-TH", "4/3/2021, 17:06 UTC", "1,234")]
+    [InlineData("en-US,en;q=0.9", "3/4/2021, 5:06 PM UTC", "1,234")]
     [InlineData("de-DE,de;q=0.9,en;q=0.8", "04.03.2021, 17:06 UTC", "1.234")]
     [InlineData("de-CH", "04.03.2021, 17:06 UTC", "1’234")]
     [InlineData("fr", "04/03/2021, 17:06 UTC", "1\u202F234")]
-    [InlineData("sv", "2021-03-04, 17:06 UTC", "1\u202F234")]
-    [InlineData("en;q=0.1, tlh, sv;q=0.5", "2021-03-04, 17:06 UTC", "1\u202F234")]
+    [InlineData("sv", "2021-03-04, 17:06 UTC", "1\u00A0234")]
+    [InlineData("en;q=0.1, tlh, sv;q=0.5", "2021-03-04, 17:06 UTC", "1\u00A0234")]
     [InlineData("*, xx;q=nonsense", "4 Mar 2021, 17:06 UTC", "1,234")]
     public async Task Dates_and_numbers_use_the_language_of_the_browser(string? languages, string date, string likes)
     {
@@ -30,7 +31,8 @@ public sealed class ViewerCultureTests(DashboardFixture dashboard)
         var page = System.Net.WebUtility.HtmlDecode(await visitor.ReadAsync($"/admin/products/{product.Id}"));
 
         Assert.Contains($"datetime=\"2021-03-04T17:06:07Z\"", page, StringComparison.Ordinal);
-        Assert.Contains($">{date}</time>", page, StringComparison.Ordinal);
+        // The kind of space before PM depends on the version of ICU.
+        Assert.Contains($">{date}</time>", page.Replace('\u202F', ' '), StringComparison.Ordinal);
         Assert.Contains($"data-likes=\"{product.Id}\">{likes}</strong>", page, StringComparison.Ordinal);
     }
 
@@ -53,18 +55,21 @@ public sealed class ViewerCultureTests(DashboardFixture dashboard)
 
         await visitor.PostAsync("/admin/account?handler=Settings", ("zone", ""), ("language", "nonsense"));
         Assert.Contains(
-            "03/04/2021, 5:06 PM",
+            "3/4/2021, 5:06",
             System.Net.WebUtility.HtmlDecode(await visitor.ReadAsync($"/admin/products/{product.Id}")),
             StringComparison.Ordinal
         );
     }
 
-    [Fact]
-    public async Task Exports_have_the_same_format_in_all_languages()
+    [Theory]
+    [InlineData("de")]
+    [InlineData("tr-TR")]
+    [InlineData("ar-SA")]
+    public async Task Exports_have_the_same_format_in_all_languages(string language)
     {
         var product = await AddAsync();
         using var visitor = await dashboard.VisitAsync("products.view");
-        visitor.Http.DefaultRequestHeaders.TryAddWithoutValidation("Accept-Language", "de");
+        visitor.Http.DefaultRequestHeaders.TryAddWithoutValidation("Accept-Language", language);
         var csv = await visitor.ReadAsync($"/admin/products/export?format=csv&q=%23{product.Id}");
         Assert.Contains($"\r\n{product.Id},", csv, StringComparison.Ordinal);
         Assert.Contains(",1234\r\n", csv, StringComparison.Ordinal);

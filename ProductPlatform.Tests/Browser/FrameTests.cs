@@ -205,7 +205,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         await tab.Page.ReloadAsync();
 
         var expected = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(product.CreatedAt, "UTC", "Asia/Tokyo");
-        await Expect(tab.Page.Locator(".facts time").First).ToHaveAttributeAsync("title", $"{expected:d MMM yyyy, HH:mm:ss} Asia/Tokyo");
+        await Expect(tab.Page.Locator(".facts time").First).ToHaveAttributeAsync("title", $"{expected:dd/MM/yyyy, HH:mm:ss} Asia/Tokyo");
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed class MyAccountTests(AccountsFixture accounts)
             "UTC",
             "Asia/Tokyo"
         );
-        await Expect(tab.Page.Locator("[aria-labelledby=profile] time")).ToHaveTextAsync($"{joined:d MMM yyyy, HH:mm}");
+        await Expect(tab.Page.Locator("[aria-labelledby=profile] time")).ToHaveTextAsync($"{joined:dd/MM/yyyy, HH:mm}");
         // A script stores the browser's time zone on each page. It doesn't replace the selected one.
         await tab.Page.ReloadAsync();
         await Expect(tab.Field("Time zone")).ToHaveValueAsync("Asia/Tokyo");

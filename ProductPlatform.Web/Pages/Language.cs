@@ -5,22 +5,15 @@ namespace ProductPlatform.Web.Pages;
 /// <summary>A language of the pages. The English text is in the source code, the other languages are in translation files.</summary>
 public sealed class Language
 {
-    public static readonly Language English = new("en", "English", ",");
+    public static readonly Language English = new("en", "English");
 
-    public static readonly IReadOnlyList<Language> All =
-    [
-        new("de", "Deutsch", "."),
-        English,
-        new("es", "Español", "."),
-        new("fr", "Français", "\u202F"),
-    ];
+    public static readonly IReadOnlyList<Language> All = [new("de", "Deutsch"), English, new("es", "Español"), new("fr", "Français")];
 
-    private Language(string code, string name, string groupSeparator)
+    private Language(string code, string name)
     {
-        (Code, Name) = (code, name);
-        var culture = new CultureInfo(code);
-        culture.NumberFormat.NumberGroupSeparator = groupSeparator;
-        Culture = CultureInfo.ReadOnly(culture);
+        Code = code;
+        Name = name;
+        Culture = CultureInfo.GetCultureInfo(code);
     }
 
     /// <summary>The ISO 639-1 code, such as <c>de</c>.</summary>
@@ -29,8 +22,10 @@ public sealed class Language
     /// <summary>The name of the language in the language itself.</summary>
     public string Name { get; }
 
-    /// <summary>Because of InvariantGlobalization, it is the invariant culture with another group separator.</summary>
     public CultureInfo Culture { get; }
+
+    /// <summary>Sorts names for readers of the language.</summary>
+    public StringComparer Comparer => StringComparer.Create(Culture, ignoreCase: true);
 
     public static Language Current => Find(CultureInfo.CurrentUICulture.Name) ?? English;
 

@@ -12,16 +12,15 @@ public sealed class Translations(Type place)
     public string Find(string english) => File?.Pages.GetValueOrDefault(english) ?? english;
 
     /// <summary>Translates a text and inserts values for <c>{0}</c>, <c>{1}</c> and so on.</summary>
-    public string Format(string english, params ReadOnlySpan<object?> values) =>
-        string.Format(CultureInfo.CurrentCulture, Find(english), values);
+    public string Format(string english, params ReadOnlySpan<object?> values) => string.Format(PageCulture.Current, Find(english), values);
 
     /// <summary>Translates a text with a count, which is <c>{0}</c>. The other values start at <c>{1}</c>.</summary>
     public string Count(decimal count, string one, string many, params ReadOnlySpan<object?> values) =>
-        Format(IsSingular(count, one) ? one : many, [count.ToString("#,0", CultureInfo.CurrentCulture), .. values]);
+        Format(IsSingular(count, one) ? one : many, [count.ToString("#,0", PageCulture.Current), .. values]);
 
     /// <summary>Translates a text and inserts HTML. Values of other types than <see cref="IHtmlContent"/> are encoded.</summary>
     public IHtmlContent Markup(string english, params object[] values) =>
-        new HtmlContentBuilder().AppendFormat(CultureInfo.CurrentCulture, Find(english), values);
+        new HtmlContentBuilder().AppendFormat(PageCulture.Current, Find(english), values);
 
     /// <summary>Returns the translations for the pages' scripts as JSON, with the English texts as keys; null in English.</summary>
     public IHtmlContent? ForScripts() => File is { } file ? new HtmlString(JsonSerializer.Serialize(file.Scripts)) : null;

@@ -33,16 +33,16 @@ internal sealed record LikeChart(IReadOnlyList<LikeBar> Bars, bool Hourly)
 
     internal string Short(LikeBar bar) =>
         bar.Begin.ToString(
-            (Hourly, CultureInfo.CurrentCulture.DateTimeFormat) switch
+            (Hourly, ViewerCulture.ForNames.DateTimeFormat) switch
             {
                 (true, { ShortTimePattern: var pattern }) => pattern.Contains("tt", StringComparison.Ordinal) ? "h tt" : pattern,
                 (false, { MonthDayPattern: var pattern }) => pattern.Replace("MMMM", "MMM", StringComparison.Ordinal),
             },
-            CultureInfo.CurrentCulture
+            ViewerCulture.ForNames
         );
 
     internal string Long(LikeBar bar) =>
-        Hourly ? Times.Moment(bar.Begin) : $"{bar.Begin.ToString("ddd", CultureInfo.CurrentCulture)} {Times.Date(bar.Begin)}";
+        Hourly ? Times.Moment(bar.Begin) : $"{bar.Begin.ToString("ddd", ViewerCulture.ForNames)} {Times.Date(bar.Begin)}";
 
     internal static string Number(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
 

@@ -24,7 +24,7 @@ internal static class Roles
         user.IsSuperuser ? T("superuser")
         : !user.IsStaff ? null
         : user.Groups.Count == 0 ? T("staff")
-        : string.Join(", ", user.Groups.Select(GetLabel).Order(StringComparer.CurrentCultureIgnoreCase));
+        : string.Join(", ", user.Groups.Select(GetLabel).Order(Language.Current.Comparer));
 
     /// <summary>Returns the groups whose permissions <paramref name="giver"/> can grant, those with the fewest permissions first.</summary>
     internal static List<Group> FindGrantable(IEnumerable<Group> groups, ClaimsPrincipal giver) =>
@@ -34,7 +34,7 @@ internal static class Roles
                     giver.Rights().Includes(new UserRights(false, group.Permissions.Select(grant => grant.Permission).ToHashSet()))
                 )
                 .OrderBy(group => group.Permissions.Count)
-                .ThenBy(group => group.Name, StringComparer.CurrentCultureIgnoreCase),
+                .ThenBy(group => group.Name, Language.Current.Comparer),
         ];
 
     /// <summary>Returns the ID of the group that determines all rights of a user; otherwise <see cref="Custom"/>.</summary>

@@ -26,7 +26,7 @@ internal static class Times
         var local = ZoneTime.ToLocal(known, zone);
         var time = new TagBuilder("time");
         time.Attributes["datetime"] = known.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
-        time.Attributes["title"] = $"{Date(local)}, {local.ToString("T", CultureInfo.CurrentCulture)} {GetZoneName(zone)}";
+        time.Attributes["title"] = $"{Date(local)}, {local.ToString("T", PageCulture.Current)} {GetZoneName(zone)}";
         time.InnerHtml.Append(Moment(local) + (zone == TimeZoneInfo.Utc ? " UTC" : ""));
         return time;
     }
@@ -48,11 +48,11 @@ internal static class Times
     }
 
     internal static string Count<TNumber>(TNumber number)
-        where TNumber : IFormattable => number.ToString("#,0", CultureInfo.CurrentCulture);
+        where TNumber : IFormattable => number.ToString("#,0", PageCulture.Current);
 
-    internal static string Date(DateTime local) => local.ToString("d", CultureInfo.CurrentCulture);
+    internal static string Date(DateTime local) => local.ToString("d", PageCulture.Current);
 
-    internal static string Moment(DateTime local) => $"{Date(local)}, {local.ToString("t", CultureInfo.CurrentCulture)}";
+    internal static string Moment(DateTime local) => $"{Date(local)}, {local.ToString("t", PageCulture.Current)}";
 
     internal static string GetZoneName(TimeZoneInfo zone) => zone == TimeZoneInfo.Utc ? "UTC" : zone.Id;
 }

@@ -22,7 +22,7 @@ internal static class ZoneTime
         foreach (var other in names.Aliases[current].Prepend(current))
             yield return other;
 
-        // Without ICU, Windows knows only its own names.
+        // The ICU of Windows can be too old to convert a name.
         if (names.TzdbToWindowsIds.TryGetValue(current, out var windowsName))
             yield return windowsName;
     }

@@ -8,7 +8,9 @@ internal sealed class PageLanguage : IAsyncResourceFilter
 {
     public Task OnResourceExecutionAsync(ResourceExecutingContext context, ResourceExecutionDelegate next)
     {
-        CultureInfo.CurrentCulture = CultureInfo.CurrentUICulture = Language.From(context.HttpContext.Request).Culture;
+        var language = Language.From(context.HttpContext.Request);
+        CultureInfo.CurrentUICulture = language.Culture;
+        PageCulture.Current = language.Culture;
         context.HttpContext.Response.AddVary(HeaderNames.AcceptLanguage);
         return next();
     }

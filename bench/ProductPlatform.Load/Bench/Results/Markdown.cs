@@ -54,7 +54,7 @@ internal static class Markdown
         {
             Section(text, "Notes");
             foreach (var row in notes)
-                text.AppendLine($"- {row.Name}: {row.Error ?? string.Join("; ", row.Measured!.Notes)}.");
+                text.AppendLine(CultureInfo.InvariantCulture, $"- {row.Name}: {row.Error ?? string.Join("; ", row.Measured!.Notes)}.");
         }
 
         return text.ToString();
@@ -128,5 +128,5 @@ internal static class Markdown
             );
     }
 
-    private static void Line(StringBuilder text, params string[] cells) => text.AppendLine($"| {string.Join(" | ", cells)} |");
+    private static void Line(StringBuilder text, params string[] cells) => text.AppendLine(CultureInfo.InvariantCulture, $"| {string.Join(" | ", cells)} |");
 }
