@@ -14,7 +14,7 @@ internal sealed class PictureUploads(
 {
     /// <param name="file">A stream that supports seeking.</param>
     /// <exception cref="PictureException">The file was not stored.</exception>
-    internal async Task<StoredPicture> SaveAsync(Stream file, string actor, CancellationToken cancellationToken)
+    internal async Task<StoredPicture> SaveAsync(Stream file, string? fileName, string actor, CancellationToken cancellationToken)
     {
         if (file.Length > PictureConverter.MaxBytes)
             throw new PictureException(PictureFault.TooManyBytes);
@@ -30,7 +30,13 @@ internal sealed class PictureUploads(
             await storage.SaveAsync(small, picture.Small, cancellationToken);
             await storage.SaveAsync(large, picture.Large, cancellationToken);
             var size = picture.Large.Length + picture.Small.Length;
-            return await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
+            var stored = await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
+            if (!string.IsNullOrWhiteSpace(fileName))
+            {
+                await pictures.AddFileNameAsync(name, fileName, cancellationToken);
+            }
+
+            return stored;
         }
         catch (PictureStorageException exception)
         {

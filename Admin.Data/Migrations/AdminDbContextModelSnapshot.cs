@@ -416,6 +416,27 @@ namespace Admin.Data.Migrations
                     b.ToTable("saved_filters", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Pictures.PictureFileName", b =>
+                {
+                    b.Property<string>("Hash")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("hash");
+
+                    b.Property<string>("PictureName")
+                        .IsRequired()
+                        .HasMaxLength(32)
+                        .HasColumnType("varchar(32)")
+                        .HasColumnName("picture_name");
+
+                    b.HasKey("Hash");
+
+                    b.HasIndex("PictureName")
+                        .HasDatabaseName("ix_picture_file_names_picture_name");
+
+                    b.ToTable("picture_file_names", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Pictures.StoredPicture", b =>
                 {
                     b.Property<string>("Name")

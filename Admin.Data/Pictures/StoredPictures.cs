@@ -3,6 +3,8 @@ namespace Admin.Data.Pictures;
 /// <summary>Reads and changes the table of uploaded pictures.</summary>
 public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
 {
+    private const int NamesPerQuery = 1000;
+
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
     /// <summary>Records that a picture was uploaded again, if it exists. Waits if the picture is being deleted.</summary>
@@ -43,6 +45,41 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             cancellationToken
         );
         return picture;
+    }
+
+    /// <summary>Records the file name that a picture was uploaded under.</summary>
+    public Task AddFileNameAsync(string name, string fileName, CancellationToken cancellationToken) =>
+        db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO picture_file_names (hash, picture_name) VALUES ({PictureFileName.GetHash(fileName)}, {name})
+            ON DUPLICATE KEY UPDATE picture_name = {name}
+            """,
+            cancellationToken
+        );
+
+    /// <summary>Finds the picture that was last uploaded under each file name. Folders and case are ignored.</summary>
+    /// <returns>The <see cref="StoredPicture.Name"/> for each known file name. The keys are spelled as the caller spelled them.</returns>
+    public async Task<Dictionary<string, string>> FindByFileNamesAsync(IEnumerable<string> fileNames, CancellationToken cancellationToken)
+    {
+        var spellings = fileNames.ToLookup(PictureFileName.GetHash);
+        Dictionary<string, string> found = [];
+        foreach (var chunk in spellings.Chunk(NamesPerQuery))
+        {
+            var hashes = chunk.Select(same => same.Key).ToList();
+            var files = await db.Set<PictureFileName>()
+                .AsNoTracking()
+                .Where(file => hashes.Contains(file.Hash) && db.Pictures.Any(picture => picture.Name == file.PictureName))
+                .ToListAsync(cancellationToken);
+            foreach (var file in files)
+            {
+                foreach (var spelling in spellings[file.Hash])
+                {
+                    found[spelling] = file.PictureName;
+                }
+            }
+        }
+
+        return found;
     }
 
     /// <summary>Returns the pictures in the order of their uploads, the latest first.</summary>
@@ -95,6 +132,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
                     return false;
                 }
 
+                await db.Set<PictureFileName>().Where(file => file.PictureName == name).ExecuteDeleteAsync(token);
                 await deleteFiles(token);
                 return true;
             },

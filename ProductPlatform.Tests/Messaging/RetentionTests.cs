@@ -160,6 +160,7 @@ public sealed class RetentionTests : IAsyncLifetime
                 "reconcile_fence",
                 "product_changes",
                 // Admin.Worker deletes the rows of unused pictures together with their files.
+                "picture_file_names",
                 "pictures",
                 // A new key every three months.
                 "protection_keys",

@@ -144,6 +144,27 @@ public sealed class UploadTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_file_name_finds_the_picture_that_was_last_uploaded_under_it()
+    {
+        await UploadAsAsync("vase.png", 11);
+        var latest = await UploadAsAsync("Vase.PNG", 12);
+        await UploadAsAsync("rose\u0301.png", 12);
+        await using var scope = _app.Services.CreateAsyncScope();
+        var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
+
+        var found = await pictures.FindByFileNamesAsync([@"C:\photos\vase.png", "rosé.png", "rose.png"], CancellationToken.None);
+
+        Assert.Equal(new Dictionary<string, string> { [@"C:\photos\vase.png"] = latest, ["rosé.png"] = latest }, found);
+
+        async Task<string> UploadAsAsync(string fileName, int seed)
+        {
+            using var form = new MultipartFormDataContent { { new ByteArrayContent(TestPictures.Png(20, 10, seed)), "file", fileName } };
+            using var response = await _http.PostAsync("/api/pictures", form);
+            return PictureName.FromAddress(response.Headers.Location!.ToString())!;
+        }
+    }
+
+    [Fact]
     public async Task Only_pictures_that_nothing_uses_are_deleted()
     {
         var used = await UploadAsync(1);

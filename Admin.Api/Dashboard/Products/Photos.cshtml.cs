@@ -44,7 +44,7 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductBatches batche
             try
             {
                 await using var stream = file.OpenReadStream();
-                drafts.Add(Draft((await pictures.SaveAsync(stream, User.Name(), cancellationToken)).Name, file.FileName));
+                drafts.Add(Draft((await pictures.SaveAsync(stream, file.FileName, User.Name(), cancellationToken)).Name, file.FileName));
             }
             catch (PictureException exception)
             {
@@ -80,7 +80,7 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductBatches batche
         try
         {
             await using var stream = file.OpenReadStream();
-            var picture = await pictures.SaveAsync(stream, User.Name(), cancellationToken);
+            var picture = await pictures.SaveAsync(stream, file.FileName, User.Name(), cancellationToken);
             return new JsonResult(new { name = picture.Name, image = pictures.GetAddress(picture.Name) });
         }
         catch (PictureException exception)

@@ -19,7 +19,7 @@ internal static class PictureInput
             try
             {
                 await using var stream = file.OpenReadStream();
-                image = uploads.GetAddress((await uploads.SaveAsync(stream, page.User.Name(), cancellationToken)).Name);
+                image = uploads.GetAddress((await uploads.SaveAsync(stream, file.FileName, page.User.Name(), cancellationToken)).Name);
             }
             catch (PictureException exception)
             {

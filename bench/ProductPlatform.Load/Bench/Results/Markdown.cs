@@ -128,5 +128,6 @@ internal static class Markdown
             );
     }
 
-    private static void Line(StringBuilder text, params string[] cells) => text.AppendLine(CultureInfo.InvariantCulture, $"| {string.Join(" | ", cells)} |");
+    private static void Line(StringBuilder text, params string[] cells) =>
+        text.AppendLine(CultureInfo.InvariantCulture, $"| {string.Join(" | ", cells)} |");
 }
