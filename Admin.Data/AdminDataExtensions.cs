@@ -1,3 +1,4 @@
+using Admin.Data.Uploads;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging;
@@ -19,6 +20,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ProductStore>();
         builder.Services.AddSingleton<ProductCreator>();
         builder.Services.AddScoped<ProductBatches>();
+        builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddSingleton<ITitleSource<AdminDbContext>, ProductTitles>();
     }
 

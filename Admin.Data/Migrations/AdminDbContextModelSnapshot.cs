@@ -614,6 +614,43 @@ namespace Admin.Data.Migrations
                     b.ToTable("product_history", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Uploads.UploadPart", b =>
+                {
+                    b.Property<Guid>("UploadId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("upload_id");
+
+                    b.Property<int>("Start")
+                        .HasColumnType("int")
+                        .HasColumnName("start");
+
+                    b.Property<string>("Actor")
+                        .IsRequired()
+                        .HasMaxLength(150)
+                        .HasColumnType("varchar(150)")
+                        .HasColumnName("actor");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("longblob")
+                        .HasColumnName("content");
+
+                    b.Property<DateTime>("ExpiresAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("expires_at");
+
+                    b.Property<int>("FileSize")
+                        .HasColumnType("int")
+                        .HasColumnName("file_size");
+
+                    b.HasKey("UploadId", "Start");
+
+                    b.HasIndex("ExpiresAt")
+                        .HasDatabaseName("ix_upload_parts_expires_at");
+
+                    b.ToTable("upload_parts", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Users.Group", b =>
                 {
                     b.Property<int>("Id")
