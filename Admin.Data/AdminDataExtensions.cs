@@ -1,6 +1,5 @@
 using Admin.Data.Uploads;
 using ProductPlatform.Database;
-using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 
@@ -21,7 +20,6 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<ProductCreator>();
         builder.Services.AddScoped<ProductBatches>();
         builder.Services.AddScoped<StoredUploads>();
-        builder.Services.AddSingleton<ITitleSource<AdminDbContext>, ProductTitles>();
     }
 
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>

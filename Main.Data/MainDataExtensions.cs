@@ -2,7 +2,6 @@ using Main.Data.Likes;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Keys;
-using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 
@@ -20,7 +19,6 @@ public static class MainDataExtensions
     {
         builder.AddDatabase<MainDbContext>(ConnectionName, ProductionSecret);
         builder.Services.AddSingleton<LikeStore>();
-        builder.Services.AddSingleton<ITitleSource<MainDbContext>, ProductTitles>();
     }
 
     /// <summary>Stores the data protection keys in Main's database, so that all replicas use the same keys.</summary>

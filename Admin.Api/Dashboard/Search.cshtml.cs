@@ -4,7 +4,7 @@ using Admin.Api.Dashboard.Users;
 namespace Admin.Api.Dashboard;
 
 /// <summary>Searches everything that the user can see. Ctrl+K shows the results without leaving the page.</summary>
-internal sealed class SearchModel(AdminDbContext db, TitleIndex<AdminDbContext> titles) : PageModel
+internal sealed class SearchModel(AdminDbContext db, ProductTitles titles) : PageModel
 {
     internal const int MaxLength = 100;
     private const int MaxProducts = 8;
@@ -41,10 +41,9 @@ internal sealed class SearchModel(AdminDbContext db, TitleIndex<AdminDbContext> 
         if (User.Can(Permissions.ViewProducts))
         {
             var filter = new ProductFilter(HttpContext, Request.Query);
-            await filter.FindMatchesAsync(titles, db, cancellationToken);
-            Products = await filter.Apply(db).Take(MaxProducts).ToListAsync(cancellationToken);
+            Products = await filter.ReadAsync(db, skip: 0, MaxProducts, cancellationToken);
             if (Products.Count < MaxProducts)
-                DeletedProducts = await filter.ApplySearchToDeleted(db).CountAsync(cancellationToken);
+                DeletedProducts = await filter.CountDeletedAsync(db, cancellationToken);
         }
 
         if (User.Can(Permissions.ViewUsers))
@@ -60,6 +59,6 @@ internal sealed class SearchModel(AdminDbContext db, TitleIndex<AdminDbContext> 
         }
 
         if (FoundNothing && User.Can(Permissions.ViewProducts))
-            SimilarProducts = await Dashboard.Products.SimilarProducts.FindAsync(db, Search, cancellationToken);
+            SimilarProducts = await Dashboard.Products.SimilarProducts.FindAsync(db, titles, Search, cancellationToken);
     }
 }

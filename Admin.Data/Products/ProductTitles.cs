@@ -2,18 +2,39 @@ using ProductPlatform.Database.Searching;
 
 namespace Admin.Data.Products;
 
-/// <summary>Reads the titles for searches in memory.</summary>
-internal sealed class ProductTitles : ITitleSource<AdminDbContext>
+/// <summary>Searches the existing products, including hidden ones.</summary>
+public sealed class ProductTitles(VersionReader<AdminDbContext> versions, TimeProvider time) : TitleIndex<AdminDbContext>(versions, time)
 {
-    public IQueryable<TitleWeights> All(AdminDbContext db) =>
-        db.Database.SqlQuery<TitleWeights>($"SELECT id AS Id, WEIGHT_STRING(title) AS Weights FROM product ORDER BY id");
+    protected override IQueryable<TitleRow> All(AdminDbContext db) =>
+        db.Products.OrderBy(product => product.Id).Select(product => new TitleRow(product.Id, product.Title));
 
-    public IQueryable<TitleWeights> ChangedSince(AdminDbContext db, DateTime time) =>
-        db.Database.SqlQuery<TitleWeights>(
-            $"""
-            SELECT changed.product_id AS Id, WEIGHT_STRING(product.title) AS Weights
-            FROM (SELECT DISTINCT product_id FROM product_history WHERE changed_at >= {time}) AS changed
-            LEFT JOIN product ON product.id = changed.product_id
-            """
+    protected override IQueryable<TitleRow> ChangedSince(AdminDbContext db, DateTime since) =>
+        db
+            .ProductHistory.Where(entry => entry.ChangedAt >= since)
+            .Select(entry => entry.ProductId)
+            .Distinct()
+            .Select(id => new TitleRow(
+                id,
+                db.Products.Where(product => product.Id == id).Select(product => product.Title).FirstOrDefault()
+            ));
+}
+
+/// <summary>Searches the products whose history ends with their deletion.</summary>
+public sealed class DeletedTitles(VersionReader<AdminDbContext> versions, TimeProvider time) : TitleIndex<AdminDbContext>(versions, time)
+{
+    protected override IQueryable<TitleRow> All(AdminDbContext db) =>
+        LastEntries(db)
+            .Where(entry => entry.Kind == RevisionKind.Deleted)
+            .OrderBy(entry => entry.ProductId)
+            .Select(entry => new TitleRow(entry.ProductId, entry.Title));
+
+    protected override IQueryable<TitleRow> ChangedSince(AdminDbContext db, DateTime since) =>
+        LastEntries(db)
+            .Where(entry => entry.ChangedAt >= since)
+            .Select(entry => new TitleRow(entry.ProductId, entry.Kind == RevisionKind.Deleted ? entry.Title : null));
+
+    private static IQueryable<ProductRevision> LastEntries(AdminDbContext db) =>
+        db.ProductHistory.Where(entry =>
+            !db.ProductHistory.Any(later => later.ProductId == entry.ProductId && later.Version > entry.Version)
         );
 }

@@ -29,66 +29,79 @@ internal sealed record Catalogue(CatalogueQuery Query, int Total, IReadOnlyList<
     internal static async Task<Catalogue> FindAsync(
         MainDbContext db,
         ProductList list,
-        TitleIndex<MainDbContext> titles,
+        ProductTitles titles,
         CatalogueQuery query,
         CancellationToken cancellationToken
     )
     {
-        var matches = await titles.FindAsync(db, query.Search, cancellationToken);
-        var products = Matching(db, query);
-        if (matches?.Ids is { } ids)
-            products = products.Where(product => ids.Contains(product.Id));
-        var total =
-            matches is { Ids: null } ? matches.Count
-            : query.Search.Length == 0 ? await list.CountAsync()
-            : await products.CountAsync(cancellationToken);
-        var isSimilar = total == 0 && query.Search.Length > 0;
-        if (isSimilar)
-        {
-            var everything = Matching(db, query with { Search = "" });
-            var rows = everything.OrderByDescending(product => product.Id).Select(product => new TitleRow(product.Id, product.Title));
-            var similar = await SimilarTitles.FindAsync(rows, query.Search, cancellationToken);
-            products = everything.Where(product => similar.Contains(product.Id));
-            total = similar.Count;
-        }
+        if (query.Search.Length > 0)
+            return await SearchAsync(db, titles, query, cancellationToken);
 
-        var current = query with { Page = Math.Clamp(query.Page, 1, CountPages(total)) };
-        var shown = query.Sort == Sorting.MostLiked ? MostLikedIds(products, current.Page) : NewestIds(products, current.Page);
-        return new Catalogue(current, total, await Item.ReadAsync(db, await shown.ToListAsync(cancellationToken), cancellationToken))
-        {
-            IsSimilar = isSimilar && total > 0,
-        };
+        titles.Prepare();
+        return await ReadPageAsync(
+            db,
+            query,
+            await list.CountAsync(),
+            skip => SortedIds(db, query.Sort).Skip(skip).Take(PageSize).ToListAsync(cancellationToken),
+            cancellationToken
+        );
     }
 
     /// <summary>Reads a page of the products with these IDs, in their order.</summary>
-    internal static async Task<Catalogue> ReadAsync(
+    internal static Task<Catalogue> ReadAsync(MainDbContext db, List<int> ids, CatalogueQuery query, CancellationToken cancellationToken) =>
+        ReadPageAsync(db, query, ids.Count, skip => Task.FromResult(ids.Skip(skip).Take(PageSize).ToList()), cancellationToken);
+
+    /// <summary>Returns the IDs of all products, the newest first among equals. Both orders read only an index.</summary>
+    internal static IQueryable<int> SortedIds(MainDbContext db, Sorting sort, bool onlyLiked = false)
+    {
+        var products = db.Products.Where(product => product.DeletedAt == null);
+        if (onlyLiked)
+            products = products.Where(product => product.Likes > 0);
+
+        var sorted =
+            sort == Sorting.MostLiked
+                ? products.OrderByDescending(product => product.Likes).ThenByDescending(product => product.Id)
+                : products.OrderByDescending(product => product.Id);
+        return sorted.Select(product => product.Id);
+    }
+
+    private static async Task<Catalogue> SearchAsync(
         MainDbContext db,
-        List<int> ids,
+        ProductTitles titles,
         CatalogueQuery query,
         CancellationToken cancellationToken
     )
     {
-        var current = query with { Page = Math.Clamp(query.Page, 1, CountPages(ids.Count)) };
-        var shown = ids.Skip((current.Page - 1) * PageSize).Take(PageSize).ToList();
-        return new Catalogue(current, ids.Count, await Item.ReadAsync(db, shown, cancellationToken));
+        var search = new TitleQuery(query.Search);
+        var exact = await titles.FindAsync(search, cancellationToken);
+        var matches = exact.Count > 0 ? exact : await titles.FindSimilarAsync(search, cancellationToken);
+        var page = await ReadPageAsync(db, query, matches.Count, FindIdsAsync, cancellationToken);
+        return page with { IsSimilar = matches.Count > exact.Count };
+
+        // The database sorts only the products with likes. If these don't fill the page, the others follow, the newest first.
+        async Task<List<int>> FindIdsAsync(int skip)
+        {
+            var liked =
+                query.Sort == Sorting.MostLiked
+                    ? await matches.TakeAsync(SortedIds(db, query.Sort, onlyLiked: true), 0, skip + PageSize, cancellationToken)
+                    : [];
+            var listed = liked.ToHashSet();
+            return [.. liked.Concat(matches.Descending().Where(id => !listed.Contains(id))).Skip(skip).Take(PageSize)];
+        }
     }
 
-    internal static IQueryable<Product> Matching(MainDbContext db, CatalogueQuery query) =>
-        db
-            .Products.AsNoTracking()
-            .Where(product => product.DeletedAt == null)
-            .Search(query.Search, word => product => product.Title.Contains(word));
-
-    /// <summary>Returns the IDs of the newest products. The query uses only the index on deletions, so later pages read no rows.</summary>
-    internal static IQueryable<int> NewestIds(IQueryable<Product> products, int page) =>
-        PageOfIds(products.OrderByDescending(product => product.Id), page);
-
-    /// <summary>Returns the IDs of the most liked products, the newest first among equals. The query uses only the index on the totals.</summary>
-    internal static IQueryable<int> MostLikedIds(IQueryable<Product> products, int page) =>
-        PageOfIds(products.OrderByDescending(product => product.Likes).ThenByDescending(product => product.Id), page);
-
-    private static IQueryable<int> PageOfIds(IOrderedQueryable<Product> products, int page) =>
-        products.Select(product => product.Id).Skip((page - 1) * PageSize).Take(PageSize);
+    /// <param name="findIds">Returns the IDs of a page, given the number of products before it.</param>
+    private static async Task<Catalogue> ReadPageAsync(
+        MainDbContext db,
+        CatalogueQuery query,
+        int total,
+        Func<int, Task<List<int>>> findIds,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = query with { Page = Math.Clamp(query.Page, 1, CountPages(total)) };
+        return new Catalogue(current, total, await Item.ReadAsync(db, await findIds((current.Page - 1) * PageSize), cancellationToken));
+    }
 
     private static int CountPages(int total) => Math.Max(1, (total + PageSize - 1) / PageSize);
 }

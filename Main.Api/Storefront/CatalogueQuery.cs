@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.Extensions;
+using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Storefront;
 
@@ -12,17 +13,16 @@ internal enum Sorting
 internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
 {
     private const string MostLikedKey = "likes";
-    private const int MaxSearchLength = 200;
 
     /// <summary>Whether the list has only the products that the visitor likes.</summary>
     internal bool IsMyLikes { get; init; }
 
     internal string SortKey => Sort == Sorting.MostLiked ? MostLikedKey : "";
 
-    /// <summary>Creates a query from URL parameters. Long search texts are ignored, and unknown orders become the default.</summary>
+    /// <summary>Creates a query from URL parameters. A search that the list would refuse is dropped, and unknown orders become the default.</summary>
     internal static CatalogueQuery From(string? search, string? sort, int page) =>
         new(
-            search?.Trim() is { Length: <= MaxSearchLength } text ? text : "",
+            search?.Trim() is { Length: <= SearchText.MaxLength } text ? text : "",
             sort == MostLikedKey ? Sorting.MostLiked : Sorting.Newest,
             page
         );

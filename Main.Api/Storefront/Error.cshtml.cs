@@ -22,6 +22,7 @@ internal sealed class ErrorModel : PageModel
         Status switch
         {
             404 => T("This page doesn't exist, or the product is no longer available."),
+            414 => T("The search is too long. Use fewer words."),
             429 => T("Try again in a moment."),
             403 => T("It came from another site. Open the product in this shop and try again."),
             500 when HttpMethods.IsPost(Request.Method) => T("Your change may have been saved. Reload the page to check."),

@@ -4,18 +4,22 @@ using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Storefront;
 
-internal sealed class IndexModel(MainDbContext db, ProductList products, TitleIndex<MainDbContext> titles, Hearts hearts) : ListPage
+internal sealed class IndexModel(MainDbContext db, ProductList products, ProductTitles titles, Hearts hearts) : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
-    public async Task OnGetAsync(
+    public async Task<IActionResult> OnGetAsync(
         string? q,
         string? sort,
         [FromQuery(Name = "page")] int page = 1,
         CancellationToken cancellationToken = default
     )
     {
+        if (q?.Length > SearchText.MaxLength)
+            return StatusCode(StatusCodes.Status414UriTooLong);
+
         Catalogue = await Catalogue.FindAsync(db, products, titles, CatalogueQuery.From(q, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, [.. Catalogue.Items.Select(item => item.Id)]);
         Message = LikeMessage.Take(this);
+        return Page();
     }
 }

@@ -31,9 +31,9 @@ internal sealed class ProductModel(MainDbContext db, Hearts hearts) : PageModel
 
     private async Task<IReadOnlyList<Item>> FindOthersAsync(int id, CancellationToken cancellationToken)
     {
-        var products = db.Products.AsNoTracking().Where(product => product.DeletedAt == null);
-        var older = Catalogue.NewestIds(products.Where(product => product.Id < id), page: 1).Take(MaxOthers);
-        var newest = Catalogue.NewestIds(products.Where(product => product.Id > id), page: 1).Take(MaxOthers);
+        var products = Catalogue.SortedIds(db, Sorting.Newest);
+        var older = products.Where(other => other < id).Take(MaxOthers);
+        var newest = products.Where(other => other > id).Take(MaxOthers);
         List<int> ids = [.. await older.ToListAsync(cancellationToken), .. await newest.ToListAsync(cancellationToken)];
         return await Item.ReadAsync(db, [.. ids.Take(MaxOthers)], cancellationToken);
     }

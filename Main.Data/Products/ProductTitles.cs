@@ -1,17 +1,16 @@
+using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Searching;
 
 namespace Main.Data.Products;
 
-/// <summary>Reads the titles for searches in memory.</summary>
-internal sealed class ProductTitles : ITitleSource<MainDbContext>
+/// <summary>Searches the products in the shop.</summary>
+public sealed class ProductTitles(VersionReader<MainDbContext> versions, TimeProvider time) : TitleIndex<MainDbContext>(versions, time)
 {
-    public IQueryable<TitleWeights> All(MainDbContext db) =>
-        db.Database.SqlQuery<TitleWeights>(
-            $"SELECT id AS Id, WEIGHT_STRING(title) AS Weights FROM product WHERE deleted_at IS NULL ORDER BY id"
-        );
+    protected override IQueryable<TitleRow> All(MainDbContext db) =>
+        db.ProductsAfter(0).Select(product => new TitleRow(product.Id, product.Title));
 
-    public IQueryable<TitleWeights> ChangedSince(MainDbContext db, DateTime time) =>
-        db.Database.SqlQuery<TitleWeights>(
-            $"SELECT id AS Id, IF(deleted_at IS NULL, WEIGHT_STRING(title), NULL) AS Weights FROM product WHERE changed_at >= {time}"
-        );
+    protected override IQueryable<TitleRow> ChangedSince(MainDbContext db, DateTime since) =>
+        db
+            .Products.Where(product => product.ChangedAt >= since)
+            .Select(product => new TitleRow(product.Id, product.DeletedAt == null ? product.Title : null));
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Numerics;
+using System.Runtime.InteropServices;
 
 namespace ProductPlatform.Database.Searching;
 
@@ -15,10 +16,18 @@ internal sealed class RowSet : IDisposable
     /// <param name="rows">The number of rows that the set can contain.</param>
     internal RowSet(int rows)
     {
-        _length = (rows + GroupSize - 1) / GroupSize;
+        // Whole vectors, so that they can process all groups.
+        _length = (rows / (GroupSize * Vector<ulong>.Count) + 1) * Vector<ulong>.Count;
+        Capacity = rows;
         _groups = ArrayPool<ulong>.Shared.Rent(_length);
         Array.Clear(_groups, 0, _length);
     }
+
+    internal int Capacity { get; }
+
+    internal bool IsEmpty => !_groups.AsSpan(0, _length).ContainsAnyExcept(0UL);
+
+    private Span<Vector<ulong>> Vectors => MemoryMarshal.Cast<ulong, Vector<ulong>>(_groups.AsSpan(0, _length));
 
     internal int Count
     {
@@ -33,10 +42,12 @@ internal sealed class RowSet : IDisposable
 
     internal RowSet Copy()
     {
-        RowSet copy = new(_length * GroupSize);
+        RowSet copy = new(Capacity);
         _groups.AsSpan(0, _length).CopyTo(copy._groups);
         return copy;
     }
+
+    internal bool Contains(int row) => (_groups[row / GroupSize] & (1UL << row)) != 0;
 
     internal void Add(int row) => _groups[row / GroupSize] |= 1UL << row;
 
@@ -44,22 +55,36 @@ internal sealed class RowSet : IDisposable
 
     internal void UnionWith(RowSet other)
     {
-        for (var i = 0; i < _length; i++)
-            _groups[i] |= other._groups[i];
+        var own = Vectors;
+        var others = other.Vectors;
+        for (var i = 0; i < own.Length; i++)
+            own[i] |= others[i];
     }
 
     internal void IntersectWith(RowSet other)
     {
-        for (var i = 0; i < _length; i++)
-            _groups[i] &= other._groups[i];
+        var own = Vectors;
+        var others = other.Vectors;
+        for (var i = 0; i < own.Length; i++)
+            own[i] &= others[i];
     }
 
-    internal IEnumerable<int> Rows()
+    internal IEnumerable<int> Ascending(int first = 0)
     {
-        for (var i = 0; i < _length; i++)
+        for (var i = first / GroupSize; i < _length; i++)
         {
-            for (var rest = _groups[i]; rest != 0; rest &= rest - 1)
+            var wanted = i == first / GroupSize ? ulong.MaxValue << first : ulong.MaxValue;
+            for (var rest = _groups[i] & wanted; rest != 0; rest &= rest - 1)
                 yield return i * GroupSize + BitOperations.TrailingZeroCount(rest);
+        }
+    }
+
+    internal IEnumerable<int> Descending()
+    {
+        for (var i = _length - 1; i >= 0; i--)
+        {
+            for (var rest = _groups[i]; rest != 0; rest ^= 1UL << BitOperations.Log2(rest))
+                yield return i * GroupSize + BitOperations.Log2(rest);
         }
     }
 

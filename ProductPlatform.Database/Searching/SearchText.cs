@@ -6,10 +6,8 @@ namespace ProductPlatform.Database.Searching;
 /// <summary>Parses search input, which contains words in any order and phrases in quotation marks.</summary>
 public static partial class SearchText
 {
-    private const int MaxTerms = 20;
-
-    /// <summary>Longer than any stored text. The time to find the end of a phrase grows with the square of the length.</summary>
-    private const int MaxLength = 1000;
+    /// <summary>Callers refuse a longer search. The time to find the end of a phrase grows with the square of the length.</summary>
+    public const int MaxLength = 1000;
 
     // Whitespace, and invisible characters that are often copied with text.
     private const string Space = @"\s\u200B\u200E\u200F\u2060\uFEFF";
@@ -20,14 +18,13 @@ public static partial class SearchText
     public static IReadOnlyList<string> Parse(string text) =>
         [
             .. Terms()
-                .Matches(text.Length > MaxLength ? text[..MaxLength] : text)
+                .Matches(text)
                 .Select(match => match.Groups["phrase"] is { Success: true } phrase ? phrase.Value.Trim() : match.Value)
                 .Where(term => term.Length > 0)
-                .Distinct(StringComparer.Ordinal)
-                .Take(MaxTerms),
+                .Distinct(StringComparer.Ordinal),
         ];
 
-    /// <summary>Filters the rows that match every word and phrase, in either canonical form.</summary>
+    /// <summary>Filters rows other than products in the database. They must match every word and phrase, in either canonical form.</summary>
     /// <param name="matches">Creates the condition for one word or phrase.</param>
     /// <param name="findSynonyms">Returns other texts that match instead of a word or phrase.</param>
     public static IQueryable<T> Search<T>(
@@ -40,7 +37,7 @@ public static partial class SearchText
             .Select(term => GetForms(term).Concat(findSynonyms?.Invoke(term) ?? []))
             .Aggregate(rows, (found, forms) => found.Where(forms.Select(matches).Aggregate(Or)));
 
-    internal static IEnumerable<string> GetForms(string term) =>
+    private static IEnumerable<string> GetForms(string term) =>
         new[] { term, CanonicalForm.Compose(term), CanonicalForm.Decompose(term) }.Distinct(StringComparer.Ordinal);
 
     private static Expression<Func<T, bool>> Or<T>(Expression<Func<T, bool>> one, Expression<Func<T, bool>> other) =>

@@ -2,170 +2,142 @@ using ProductPlatform.Database.Changes;
 
 namespace ProductPlatform.Database.Searching;
 
-/// <summary>The products whose titles contain all words of a search.</summary>
-/// <param name="Ids">Null if there are more than <see cref="TitleIndex{TContext}.MaxIds"/>.</param>
-public sealed record TitleMatches(int Count, IReadOnlyList<int>? Ids);
-
-/// <summary>Reads the titles for a <see cref="TitleIndex{TContext}"/>.</summary>
-public interface ITitleSource<TContext>
-{
-    /// <summary>Returns all titles, sorted by ID.</summary>
-    IQueryable<TitleWeights> All(TContext db);
-
-    /// <summary>Returns the products that were changed since a time, including deleted ones.</summary>
-    IQueryable<TitleWeights> ChangedSince(TContext db, DateTime time);
-}
-
 /// <summary>
-/// Searches the titles of a large catalogue in memory, which is many times faster than in the database. Every search first reads the
+/// Searches titles in memory, at every size of the catalogue, so that no database decides what matches. Every search first reads the
 /// changes that were committed before it (docs/decisions.md#search-in-memory).
 /// </summary>
-public sealed class TitleIndex<TContext>(
-    IServiceScopeFactory scopes,
-    VersionReader<TContext> versions,
-    ITitleSource<TContext> source,
-    TimeProvider time
-) : IDisposable
+public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, TimeProvider time)
     where TContext : DbContext
 {
-    /// <summary>With more results, the database finds a page of them quickly without their IDs.</summary>
-    public const int MaxIds = 1000;
-
-    /// <summary>The database searches shorter lists quickly enough.</summary>
-    private const int MinTitles = 10_000;
+    /// <summary>A list with fewer titles is read again as a whole, which also finds changes that were made with SQL.</summary>
+    private const int MinLongList = 10_000;
 
     /// <summary>With more changes, reading all titles again is faster.</summary>
-    private const int MaxChanges = 20_000;
+    private const int MaxChanges = 100_000;
+
+    /// <summary>A larger step of the version comes from a restore (ChangeCounter.InvalidateCopiesAsync).</summary>
+    private const int MaxVersionStep = 10_000_000;
 
     /// <summary>Longer than a transaction takes, and than the clocks of two servers differ.</summary>
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(2);
 
-    /// <summary>Changes that were made directly in the database become visible after this time.</summary>
-    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(10);
+    /// <summary>The history from which changes are read is kept for at least a day.</summary>
+    private static readonly TimeSpan MaxChangeAge = TimeSpan.FromHours(23);
 
-    /// <summary>The minimum time between two loads, when a list is short or changes very often.</summary>
-    private static readonly TimeSpan MinLoadInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ShortListAge = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinLongListAge = TimeSpan.FromSeconds(10);
 
-    private readonly SemaphoreSlim _updating = new(1);
+    /// <summary>Longer lists are read less often: one with a million titles every ten minutes.</summary>
+    private static readonly TimeSpan AgePerTitle = TimeSpan.FromMicroseconds(600);
+
+    private readonly Lock _lock = new();
     private volatile Copy? _copy;
-    private Task _loading = Task.CompletedTask;
-    private long? _loadStartedAt;
+    private Task<Copy>? _updating;
+    private Task<Copy>? _loading;
 
-    /// <summary>Finds the products that can match a search. The caller must still compare their titles, because a few of them can differ.
-    /// Returns null if the index can't answer: while it is being loaded, and for a short list. An empty search matches all products.</summary>
-    public async Task<TitleMatches?> FindAsync(TContext db, string search, CancellationToken cancellationToken)
+    /// <summary>Finds the products that match. The first search waits until the titles are read.</summary>
+    public async Task<TitleMatches> FindAsync(TitleQuery query, CancellationToken cancellationToken) =>
+        (await GetTitlesAsync(cancellationToken)).Find(query);
+
+    /// <summary>Finds the products that match if the words of the search may have typing errors.</summary>
+    public async Task<TitleMatches> FindSimilarAsync(TitleQuery query, CancellationToken cancellationToken) =>
+        (await GetTitlesAsync(cancellationToken)).FindSimilar(query);
+
+    /// <summary>Starts reading the titles, so that the first search doesn't have to wait.</summary>
+    public void Prepare()
     {
-        var words = SearchText.Parse(search);
-        if (words.Any(HasReorderedLetters) || await GetTitlesAsync(cancellationToken) is not { } titles)
-            return null;
+        if (_copy is null)
+            _ = Share(ref _loading, LoadAsync);
+    }
 
-        List<byte[]> weights = [];
-        foreach (var word in words)
+    /// <summary>Returns the number of titles if a long list is in memory, which is faster than counting in the database.</summary>
+    public async Task<int?> TryCountAsync(CancellationToken cancellationToken)
+    {
+        Prepare();
+        return _copy is { IsShort: false } ? (await GetTitlesAsync(cancellationToken)).Count : null;
+    }
+
+    /// <summary>Returns all titles, sorted by ID.</summary>
+    protected abstract IQueryable<TitleRow> All(TContext db);
+
+    /// <summary>Returns the products that were changed since a time, including those that have left the list.</summary>
+    protected abstract IQueryable<TitleRow> ChangedSince(TContext db, DateTime since);
+
+    /// <summary>Returns the titles at the time of the call or later.</summary>
+    private async Task<TitleList> GetTitlesAsync(CancellationToken cancellationToken)
+    {
+        var version = await versions.ReadAsync();
+        var copy = _copy;
+        if (copy is not null && time.GetElapsedTime(copy.LoadedAt) > copy.MaxAge)
         {
-            var own = await GetWeightsAsync(db, word, cancellationToken);
-            foreach (var form in SearchText.GetForms(word).Skip(1))
+            // A long list stays in use while it is read again.
+            var loading = Share(ref _loading, LoadAsync);
+            copy = copy.IsShort ? await loading.WaitAsync(cancellationToken) : copy;
+        }
+
+        // A shared update can have started before this call. After a failover, the version can also have decreased.
+        while (copy is null || copy.Version < version)
+        {
+            copy = await Share(ref _updating, UpdateAsync).WaitAsync(cancellationToken);
+            if (copy.Version < version)
+                version = Math.Min(version, await versions.ReadAsync());
+        }
+
+        return copy.Titles;
+    }
+
+    /// <summary>Returns the running task, or starts it. It continues for the other requests if this one is cancelled.</summary>
+    private Task<Copy> Share(ref Task<Copy>? task, Func<Task<Copy>> run)
+    {
+        lock (_lock)
+        {
+            if (task is not { IsCompleted: false })
             {
-                var other = await GetWeightsAsync(db, form, cancellationToken);
-                if (!own.SequenceEqual(other))
-                    return null;
+                // Runs outside the request's execution context, so it doesn't inherit its trace.
+                using (ExecutionContext.SuppressFlow())
+                    task = Task.Run(run);
             }
 
-            if (own.Length == 0)
-                return null;
-            weights.Add(own);
-        }
-
-        if (weights.Count == 0)
-            return new TitleMatches(titles.Count, Ids: null);
-
-        return titles.Find(weights, MaxIds);
-    }
-
-    public void Dispose() => _updating.Dispose();
-
-    /// <summary>The weight of a vowel in Thai or Lao depends on the next letter, which a search can lack.</summary>
-    private static bool HasReorderedLetters(string word) => word.Any(letter => letter is >= '\u0E00' and <= '\u0EFF');
-
-    /// <summary>Returns the weights of a word. The empty title gives it the collation of the column.</summary>
-    private static Task<byte[]> GetWeightsAsync(TContext db, string word, CancellationToken cancellationToken) =>
-        db
-            .Database.SqlQuery<byte[]>($"SELECT WEIGHT_STRING(CONCAT(LEFT(title, 0), {word})) AS Value FROM product LIMIT 1")
-            .SingleAsync(cancellationToken);
-
-    /// <summary>Returns the titles at the time of the call or later; null if they are not in memory.</summary>
-    private async Task<TitleList?> GetTitlesAsync(CancellationToken cancellationToken)
-    {
-        if (_copy is not { Titles.Count: >= MinTitles } copy)
-        {
-            StartLoading();
-            return null;
-        }
-
-        if (time.GetElapsedTime(copy.LoadedAt) > MaxAge)
-            StartLoading();
-
-        var version = await versions.ReadAsync();
-        if (_copy is { } current && current.Version >= version)
-            return current.Titles;
-
-        await _updating.WaitAsync(cancellationToken);
-        try
-        {
-            if (_copy is { } old && old.Version < version)
-                _copy = await UpdateAsync(old, version, cancellationToken);
-            return _copy?.Titles;
-        }
-        finally
-        {
-            _updating.Release();
+            return task;
         }
     }
 
-    private async Task<Copy?> UpdateAsync(Copy old, long version, CancellationToken cancellationToken)
+    private async Task<Copy> UpdateAsync()
     {
-        // After a restore, the version is much higher (ChangeCounter.InvalidateCopiesAsync).
-        if (version - old.Version <= MaxChanges)
+        var at = time.GetUtcNow().UtcDateTime;
+        if (_copy is { IsShort: false } old && at - old.At < MaxChangeAge)
         {
-            await using var scope = scopes.CreateAsyncScope();
-            var at = time.GetUtcNow().UtcDateTime;
-            var changes = await source
-                .ChangedSince(scope.ServiceProvider.GetRequiredService<TContext>(), old.At - MaxDelay)
-                .Take(MaxChanges + 1)
-                .ToListAsync(cancellationToken);
-            if (changes.Count <= MaxChanges)
-                return old with { Version = version, At = at, Titles = old.Titles.Apply(changes) };
+            var (version, changes) = await versions.ReadWithVersionAsync(db =>
+                ChangedSince(db, old.At - MaxDelay).Take(MaxChanges + 1).ToListAsync()
+            );
+            if (changes.Count <= MaxChanges && version - old.Version <= MaxVersionStep)
+            {
+                var updated = old with { Version = version, At = at, Titles = old.Titles.Apply(changes) };
+
+                // Keep a list that was read again in the meantime.
+                Interlocked.CompareExchange(ref _copy, updated, old);
+                return updated;
+            }
         }
 
-        StartLoading();
-        return null;
+        return await Share(ref _loading, LoadAsync);
     }
 
-    private void StartLoading()
+    private async Task<Copy> LoadAsync()
     {
-        lock (_updating)
-        {
-            if (!_loading.IsCompleted || (_loadStartedAt is { } last && time.GetElapsedTime(last) < MinLoadInterval))
-                return;
-
-            _loadStartedAt = time.GetTimestamp();
-            // Runs outside the request's execution context, so it doesn't inherit its trace.
-            using (ExecutionContext.SuppressFlow())
-                _loading = Task.Run(LoadAsync);
-        }
-    }
-
-    /// <summary>If the database fails, the next search starts this method again.</summary>
-    private async Task LoadAsync()
-    {
-        await using var scope = scopes.CreateAsyncScope();
-        var (at, version) = (time.GetUtcNow().UtcDateTime, await versions.ReadAsync());
-        var rows = source.All(scope.ServiceProvider.GetRequiredService<TContext>()).AsAsyncEnumerable();
-        var titles = await TitleList.ReadAsync(rows, CancellationToken.None);
-        await _updating.WaitAsync();
-        _copy = new Copy(version, at, titles, time.GetTimestamp());
-        _updating.Release();
+        var at = time.GetUtcNow().UtcDateTime;
+        var (version, titles) = await versions.ReadWithVersionAsync(db => TitleList.ReadAsync(All(db).AsAsyncEnumerable()));
+        var copy = new Copy(version, at, titles, time.GetTimestamp());
+        _copy = copy;
+        return copy;
     }
 
     /// <param name="At">The time from which later changes are missing.</param>
-    private sealed record Copy(long Version, DateTime At, TitleList Titles, long LoadedAt);
+    private sealed record Copy(long Version, DateTime At, TitleList Titles, long LoadedAt)
+    {
+        internal bool IsShort => Titles.Count < MinLongList;
+
+        /// <summary>Changes that were made directly in the database are found after this time.</summary>
+        internal TimeSpan MaxAge => IsShort ? ShortListAge : MinLongListAge + Titles.Count * AgePerTitle;
+    }
 }

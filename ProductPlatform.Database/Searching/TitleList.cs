@@ -1,9 +1,7 @@
-using System.Runtime.InteropServices;
-
 namespace ProductPlatform.Database.Searching;
 
-/// <param name="Weights">The title as the database compares it (WEIGHT_STRING); null if the product doesn't exist.</param>
-public sealed record TitleWeights(int Id, byte[]? Weights);
+/// <param name="Title">Null if the product doesn't belong to the list any more.</param>
+public sealed record TitleRow(int Id, string? Title);
 
 /// <summary>
 /// The titles of all products, stored as different words and the products with each word. The object is immutable. Titles that changed later
@@ -11,39 +9,47 @@ public sealed record TitleWeights(int Id, byte[]? Weights);
 /// </summary>
 internal sealed class TitleList
 {
-    /// <summary>The weight of a space in the Unicode collations. With other collations, a title is one word.</summary>
-    private const char Space = '\u0902';
-
     /// <summary>Sorted. The index and the set refer to a product by its row in this list.</summary>
     private readonly List<int> _ids;
     private readonly WordIndex _words;
+    private readonly SimilarWords _similar;
     private readonly RowSet _unchanged;
 
-    /// <summary>The changed titles by product ID; null for deleted products.</summary>
-    private readonly Dictionary<int, string?> _changed;
+    /// <summary>The keys of the changed titles by product ID.</summary>
+    private readonly Dictionary<int, string> _changed;
 
-    private TitleList(List<int> ids, WordIndex words, RowSet unchanged, Dictionary<int, string?> changed)
+    private TitleList(List<int> ids, WordIndex words, SimilarWords similar, RowSet unchanged, Dictionary<int, string> changed)
     {
-        (_ids, _words, _unchanged, _changed) = (ids, words, unchanged, changed);
-        Count = unchanged.Count + changed.Values.Count(title => title is not null);
+        _ids = ids;
+        _words = words;
+        _similar = similar;
+        _unchanged = unchanged;
+        _changed = changed;
+        Count = unchanged.Count + changed.Count;
     }
 
     internal int Count { get; }
 
     /// <param name="titles">Titles with increasing IDs.</param>
-    internal static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleWeights> titles, CancellationToken cancellationToken)
+    internal static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
     {
         List<int> ids = [];
         WordTable words = new();
-        var numbers = new HashSet<int>(words).GetAlternateLookup<ReadOnlySpan<char>>();
+        var numbers = new HashSet<int>(words).GetAlternateLookup<PlacedWord>();
         List<(int Word, int Title)> uses = [];
-        await foreach (var title in titles.WithCancellation(cancellationToken))
+        await foreach (var title in titles)
         {
-            var text = MemoryMarshal.Cast<byte, char>(title.Weights);
-            foreach (var range in text.Split(Space))
+            var key = SearchKey.From(title.Title!).AsSpan();
+            var position = 0;
+            foreach (var range in key.Split(' '))
             {
-                numbers.Add(text[range]);
-                numbers.TryGetValue(text[range], out var number);
+                var word = new PlacedWord(key[range], position++);
+                if (!numbers.TryGetValue(word, out var number))
+                {
+                    number = words.Count;
+                    numbers.Add(word);
+                }
+
                 uses.Add((number, ids.Count));
             }
 
@@ -53,49 +59,65 @@ internal sealed class TitleList
         RowSet unchanged = new(ids.Count);
         for (var row = 0; row < ids.Count; row++)
             unchanged.Add(row);
-        return new TitleList(ids, new WordIndex(words, uses, ids.Count), unchanged, []);
+        var index = new WordIndex(words, uses, ids.Count);
+        return new TitleList(ids, index, new SimilarWords(words, index), unchanged, []);
     }
 
-    internal TitleList Apply(IEnumerable<TitleWeights> titles)
+    internal TitleList Apply(IReadOnlyCollection<TitleRow> titles)
     {
+        if (titles.Count == 0)
+            return this;
+
         var unchanged = _unchanged.Copy();
-        Dictionary<int, string?> changed = new(_changed);
-        foreach (var title in titles)
+        Dictionary<int, string> changed = new(_changed);
+        foreach (var (id, title) in titles)
         {
-            changed[title.Id] = title.Weights is null ? null : ToText(title.Weights);
-            if (_ids.BinarySearch(title.Id) is >= 0 and var row)
+            if (title is null)
+                changed.Remove(id);
+            else
+                changed[id] = SearchKey.From(title);
+            if (_ids.BinarySearch(id) is >= 0 and var row)
                 unchanged.Remove(row);
         }
 
-        return new TitleList(_ids, _words, unchanged, changed);
+        return new TitleList(_ids, _words, _similar, unchanged, changed);
     }
 
-    /// <summary>Finds the titles that contain all texts. Returns null if there are many and a text has several words, because the order of
-    /// words isn't stored.</summary>
-    /// <param name="weights">The weights of the texts.</param>
-    /// <param name="maxIds">The IDs of more titles are not returned.</param>
-    internal TitleMatches? Find(IEnumerable<byte[]> weights, int maxIds)
+    internal TitleMatches Find(TitleQuery query) => Find(query.Terms, _words.Find, query.Matches);
+
+    internal TitleMatches FindSimilar(TitleQuery query)
     {
-        var texts = weights.Select(ToText).ToList();
-        var changed = _changed
-            .Where(title => title.Value is { } text && texts.TrueForAll(text.Contains))
-            .Select(title => title.Key)
+        // Terms that must match exactly cost no budget, and often leave no title for the others.
+        var terms = query
+            .Terms.Select(term => (Term: term, Errors: TypingErrors.CountAllowed(term.Key)))
+            .OrderBy(term => term.Errors)
             .ToList();
+        var budget = new SearchBudget();
+        return Find(
+            terms.Select(term => term.Term),
+            key => _similar.Find(key, budget),
+            (_, title) =>
+                terms.TrueForAll(term =>
+                    budget.TrySpend(title.Length * term.Term.Key.Length) && TypingErrors.IsSimilar(title, term.Term.Key, term.Errors)
+                )
+        );
+    }
+
+    private TitleMatches Find(IEnumerable<SearchTerm> terms, Func<string, RowSet> findRows, Func<int, string, bool> matchesChanged)
+    {
         using var rows = _unchanged.Copy();
-        foreach (var word in texts.SelectMany(Split))
+        foreach (var term in terms.TakeWhile(_ => !rows.IsEmpty))
         {
-            using var matches = _words.Find(word);
-            rows.IntersectWith(matches);
+            using var found = findRows(term.Key);
+            if (term.Id is { } id && _ids.BinarySearch(id) is >= 0 and var row)
+                found.Add(row);
+            rows.IntersectWith(found);
         }
 
-        var count = changed.Count + rows.Count;
-        if (count <= maxIds)
-            return new TitleMatches(count, [.. changed, .. rows.Rows().Select(row => _ids[row])]);
-        return texts.Exists(text => text.Contains(Space)) ? null : new TitleMatches(count, Ids: null);
+        return new TitleMatches(
+            _ids,
+            rows,
+            [.. _changed.Where(title => matchesChanged(title.Key, title.Value)).Select(title => title.Key)]
+        );
     }
-
-    /// <summary>Each weight has two bytes. Their order doesn't matter, because weights are only compared for equality.</summary>
-    private static string ToText(byte[]? weights) => new(MemoryMarshal.Cast<byte, char>(weights));
-
-    private static string[] Split(string text) => text.Split(Space, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -1,6 +1,6 @@
 namespace ProductPlatform.Database.Searching;
 
-/// <summary>Finds the titles with a word that contains a text. Pairs of letters limit the number of words that must be compared.</summary>
+/// <summary>Finds the titles that contain a text. Pairs of letters limit the number of words that must be compared.</summary>
 internal sealed class WordIndex
 {
     /// <summary>With more titles, a set needs less memory than a list, because it has one bit for each title.</summary>
@@ -8,72 +8,144 @@ internal sealed class WordIndex
 
     private readonly int _titles;
     private readonly WordTable _words;
-    private readonly Dictionary<(char, char), int> _pairs = [];
+    private readonly Dictionary<(char First, char Second), int> _pairs = [];
+    private readonly ILookup<char, int> _pairsByFirstLetter;
     private readonly IntLists _wordsWithPair;
     private readonly IntLists _titlesWithWord;
-    private readonly Dictionary<int, RowSet> _titlesWithFrequentWord;
+    private readonly Dictionary<int, RowSet> _titlesWithFrequentWord = [];
+    private readonly Dictionary<char, RowSet> _titlesWithFrequentLetter = [];
 
     /// <param name="uses">The words of each title.</param>
     /// <param name="titles">The number of titles.</param>
-    internal WordIndex(WordTable words, IReadOnlyCollection<(int Word, int Title)> uses, int titles)
+    internal WordIndex(WordTable words, List<(int Word, int Title)> uses, int titles)
     {
-        (_words, _titles) = (words, titles);
+        _words = words;
+        _titles = titles;
         foreach (var (pair, _) in words.Pairs())
             _pairs.TryAdd(pair, _pairs.Count);
+        _pairsByFirstLetter = _pairs.ToLookup(pair => pair.Key.First, pair => pair.Value);
         _wordsWithPair = new IntLists(_pairs.Count, words.Pairs().Select(entry => (_pairs[entry.Pair], entry.Word)));
 
-        _titlesWithFrequentWord = uses.CountBy(use => use.Word)
-            .Where(word => word.Value > titles / BitsPerListedTitle)
-            .ToDictionary(word => word.Key, _ => new RowSet(titles));
-        _titlesWithWord = new IntLists(words.Count, uses.Where(use => !_titlesWithFrequentWord.ContainsKey(use.Word)));
-        foreach (var (word, title) in uses)
+        var counts = new int[words.Count];
+        uses.ForEach(use => counts[use.Word]++);
+        _titlesWithWord = new IntLists(words.Count, uses.Where(use => !IsFrequent(counts[use.Word])));
+        foreach (var (word, title) in uses.Where(use => IsFrequent(counts[use.Word])))
+            GetSet(_titlesWithFrequentWord, word).Add(title);
+
+        foreach (var letter in _pairsByFirstLetter.Select(pairs => pairs.Key).Where(letter => letter != ' '))
         {
-            if (_titlesWithFrequentWord.TryGetValue(word, out var rows))
-                rows.Add(title);
+            using var found = FindLetter(letter);
+            if (IsFrequent(found.Count))
+                _titlesWithFrequentLetter[letter] = found.Copy();
         }
     }
 
-    internal RowSet Find(string text)
+    /// <summary>Returns the titles whose key contains this <see cref="SearchKey"/>.</summary>
+    internal RowSet Find(string key)
     {
+        if (key.Length == 1)
+            return FindLetter(key[0]);
+        if (key.Contains(' ', StringComparison.Ordinal))
+            return FindPhrase(key.Split(' '));
+
         RowSet found = new(_titles);
-        if (text.Length == 1)
+        foreach (var word in FindCandidates(key))
         {
-            for (var word = 0; word < _words.Count; word++)
-                AddTitles(word);
-        }
-        else
-        {
-            foreach (var word in FindRarestPair(text))
-                AddTitles(word);
+            if (Contains(word, key))
+                AddTitles(word, found);
         }
 
         return found;
-
-        void AddTitles(int word)
-        {
-            if (_words[word].IndexOf(text) < 0)
-                return;
-
-            var titles = _titlesWithWord[word];
-            if (titles.IsEmpty)
-                found.UnionWith(_titlesWithFrequentWord[word]);
-            foreach (var title in titles)
-                found.Add(title);
-        }
     }
 
-    /// <summary>Returns the words with the pair that the fewest words contain.</summary>
-    private ReadOnlySpan<int> FindRarestPair(string text)
+    internal void AddTitles(int word, RowSet found)
+    {
+        var titles = _titlesWithWord[word];
+        if (titles.IsEmpty)
+            found.UnionWith(_titlesWithFrequentWord[word]);
+        foreach (var title in titles)
+            found.Add(title);
+    }
+
+    private RowSet FindLetter(char letter)
+    {
+        if (_titlesWithFrequentLetter.TryGetValue(letter, out var known))
+            return known.Copy();
+
+        RowSet found = new(_titles);
+        foreach (var pair in _pairsByFirstLetter[letter])
+        {
+            foreach (var word in _wordsWithPair[pair])
+                AddTitles(word, found);
+        }
+
+        return found;
+    }
+
+    /// <summary>A phrase is the end of a word, whole words, and the beginning of a word, at consecutive positions.</summary>
+    private RowSet FindPhrase(string[] words)
+    {
+        string[] parts = [$"{words[0]} ", .. words[1..^1].Select(word => $" {word} "), $" {words[^1]}"];
+
+        // The titles that have all parts so far, by the position at which the phrase starts.
+        Dictionary<int, RowSet>? starts = null;
+        foreach (var (offset, part) in parts.Index().OrderBy(part => FindCandidates(part.Item).Length).TakeWhile(_ => starts?.Count != 0))
+        {
+            Dictionary<int, RowSet> next = [];
+            foreach (var word in FindCandidates(part))
+            {
+                var start = _words.GetPosition(word) - offset;
+                if (start >= 0 && starts?.ContainsKey(start) != false && Contains(word, part))
+                    AddTitles(word, GetSet(next, start));
+            }
+
+            foreach (var (start, titles) in starts ?? [])
+            {
+                next.GetValueOrDefault(start)?.IntersectWith(titles);
+                titles.Dispose();
+            }
+
+            starts = next;
+        }
+
+        RowSet found = new(_titles);
+        foreach (var titles in starts!.Values)
+        {
+            found.UnionWith(titles);
+            titles.Dispose();
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns the words with that pair of the text which the fewest words contain.</summary>
+    private ReadOnlySpan<int> FindCandidates(string text)
     {
         ReadOnlySpan<int> rarest = [];
-        foreach (var pair in text.Zip(text.Skip(1)))
+        for (var i = 1; i < text.Length; i++)
         {
-            if (!_pairs.TryGetValue(pair, out var number))
+            if (!_pairs.TryGetValue((text[i - 1], text[i]), out var number))
                 return [];
             if (rarest.IsEmpty || _wordsWithPair[number].Length < rarest.Length)
                 rarest = _wordsWithPair[number];
         }
 
         return rarest;
+    }
+
+    /// <summary>Whether a candidate contains the text. The candidates of a single pair do.</summary>
+    private bool Contains(int candidate, string text) => text.Length == 2 || _words[candidate].IndexOf(text) >= 0;
+
+    private bool IsFrequent(int titles) => titles > _titles / BitsPerListedTitle;
+
+    private RowSet GetSet(Dictionary<int, RowSet> sets, int key)
+    {
+        if (!sets.TryGetValue(key, out var set))
+        {
+            set = new RowSet(_titles);
+            sets.Add(key, set);
+        }
+
+        return set;
     }
 }

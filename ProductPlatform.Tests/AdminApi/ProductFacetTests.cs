@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Admin.Data;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -36,15 +37,13 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard)
     public async Task Filter_counts_are_omitted_for_very_many_products_and_shown_for_a_search()
     {
         await AddManyAsync(100_001);
+        await dashboard.WithAsync(services => services.GetRequiredService<AdminDbContext>().InvalidateCopiesAsync(CancellationToken.None));
         try
         {
             using var visitor = await dashboard.VisitAsync("products.view");
             Assert.Equal("No likes", Choices(await visitor.ReadAsync("/admin/products")).First());
             Assert.Equal("No likes", Choices(await visitor.ReadAsync($"/admin/products?q={_word}&likes=1-9")).First());
-            await Eventually.IsTrueAsync(
-                async () => Choices(await visitor.ReadAsync($"/admin/products?q={_word}+n77777")).First() == "No likes (1)",
-                "the titles are in memory"
-            );
+            Assert.Equal("No likes (1)", Choices(await visitor.ReadAsync($"/admin/products?q={_word}+n77777")).First());
             Assert.Contains("100,001", await visitor.ReadAsync($"/admin/products?q={_word}"), StringComparison.Ordinal);
         }
         finally

@@ -24,10 +24,20 @@ public sealed partial class CollationTests(AdminApiFixture admin)
     [InlineData("🍣", "🍺", false)]
     [InlineData("CAFE", "café", true)]
     [InlineData("lodz", "Łódź", true)]
-    [InlineData("weis", "weiß", false)]
+    [InlineData("weis", "weiß", true)]
     [InlineData("か", "が", true)]
     [InlineData("ж", "Ж", true)]
-    [InlineData("i", "ı", false)]
+    [InlineData("i", "ı", true)]
+    [InlineData("men’s", "Men's boots", true)]
+    [InlineData("women's", "Women’s coat", true)]
+    [InlineData("coeur", "Cœur mug", true)]
+    [InlineData("fussball", "Fußball", true)]
+    [InlineData("weiß", "WEISS", true)]
+    [InlineData("muller", "Mu\u0308ller", true)]
+    [InlineData("·l", "col·lecció", true)]
+    [InlineData("чаи", "чаи\u0306", true)]
+    [InlineData("차", "창", false)]
+    [InlineData("g h i j k l m n o p q r s t u v w x y z ж", "ghijklmnopqrstuvwxyz", false)]
     public async Task A_search_has_the_same_results_on_every_server(string search, string title, bool found)
     {
         var word = Guid.NewGuid().ToString("N");

@@ -1,5 +1,6 @@
 using Admin.Data;
 using Admin.Data.Products;
+using CsCheck;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
@@ -8,14 +9,14 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Database;
 
-/// <summary>Tests searches in memory with a catalogue that is large enough for them.</summary>
+/// <summary>Tests searches in memory with a catalogue that is large enough to be updated by its changes.</summary>
 public sealed class TitleIndexTests : IAsyncLifetime
 {
     private const int Products = 10_000;
 
     private Scenario _scenario = null!;
     private ServiceProvider _services = null!;
-    private TitleIndex<AdminDbContext> _index = null!;
+    private ProductTitles _index = null!;
     private AdminDbContext _db = null!;
 
     public async Task InitializeAsync()
@@ -25,11 +26,10 @@ public sealed class TitleIndexTests : IAsyncLifetime
         _services = new ServiceCollection()
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton(TimeProvider.System)
-            .AddSingleton<ITitleSource<AdminDbContext>, ProductTitles>()
             .AddSingleton<VersionReader<AdminDbContext>>()
-            .AddSingleton<TitleIndex<AdminDbContext>>()
+            .AddSingleton<ProductTitles>()
             .BuildServiceProvider();
-        _index = _services.GetRequiredService<TitleIndex<AdminDbContext>>();
+        _index = _services.GetRequiredService<ProductTitles>();
         await _db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO product (title, image, likes, initial_likes, version, created_at, updated_at)
@@ -52,7 +52,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
     public async Task Committed_changes_are_found_by_the_next_search()
     {
         var store = new ProductStore(_db, TimeProvider.System);
-        await WaitForIndexAsync();
+        await FindAsync("chair");
 
         var lamp = await store.CreateAsync("Green lamp", "", 0, "test", CancellationToken.None);
         Assert.Equal([lamp.Id], await FindAsync("lamp green"));
@@ -68,33 +68,77 @@ public sealed class TitleIndexTests : IAsyncLifetime
     [Fact]
     public async Task Restored_data_is_read_again()
     {
-        await WaitForIndexAsync();
+        await FindAsync("chair");
         await _db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Old lamp' WHERE title = 'Chair 0000'");
         await _db.InvalidateCopiesAsync(CancellationToken.None);
 
-        await Eventually.IsTrueAsync(
-            async () => await _index.FindAsync(_db, "lamp", CancellationToken.None) is { Count: 1 },
-            "the restored title is found"
+        Assert.Single(await FindAsync("lamp"));
+    }
+
+    [Theory]
+    [InlineData("hair", "%hair%")]
+    [InlineData("7", "%7%")]
+    [InlineData("chair 777", "%777%")]
+    [InlineData("\"hair 7\"", "%hair 7%")]
+    public async Task Count_and_pages_agree_with_the_database_in_any_order(string search, string pattern)
+    {
+        var sorted = _db.Products.Where(row => row.Id % 3 > 0).OrderBy(row => row.Title);
+        var expected = await sorted.Where(row => EF.Functions.Like(row.Title, pattern)).Select(row => row.Id).ToListAsync();
+
+        var matches = await _index.FindAsync(new TitleQuery(search), CancellationToken.None);
+
+        Assert.Equal(expected.Count, await matches.CountAsync(sorted.Select(row => row.Id), CancellationToken.None));
+        foreach (var skip in (int[])[0, expected.Count - 5, Products])
+        {
+            Assert.Equal(
+                expected.Skip(skip).Take(24),
+                await matches.TakeAsync(sorted.Select(row => row.Id), skip, 24, CancellationToken.None)
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Index_and_database_agree_on_random_titles_and_searches()
+    {
+        var random = new PCG(1, 1);
+        var letter = Gen.Char["oÖøeÉжЖςΣかガ%_ "];
+        _db.Products.AddRange(
+            Gen.String[letter, 1, 10].Array[300].Generate(random, null, out _).Select(title => new Product { Title = title, Image = "new" })
         );
+        await _db.SaveChangesAsync();
+
+        foreach (var search in Gen.String[letter, 1, 5].Where(text => text.Trim().Length > 0).Array[100].Generate(random, null, out _))
+        {
+            var found = _db.Products.Where(row => row.Id > Products).Search(search, word => row => row.Title.Contains(word));
+            Assert.Equal(await found.OrderBy(row => row.Id).Select(row => row.Id).ToListAsync(), await FindAsync(search));
+        }
     }
 
     [Fact]
-    public async Task Frequent_words_are_only_counted()
+    public async Task Letters_that_the_database_treats_as_equal_have_the_same_key()
     {
-        await WaitForIndexAsync();
+        // Latin, Greek, Cyrillic, Armenian, Hebrew, Arabic, Indic scripts, Thai, kana and the wide forms.
+        int[] codes =
+        [
+            .. Enumerable.Range('A', 0xE80 - 'A'),
+            .. Enumerable.Range(0x1E00, 0x200),
+            .. Enumerable.Range(0x3040, 0xC0),
+            .. Enumerable.Range(0xFF00, 0xA0),
+        ];
+        var letters = codes
+            .Select(code => (char)code)
+            .Where(letter =>
+                char.IsLetterOrDigit(letter) && char.GetUnicodeCategory(letter) != System.Globalization.UnicodeCategory.ModifierLetter
+            );
+        _db.Products.AddRange(letters.Select(letter => new Product { Title = $"{letter}", Image = "letter" }));
+        await _db.SaveChangesAsync();
 
-        Assert.Equal(new TitleMatches(Products, null), await _index.FindAsync(_db, "hair", CancellationToken.None));
-        Assert.Equal(new TitleMatches(Products, null), await _index.FindAsync(_db, "", CancellationToken.None));
-        Assert.Equal(19, (await FindAsync("chair 777")).Count);
-    }
+        var groups = await _db
+            .Database.SqlQuery<string>($"SELECT GROUP_CONCAT(title) AS Value FROM product WHERE image = 'letter' GROUP BY title")
+            .ToListAsync();
 
-    [Fact]
-    public async Task Frequent_phrases_are_left_to_the_database()
-    {
-        await WaitForIndexAsync();
-
-        Assert.Single(await FindAsync("\"hair 0123\""));
-        Assert.Null(await _index.FindAsync(_db, "\"hair 7\"", CancellationToken.None));
+        var separated = groups.FindAll(equal => equal.Split(',').DistinctBy(SearchKey.From).Count() > 1);
+        Assert.True(separated.Count == 0, string.Join(' ', separated));
     }
 
     /// <summary>The index must never miss a product that a comparison in the database finds.</summary>
@@ -127,15 +171,14 @@ public sealed class TitleIndexTests : IAsyncLifetime
         foreach (var title in titles)
             _db.Products.Add(new Product { Title = title, Image = "" });
         await _db.SaveChangesAsync();
-        await WaitForIndexAsync();
+        await FindAsync("chair");
 
         foreach (var title in titles)
         {
             foreach (var part in SearchText.Parse(title).SelectMany(word => Parts(word).Append(word.ToUpperInvariant())))
             {
                 var expected = await _db.Products.Search(part, word => row => row.Title.Contains(word)).Select(row => row.Id).ToListAsync();
-                if (await _index.FindAsync(_db, part, CancellationToken.None) is { Ids: { } ids })
-                    Assert.True(!expected.Except(ids).Any(), $"A search for '{part}' misses a product.");
+                Assert.True(!expected.Except(await FindAsync(part)).Any(), $"A search for '{part}' misses a product.");
             }
         }
     }
@@ -149,12 +192,6 @@ public sealed class TitleIndexTests : IAsyncLifetime
             select string.Concat(letters[start..end]);
     }
 
-    private Task WaitForIndexAsync() =>
-        Eventually.IsTrueAsync(async () => await _index.FindAsync(_db, "chair", CancellationToken.None) is not null, "the index is loaded");
-
-    private async Task<IReadOnlyList<int>> FindAsync(string search)
-    {
-        var matches = await _index.FindAsync(_db, search, CancellationToken.None);
-        return Assert.IsAssignableFrom<IReadOnlyList<int>>(matches?.Ids);
-    }
+    private async Task<List<int>> FindAsync(string search) =>
+        [.. (await _index.FindAsync(new TitleQuery(search), CancellationToken.None)).Ascending()];
 }

@@ -58,6 +58,7 @@ public sealed class MainApiFixture : IAsyncLifetime
             Image = image,
             Version = 1,
             DeletedAt = deletedAt,
+            ChangedAt = DateTime.UtcNow,
         };
         await WithDatabaseAsync(db =>
         {

@@ -77,6 +77,7 @@ public sealed partial class ShopTests(MainApiFixture main)
     [InlineData("chair\u3000red", true)]
     [InlineData("\"red chair\"", true)]
     [InlineData("“chair red”", false)]
+    [InlineData("MULLER", true)]
     [InlineData("chair Mu\u0308ller", true)]
     public async Task A_search_finds_words_and_phrases(string search, bool isFound)
     {
@@ -86,6 +87,15 @@ public sealed partial class ShopTests(MainApiFixture main)
         var page = await main.Http.GetStringAsync($"/?q={Uri.EscapeDataString($"{word} {search}")}");
 
         Assert.Equal(isFound, page.Contains($"/products/{id}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_search_that_is_too_long_is_refused()
+    {
+        var answer = await Answer.GetAsync(main.Http, "GET", $"/?q={new string('a', 1001)}", headers: ("Accept", "text/html"));
+
+        Assert.Equal(414, answer.Status);
+        Assert.Contains("Use fewer words.", answer.Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -163,7 +173,9 @@ public sealed partial class ShopTests(MainApiFixture main)
         await main.AddProductAsync();
         foreach (var page in (int[])[1, 40_000])
         {
-            var plan = await ExplainAsync(db => Catalogue.NewestIds(Catalogue.Matching(db, CatalogueQuery.From(null, null, page)), page));
+            var plan = await ExplainAsync(db =>
+                Catalogue.SortedIds(db, Sorting.Newest).Skip((page - 1) * Catalogue.PageSize).Take(Catalogue.PageSize)
+            );
             Assert.DoesNotContain("filesort", plan, StringComparison.Ordinal);
             Assert.StartsWith("ix_product_deleted_at: ", plan, StringComparison.Ordinal);
             Assert.Contains("Using index", plan, StringComparison.Ordinal);
@@ -183,7 +195,7 @@ public sealed partial class ShopTests(MainApiFixture main)
     {
         await main.AddProductAsync();
 
-        var plan = await ExplainAsync(db => Catalogue.MostLikedIds(Catalogue.Matching(db, CatalogueQuery.From(null, "likes", 1)), 1));
+        var plan = await ExplainAsync(db => Catalogue.SortedIds(db, Sorting.MostLiked).Take(Catalogue.PageSize));
 
         Assert.StartsWith("ix_product_likes: ", plan, StringComparison.Ordinal);
         Assert.DoesNotContain("filesort", plan, StringComparison.Ordinal);

@@ -14,12 +14,9 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches) :
         if (filter.Deleted)
             return LocalRedirect(Back);
 
-        var found = filter.Apply(db);
-        var links = PageLinks.Create(Request.Query, ProductFilter.PageSize, await found.CountAsync(cancellationToken), text: "");
-        Rows = await links
-            .TakePage(found)
-            .Select(row => ListRow.From(new ProductEdit(row.Id, row.Version, row.Title, row.Image)))
-            .ToListAsync(cancellationToken);
+        var links = PageLinks.Create(Request.Query, ProductFilter.PageSize, await filter.CountAsync(db, cancellationToken), text: "");
+        var products = await filter.ReadAsync(db, links.RowsBefore, links.Size, cancellationToken);
+        Rows = products.ConvertAll(row => ListRow.From(new ProductEdit(row.Id, row.Version, row.Title, row.Image)));
         return Rows.Count == 0 ? LocalRedirect(Back) : Page();
     }
 

@@ -14,7 +14,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
 
         var filter = new ProductFilter(HttpContext, Request.Query);
         await audit.WriteAsync(HttpContext, AuditKind.Exported, "products", $"{format}{Request.QueryString}");
-        var ids = await filter.Apply(db).Select(row => row.Id).ToListAsync(cancellationToken);
+        var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);
         if (format == "json")

@@ -6,13 +6,8 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Admin.Api.Dashboard.Products;
 
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(
-    AdminDbContext db,
-    ProductList products,
-    TitleIndex<AdminDbContext> titles,
-    IMemoryCache cache,
-    SavedFilters saved
-) : PageModel
+internal sealed class IndexModel(AdminDbContext db, ProductList products, ProductTitles titles, IMemoryCache cache, SavedFilters saved)
+    : PageModel
 {
     private static readonly TimeSpan MaxCountAge = TimeSpan.FromSeconds(10);
 
@@ -37,22 +32,17 @@ internal sealed class IndexModel(
     {
         Filter = new ProductFilter(HttpContext, Request.Query);
         View = await ListView.ReadAsync(saved, HttpContext, cancellationToken);
-        await Filter.FindMatchesAsync(titles, db, cancellationToken);
-        var found = Filter.Apply(db);
+        var matches = await Filter.FindMatchesAsync(cancellationToken);
         var all = await CountAllAsync(cancellationToken);
-        if (all <= ProductFacets.MaxRows || Filter.Matches?.Ids is not null)
+        if (all <= ProductFacets.MaxRows || matches is { AreFew: true })
             Facets = await ProductFacets.CountAsync(db, Filter, cancellationToken);
-        var total =
-            Facets is not null ? Facets.Total
-            : !Filter.IsActive ? all
-            : !Filter.HasChoices && Filter.Matches is { } matches ? matches.Count
-            : await CountManyAsync(found, cancellationToken);
+        var total = Facets?.Total ?? (Filter.IsActive ? await CountManyAsync(cancellationToken) : all);
         Links = Filter.CreateLinks(total, DescribeTotal(total, Filter.IsActive ? all : null));
-        Rows = await Links.TakePage(found).ToListAsync(cancellationToken);
+        Rows = await Filter.ReadAsync(db, Links.RowsBefore, Links.Size, cancellationToken);
         if (Filter.Search.Length > 0 && !Filter.Deleted && total <= ProductFilter.PageSize)
-            MatchingDeleted = await Filter.ApplySearchToDeleted(db).CountAsync(cancellationToken);
+            MatchingDeleted = await Filter.CountDeletedAsync(db, cancellationToken);
         if (total + MatchingDeleted == 0 && Filter.Search.Length > 0 && !Filter.Deleted)
-            Similar = await SimilarProducts.FindAsync(db, Filter.Search, cancellationToken);
+            Similar = await SimilarProducts.FindAsync(db, titles, Filter.Search, cancellationToken);
         if (total == 0 && !Filter.IsActive && !Filter.Deleted)
             DeletedCount = await ProductFilter.DeletedRows(db).CountAsync(cancellationToken);
     }
@@ -60,18 +50,21 @@ internal sealed class IndexModel(
     private async Task<int> CountAllAsync(CancellationToken cancellationToken) =>
         Filter.Deleted
             ? await Filter.Rows(db).CountAsync(cancellationToken)
-            : (await titles.FindAsync(db, "", cancellationToken))?.Count ?? await products.CountAsync();
+            : await titles.TryCountAsync(cancellationToken) ?? await products.CountAsync();
 
-    /// <summary>Counts a long list. The number is cached, because counting takes longer than reading a page.</summary>
-    private async Task<int> CountManyAsync(IQueryable<Product> rows, CancellationToken cancellationToken)
+    /// <summary>Counts a long list. Without a search, the number is cached, because counting takes longer than reading a page.</summary>
+    private async Task<int> CountManyAsync(CancellationToken cancellationToken)
     {
-        var key = (nameof(CountManyAsync), Filter.Search, Filter.Likes, Filter.Updated, Filter.State, Filter.On, HttpContext.Zone().Id);
+        if (Filter.Search.Length > 0)
+            return await Filter.CountAsync(db, cancellationToken);
+
+        var key = (nameof(CountManyAsync), Filter.Likes, Filter.Updated, Filter.State, Filter.On, HttpContext.Zone().Id);
         return await cache.GetOrCreateAsync(
             key,
             entry =>
             {
                 entry.AbsoluteExpirationRelativeToNow = MaxCountAge;
-                return rows.CountAsync(cancellationToken);
+                return Filter.CountAsync(db, cancellationToken);
             }
         );
     }

@@ -12,8 +12,14 @@ internal sealed record ProductFacets(int Total, IReadOnlyDictionary<string, int>
         var ((from, to), since) = (filter.LikeRange, filter.UpdatedSince);
         var ages = ProductFilter.Ages.Select(age => filter.GetStart(age.Days)).ToArray();
         var (today, week, month, year) = (ages[0], ages[1], ages[2], ages[3]);
-        var counts = await filter
-            .ApplySearch(db)
+        var found = filter.ApplyStateAndPeriod(db);
+        if (await filter.FindMatchesAsync(cancellationToken) is { } matches)
+        {
+            var ids = matches.Ascending().ToList();
+            found = found.Where(row => ids.Contains(row.Id));
+        }
+
+        var counts = await found
             .OrderBy(row => row.Id)
             .Take(MaxRows + 1)
             .GroupBy(row => 1)

@@ -50,6 +50,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     private const string Visible = "visible";
     private const string DeletedState = "deleted";
 
+    private TitleMatches? _matches;
+
     internal string Likes { get; } = query.Choice("likes", LikeRanges.Select(range => range.Value));
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
 
@@ -57,8 +59,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal string State { get; } =
         query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States.Select(state => state.Value));
 
-    /// <summary>The products that the search can find; null if unknown.</summary>
-    internal TitleMatches? Matches { get; private set; }
+    /// <summary>A number also finds the product with this ID.</summary>
+    private TitleQuery Query => field ??= new TitleQuery(Search, word => ListQuery.ParseNumber(word.TrimStart('#')));
 
     internal bool Deleted => State == DeletedState;
 
@@ -73,20 +75,59 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal DateTime UpdatedSince =>
         Array.Find(Ages, age => age.Value == Updated) is { Value: not null } age ? GetStart(age.Days) : DateTime.UnixEpoch;
 
-    /// <summary>Searches in memory first, which makes the queries of a large catalogue fast.</summary>
-    internal async Task FindMatchesAsync(TitleIndex<AdminDbContext> titles, AdminDbContext db, CancellationToken cancellationToken)
-    {
-        if (Deleted || await titles.FindAsync(db, Search, cancellationToken) is not { } matches)
-            return;
+    /// <summary>Returns the products that the search finds, regardless of the other filters; null without a search.</summary>
+    internal async Task<TitleMatches?> FindMatchesAsync(CancellationToken cancellationToken) =>
+        Search.Length == 0 ? null : _matches ??= await GetTitles(Deleted).FindAsync(Query, cancellationToken);
 
-        // A number also finds the product with this ID.
-        var numbers = SearchText.Parse(Search).Select(ParseId).OfType<int>();
-        Matches = matches with { Ids = matches.Ids is null ? null : [.. matches.Ids, .. numbers] };
+    internal async Task<int> CountAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        await FindMatchesAsync(cancellationToken) switch
+        {
+            null => await ApplyChoices(db).CountAsync(cancellationToken),
+            var matches when HasChoices || matches.AreFew => await matches.CountAsync(
+                ApplyChoices(db).Select(row => row.Id),
+                cancellationToken
+            ),
+            var matches => matches.Count,
+        };
+
+    /// <summary>Counts the deleted products that the search finds in the chosen period.</summary>
+    internal async Task<int> CountDeletedAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var matches = await GetTitles(deleted: true).FindAsync(Query, cancellationToken);
+        return On is null ? matches.Count : await matches.CountAsync(ApplyPeriod(DeletedRows(db)).Select(row => row.Id), cancellationToken);
     }
 
-    internal IQueryable<Product> Apply(AdminDbContext db)
+    /// <summary>Returns the IDs of all products of the list, in its order.</summary>
+    internal Task<List<int>> FindIdsAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        FindIdsAsync(db, skip: 0, int.MaxValue, cancellationToken);
+
+    internal async Task<List<Product>> ReadAsync(AdminDbContext db, int skip, int take, CancellationToken cancellationToken)
     {
-        var rows = ApplySearch(db);
+        if (Search.Length == 0)
+            return await ApplySort(ApplyChoices(db)).Skip(skip).Take(take).ToListAsync(cancellationToken);
+
+        var ids = await FindIdsAsync(db, skip, take, cancellationToken);
+        return await ApplySort(Rows(db).Where(row => ids.Contains(row.Id))).ToListAsync(cancellationToken);
+    }
+
+    private async Task<List<int>> FindIdsAsync(AdminDbContext db, int skip, int take, CancellationToken cancellationToken)
+    {
+        var sorted = ApplySort(ApplyChoices(db)).Select(row => row.Id);
+        return await FindMatchesAsync(cancellationToken) switch
+        {
+            null => await sorted.Skip(skip).Take(take).ToListAsync(cancellationToken),
+            var matches when HasChoices || Sort is not null => await matches.TakeAsync(sorted, skip, take, cancellationToken),
+            var matches => [.. matches.Descending().Skip(skip).Take(take)],
+        };
+    }
+
+    private TitleIndex<AdminDbContext> GetTitles(bool deleted) =>
+        deleted ? context.RequestServices.GetRequiredService<DeletedTitles>() : context.RequestServices.GetRequiredService<ProductTitles>();
+
+    /// <summary>Applies everything except the search, which the database can't.</summary>
+    private IQueryable<Product> ApplyChoices(AdminDbContext db)
+    {
+        var rows = ApplyStateAndPeriod(db);
         if (Likes.Length > 0)
         {
             var (from, to) = LikeRange;
@@ -99,29 +140,13 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
             rows = rows.Where(row => row.UpdatedAt >= since);
         }
 
-        return ApplySort(rows);
+        return rows;
     }
 
-    /// <summary>The products in the chosen state and period that contain all words of the search, regardless of the other filters.</summary>
-    internal IQueryable<Product> ApplySearch(AdminDbContext db)
-    {
-        var rows = RowsInState(db);
-        if (Matches?.Ids is { } ids && !Deleted)
-            rows = rows.Where(row => ids.Contains(row.Id));
-        return ApplySearch(rows);
-    }
-
-    private IQueryable<Product> ApplySearch(IQueryable<Product> rows) =>
-        ApplyPeriod(rows)
-            .Search(
-                Search,
-                word => ParseId(word) is { } id ? row => row.Title.Contains(word) || row.Id == id : row => row.Title.Contains(word)
-            );
+    internal IQueryable<Product> ApplyStateAndPeriod(AdminDbContext db) => ApplyPeriod(RowsInState(db));
 
     private IQueryable<Product> ApplyPeriod(IQueryable<Product> rows) =>
         On?.ToUtc(context.Zone()) is var (start, end) ? rows.Where(row => row.UpdatedAt >= start && row.UpdatedAt < end) : rows;
-
-    private static int? ParseId(string word) => ListQuery.ParseNumber(word.TrimStart('#'));
 
     internal IQueryable<Product> Rows(AdminDbContext db) => Deleted ? DeletedRows(db) : db.Products.AsNoTracking();
 
@@ -132,8 +157,6 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
             Hidden => Rows(db).Where(row => row.HiddenAt != null),
             _ => Rows(db),
         };
-
-    internal IQueryable<Product> ApplySearchToDeleted(AdminDbContext db) => ApplySearch(DeletedRows(db));
 
     internal DateTime GetStart(int days) =>
         days == 0 ? ZoneTime.GetStartOfDay(context.UtcNow(), context.Zone()) : context.UtcNow().AddDays(-days);

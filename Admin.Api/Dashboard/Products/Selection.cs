@@ -17,7 +17,7 @@ internal sealed class Selection
             return [.. Ids.Distinct()];
 
         var filter = new ProductFilter(context, new QueryCollection(QueryHelpers.ParseQuery(Filter)));
-        return await filter.Apply(db).Select(row => row.Id).ToListAsync(cancellationToken);
+        return await filter.FindIdsAsync(db, cancellationToken);
     }
 }
 

@@ -5,10 +5,14 @@ internal static class SimilarProducts
 {
     private const int MaxShown = 6;
 
-    internal static async Task<IReadOnlyList<Product>> FindAsync(AdminDbContext db, string search, CancellationToken cancellationToken)
+    internal static async Task<IReadOnlyList<Product>> FindAsync(
+        AdminDbContext db,
+        ProductTitles titles,
+        string search,
+        CancellationToken cancellationToken
+    )
     {
-        var titles = db.Products.OrderByDescending(product => product.Id).Select(product => new TitleRow(product.Id, product.Title));
-        var ids = (await SimilarTitles.FindAsync(titles, search, cancellationToken)).Take(MaxShown).ToList();
+        var ids = (await titles.FindSimilarAsync(new TitleQuery(search), cancellationToken)).Descending().Take(MaxShown).ToList();
         return await db
             .Products.AsNoTracking()
             .Where(product => ids.Contains(product.Id))

@@ -16,13 +16,15 @@ internal sealed record PageLinks(int Current, int Size, int Total, string Text)
     /// <summary>Whether this page shows all rows because the user asked for it.</summary>
     internal bool ShowsAll => Size == AllUpTo;
 
+    internal int RowsBefore => (Current - 1) * Size;
+
     internal int Last => CountPages(Total, Size);
 
     /// <summary>Creates the links for the page number in the query string. After the last page, it is the last page.</summary>
     internal static PageLinks Create(IQueryCollection query, int size, int total, string text) =>
         new(Math.Min(ListQuery.ParseNumber(query.Raw(Key)) ?? 1, CountPages(total, size)), size, total, text);
 
-    internal IQueryable<T> TakePage<T>(IQueryable<T> rows) => rows.Skip((Current - 1) * Size).Take(Size);
+    internal IQueryable<T> TakePage<T>(IQueryable<T> rows) => rows.Skip(RowsBefore).Take(Size);
 
     private static int CountPages(int rows, int size) => Math.Max(1, (rows + size - 1) / size);
 

@@ -14,7 +14,8 @@ internal static class ProductEndpoints
     internal static void AddProducts(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<VersionReader<AdminDbContext>>();
-        builder.Services.AddSingleton<TitleIndex<AdminDbContext>>();
+        builder.Services.AddSingleton<ProductTitles>();
+        builder.Services.AddSingleton<DeletedTitles>();
         builder.Services.AddSingleton<ProductList>();
         builder.AddPictures();
     }
@@ -86,12 +87,7 @@ internal static class ProductEndpoints
             ? list.GetAsync()
             : context.GetListCopyAsync();
 
-    private static async Task<IResult> ListAsync(
-        HttpContext context,
-        AdminDbContext db,
-        ProductList list,
-        TitleIndex<AdminDbContext> titles
-    )
+    private static async Task<IResult> ListAsync(HttpContext context, AdminDbContext db, ProductList list, ProductTitles titles)
     {
         if (!context.Request.QueryString.HasValue && await GetCopyAsync(context, list) is { } copy)
         {
@@ -104,6 +100,9 @@ internal static class ProductEndpoints
         var isVisible = BooleanField.Parse(visible);
         if (visible is not null && isVisible is null)
             errors["visible"] = [FieldFault.NotBoolean.ToMessage(FieldValue.Missing)];
+        var search = context.Request.Query["search"].LastOrDefault()?.Trim() ?? "";
+        if (search.Length > SearchText.MaxLength)
+            errors["search"] = [$"Ensure this field has no more than {SearchText.MaxLength} characters."];
         if (errors.Count > 0)
             return ApiError.FromFields(errors);
 
@@ -114,21 +113,20 @@ internal static class ProductEndpoints
             isVisible = true;
         }
 
-        var search = context.Request.Query["search"].LastOrDefault()?.Trim() ?? "";
-        var matches = search.Length > 0 ? await titles.FindAsync(db, search, context.RequestAborted) : null;
+        var aborted = context.RequestAborted;
+        var found =
+            search.Length == 0
+                ? null
+                : ProductBody.ReadAsync(db, await titles.FindAsync(new TitleQuery(search), aborted), page, isVisible, aborted);
         if (page.Limit is not { } limit)
         {
-            return new JsonRows<ProductBody>(
-                RowPages.ReadAsync(
-                    last => ProductBody.After(db, search, last, isVisible, matches),
-                    row => row.Id,
-                    page.After,
-                    context.RequestAborted
-                )
-            );
+            var all = RowPages.ReadAsync(last => ProductBody.After(db, last, isVisible), row => row.Id, page.After, aborted);
+            return new JsonRows<ProductBody>(found ?? all);
         }
 
-        var rows = await ProductBody.After(db, search, page.After, isVisible, matches).Take(limit + 1).ToListAsync(context.RequestAborted);
+        var rows = found is null
+            ? await ProductBody.After(db, page.After, isVisible).Take(limit + 1).ToListAsync(aborted)
+            : await found.Take(limit + 1).ToListAsync(aborted);
         page.RemoveExtraRow(context, rows, row => row.Id);
         return new CompactJsonResult<List<ProductBody>>(rows);
     }

@@ -7,13 +7,13 @@ internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimePr
 {
     private readonly CachedList<ProductBody> _list = new(
         versions.ReadAsync,
-        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, "", 0).Take(maxRows).ToListAsync()),
+        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, 0).Take(maxRows).ToListAsync()),
         time
     );
 
     private readonly CachedList<ProductBody> _visible = new(
         versions.ReadAsync,
-        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, "", 0, isVisible: true).Take(maxRows).ToListAsync()),
+        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, 0, isVisible: true).Take(maxRows).ToListAsync()),
         time
     );
 

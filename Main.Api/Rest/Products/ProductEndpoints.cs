@@ -1,5 +1,4 @@
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Rest.Products;
 
@@ -8,7 +7,7 @@ internal static class ProductEndpoints
     internal static void AddProducts(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<VersionReader<MainDbContext>>();
-        builder.Services.AddSingleton<TitleIndex<MainDbContext>>();
+        builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<ProductList>();
     }
 

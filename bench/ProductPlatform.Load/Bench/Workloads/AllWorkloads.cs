@@ -24,6 +24,7 @@ internal static class AllWorkloads
             .. LargeCatalogueWorkloads.For(options),
             .. StreamWorkloads.For(options),
             .. BrowsingWorkloads.For(options),
+            .. HardSearchWorkloads.For(options),
             .. PopularProductWorkload.For(options),
             // This workload starts the whole platform several times, so it isn't quick.
             .. options.Quick && options.Only.Length == 0 ? [] : StartWorkload.All,

@@ -73,6 +73,10 @@ internal static class BrowsingWorkloads
             .Distinct()
             .ToList();
         var isShop = requests[0].Path.StartsWith("/?", StringComparison.Ordinal);
+
+        // The first search waits until the titles are in memory.
+        using var client = new LoadClient((isShop ? platform.MainApi : platform.AdminApi).Address);
+        await client.SendAsync(HttpMethod.Get, isShop ? "/?q=1" : $"{ListWorkloads.AdminList}?limit=1&search=1");
         return new Wrk((isShop ? platform.MainApi : platform.AdminApi).Address, requests)
         {
             Connections = BenchOptions.Visitors,
