@@ -26,19 +26,12 @@ internal sealed class DatabaseAccounts(string rootConnectionString)
     {
         await using var connection = new MySqlConnection(rootConnectionString);
         await connection.OpenAsync();
-        await using var list = new MySqlCommand($"SELECT id FROM information_schema.processlist WHERE user = '{user}'", connection);
-        List<long> sessions = [];
-        await using (var rows = await list.ExecuteReaderAsync())
-        {
-            while (await rows.ReadAsync())
-                sessions.Add(rows.GetInt64(0));
-        }
-
+        var sessions = (await ServerSession.ListAsync(rootConnectionString)).FindAll(session => session.User == user);
         foreach (var session in sessions)
         {
             try
             {
-                await using var kill = new MySqlCommand($"KILL {session}", connection);
+                await using var kill = new MySqlCommand($"KILL {session.Id}", connection);
                 await kill.ExecuteNonQueryAsync();
             }
             catch (MySqlException gone) when (gone.ErrorCode == MySqlErrorCode.NoSuchThread)

@@ -5,7 +5,6 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.AdminApi;

@@ -39,9 +39,15 @@ internal sealed class MigrationScenario<TContext> : IAsyncDisposable
             var name = typeof(TContext) == typeof(AdminDbContext) ? AdminDataExtensions.ConnectionName : MainDataExtensions.ConnectionName;
             var dump = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps", $"{name}-{version}.sql"));
 
-            // The dumps come from MariaDB. On MySQL, the same version has used that server's collation.
+            // The dumps come from MariaDB. On MySQL, the same version has used that server's collation and syntax.
             var isMySql = await DatabaseImage.QueryAsync(database, "SELECT VERSION() LIKE '%MariaDB%'") is ["0"];
-            await scenario.ExecuteAsync(isMySql ? dump.Replace("uca1400_nopad_ai_ci", "0900_ai_ci", StringComparison.Ordinal) : dump);
+            await scenario.ExecuteAsync(
+                isMySql
+                    ? dump.Replace("uca1400_nopad_ai_ci", "0900_ai_ci", StringComparison.Ordinal)
+                        .Replace("uca1400_ai_ci", "0900_ai_ci", StringComparison.Ordinal)
+                        .Replace("DEFAULT utc_timestamp(6)", "DEFAULT (utc_timestamp(6))", StringComparison.Ordinal)
+                    : dump
+            );
         }
 
         return scenario;

@@ -136,7 +136,7 @@ public sealed class MigrationTests
 
         var migration = database.MigrateAsync(settings: "DefaultCommandTimeout=1");
         await Eventually.IsTrueAsync(
-            async () => (await RunningAsync(database.Database, "%GET_LOCK(%", seconds: 2)) || migration.IsCompleted,
+            async () => (await RunningAsync(database.Database, "GET_LOCK(", seconds: 2)) || migration.IsCompleted,
             "the migration waits longer than a command may take"
         );
 
@@ -161,7 +161,7 @@ public sealed class MigrationTests
         for (var count = 0; count < 2; count++)
         {
             await Eventually.IsTrueAsync(
-                async () => await RunningAsync(old.Database, "CREATE INDEX ix_product_deleted_at%", seconds: 0) || migration.IsCompleted,
+                async () => await RunningAsync(old.Database, "CREATE INDEX ix_product_deleted_at", seconds: 0) || migration.IsCompleted,
                 "the migration waits for the reader"
             );
             Assert.Equal(["3"], await DatabaseImage.QueryAsync($"{old.Database};DefaultCommandTimeout=5", "SELECT COUNT(*) FROM product"));
@@ -213,12 +213,11 @@ public sealed class MigrationTests
 
     /// <summary>Whether a statement has been running for this number of seconds.</summary>
     private static async Task<bool> RunningAsync(string database, string statement, int seconds) =>
-        (
-            await DatabaseImage.QueryAsync(
-                database,
-                $"SELECT ID FROM information_schema.PROCESSLIST WHERE DB = DATABASE() AND TIME >= {seconds} AND INFO LIKE '{statement}'"
-            )
-        ).Count > 0;
+        (await ServerSession.ListAsync(database)).Exists(session =>
+            session.Database == new MySqlConnectionStringBuilder(database).Database
+            && session.Seconds >= seconds
+            && session.Statement.Contains(statement, StringComparison.Ordinal)
+        );
 
     /// <summary>Closes the connection before statements of a migration, like a crash of the client or the server.</summary>
     /// <param name="every">Interrupts before every n-th statement.</param>

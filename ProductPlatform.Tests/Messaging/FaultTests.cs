@@ -159,8 +159,9 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
     {
         await _scenario.StartMainWorkerAsync(("Messaging:MaxAttempts", "1"));
         await _scenario.DeclareTopologyAsync();
-        await _servers.MySql.KillAsync();
         await using var channel = await _scenario.OpenChannelAsync();
+        await Eventually.IsTrueAsync(async () => await channel.ConsumerCountAsync("main") == 1, "the database has elected the consumer");
+        await _servers.MySql.KillAsync();
         for (var id = 1; id <= 50; id++)
             await channel.SendAsync("main", "product_created", $$"""{"id":{{id}},"title":"t","image":"i","likes":0}""", $"message {id}");
 
@@ -185,8 +186,9 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
             }
         );
         await _scenario.DeclareTopologyAsync();
-        await _servers.MySql.KillAsync();
         await using var channel = await _scenario.OpenChannelAsync();
+        await Eventually.IsTrueAsync(async () => await channel.ConsumerCountAsync("main") == 1, "the database has elected the consumer");
+        await _servers.MySql.KillAsync();
         await channel.SendAsync("main", "product_created", """{"id":1,"title":"t","image":"i","likes":0}""", "message 1");
         await WaitForWarningAsync(log, "is unavailable");
 

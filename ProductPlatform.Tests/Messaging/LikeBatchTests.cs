@@ -191,12 +191,8 @@ public sealed class LikeBatchTests : IAsyncLifetime
         return Convert.ToInt64(await command.ExecuteScalarAsync(), System.Globalization.CultureInfo.InvariantCulture) > 0;
     }
 
-    private static async Task<bool> IsWaitingAsync(MySqlConnection connection)
-    {
-        await using var command = new MySqlCommand(
-            "SELECT COUNT(*) FROM information_schema.processlist WHERE state LIKE '%lock%' AND db = DATABASE()",
-            connection
+    private async Task<bool> IsWaitingAsync(MySqlConnection connection) =>
+        (await ServerSession.ListAsync(_scenario.MainDatabase)).Exists(session =>
+            session.Database == connection.Database && session.State.Contains("lock", StringComparison.OrdinalIgnoreCase)
         );
-        return Convert.ToInt64(await command.ExecuteScalarAsync(), System.Globalization.CultureInfo.InvariantCulture) > 0;
-    }
 }
