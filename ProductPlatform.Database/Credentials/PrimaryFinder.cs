@@ -16,6 +16,7 @@ internal sealed partial class PrimaryFinder(DatabaseAddresses addresses, ILogger
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, HostState> _states = [];
+    private readonly Dictionary<string, string> _problems = [];
     private string? _primary;
     private volatile bool _isDisposed;
 
@@ -110,7 +111,13 @@ internal sealed partial class PrimaryFinder(DatabaseAddresses addresses, ILogger
         catch (Exception exception)
         {
             // Catch everything: the host must be asked again.
-            Log.Failed(logger, host.Name, exception.Message);
+            lock (_lock)
+            {
+                if (_problems.GetValueOrDefault(host.Name) != exception.Message)
+                    Log.Failed(logger, host.Name, exception.Message);
+                _problems[host.Name] = exception.Message;
+            }
+
             if (DatabaseFailure.HasRejectedCredentials(exception))
             {
                 await addresses
@@ -129,6 +136,8 @@ internal sealed partial class PrimaryFinder(DatabaseAddresses addresses, ILogger
             if (state == HostState.Writable && _states[name] == HostState.ReadOnly)
                 SetPrimary(name);
             _states[name] = state;
+            if (state < HostState.Failed)
+                _problems.Remove(name);
         }
     }
 
@@ -143,7 +152,7 @@ internal sealed partial class PrimaryFinder(DatabaseAddresses addresses, ILogger
         [LoggerMessage(LogLevel.Information, "The database host {Host} accepts writes. New connections use it.")]
         internal static partial void Primary(ILogger logger, string host);
 
-        [LoggerMessage(LogLevel.Debug, "The database host {Host} can't be used: {Problem}")]
+        [LoggerMessage(LogLevel.Warning, "The database host {Host} can't be used: {Problem}")]
         internal static partial void Failed(ILogger logger, string host, string problem);
     }
 }

@@ -84,7 +84,7 @@ internal sealed class MySqlGroup : IAsyncDisposable
                 foreach (var node in Nodes)
                 {
                     if (await TryQueryAsync(node.Port, MemberState) is "" or "OFFLINE" or "ERROR")
-                        await TryQueryAsync(node.Port, $"STOP GROUP_REPLICATION; {StartReplication}");
+                        await TryQueryAsync(node.Port, $"STOP GROUP_REPLICATION; SET GLOBAL offline_mode = OFF; {StartReplication}");
                     isComplete &= await TryQueryAsync(node.Port, OnlineMembers) == "3";
                 }
 
