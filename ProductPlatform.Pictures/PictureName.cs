@@ -1,6 +1,6 @@
 namespace ProductPlatform.Pictures;
 
-/// <summary>The name of an uploaded picture: a hash of its content. Each picture has a large and a small file.</summary>
+/// <summary>The name of an uploaded picture: a hash of its content. Each picture has a large and a small file, and can have a medium one.</summary>
 public static class PictureName
 {
     /// <summary>The path under which both APIs serve the files.</summary>
@@ -9,16 +9,26 @@ public static class PictureName
     /// <summary>The number of hexadecimal digits.</summary>
     public const int Length = 32;
 
+    // The longer side of each file has at most this many pixels.
+    public const int LargeSide = 1600;
+    public const int MediumSide = 800;
+    public const int SmallSide = 400;
+
     private const string Extension = ".webp";
+    private const string MediumExtension = "-medium" + Extension;
     private const string SmallExtension = "-small" + Extension;
 
     public static string LargeFile(string name) => name + Extension;
+
+    public static string MediumFile(string name) => name + MediumExtension;
 
     public static string SmallFile(string name) => name + SmallExtension;
 
     /// <summary>Returns the name of the picture; null if the file doesn't belong to an uploaded picture.</summary>
     public static string? FromFile(string file) =>
-        file.Length > Length && file[Length..] is Extension or SmallExtension && file[..Length].All(char.IsAsciiHexDigitLower)
+        file.Length > Length
+        && file[Length..] is Extension or MediumExtension or SmallExtension
+        && file[..Length].All(char.IsAsciiHexDigitLower)
             ? file[..Length]
             : null;
 

@@ -3,10 +3,10 @@ using NetVips;
 
 namespace Admin.Api.Pictures;
 
-/// <summary>Reads HEIC, the format of iPhone photos. NetVips reads its header but can't decode it.</summary>
+/// <summary>Reads HEIC, the format of iPhone photos. NetVips can't decode it.</summary>
 internal static class HeicFile
 {
-    private static readonly MagickReadSettings HeicFormat = new() { Format = MagickFormat.Heic };
+    internal static readonly MagickReadSettings Settings = new() { Format = MagickFormat.Heic };
     private static readonly SemaphoreSlim DecoderLock = new(1, 1);
 
     static HeicFile()
@@ -16,8 +16,6 @@ internal static class HeicFile
         ResourceLimits.Disk = 0;
         ResourceLimits.Thread = 2;
     }
-
-    internal static bool Is(Image header) => header.Contains("heif-compression") && header.Get("heif-compression") is "hevc";
 
     /// <summary>Returns the turned picture with its color profile.</summary>
     /// <exception cref="MagickException">The file is damaged.</exception>
@@ -41,12 +39,12 @@ internal static class HeicFile
         });
         return Task.WaitAny([decoding], maxTime) == 0
             ? decoding.GetAwaiter().GetResult()
-            : throw new PictureException(PictureFault.Damaged);
+            : throw new PictureException(PictureFault.TooSlow);
     }
 
     private static Image Decode(byte[] bytes)
     {
-        using var photo = new MagickImage(bytes, HeicFormat);
+        using var photo = new MagickImage(bytes, Settings);
         using var pixels = photo.GetPixelsUnsafe();
         var bands = photo.HasAlpha ? 4 : 3;
         using var image = Image.NewFromMemory(

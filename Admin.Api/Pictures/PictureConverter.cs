@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ImageMagick;
 using NetVips;
+using ProductPlatform.Pictures;
 
 namespace Admin.Api.Pictures;
 
 /// <param name="Width">The width of the large picture.</param>
-internal sealed record ConvertedPicture(byte[] Large, byte[] Small, int Width, int Height);
+internal sealed record ConvertedPicture(byte[] Large, byte[] Medium, byte[] Small, int Width, int Height);
 
 /// <summary>
 /// Converts uploaded pictures to WebP without metadata. A large picture needs up to 800 MB of memory, so one thread converts them in the
@@ -13,16 +15,18 @@ internal sealed record ConvertedPicture(byte[] Large, byte[] Small, int Width, i
 /// </summary>
 internal sealed class PictureConverter : IDisposable
 {
-    internal const int MaxBytes = 25 * 1024 * 1024;
-    internal const int MaxPixels = 50_000_000;
-
-    private const int LargeSide = 1600;
-    private const int SmallSide = 400;
     private const int LargeQuality = 82;
     private const int SmallQuality = 76;
     private const int MaxWaiting = 200;
     private const string SrgbProfile = "srgb";
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(60);
+    private static readonly string[] UnsupportedMessages =
+    [
+        "Unsupported feature",
+        "Unsupported JPEG",
+        "Security limit",
+        "arithmetic coding",
+    ];
 
     private readonly BlockingCollection<Job> _jobs = new(MaxWaiting);
 
@@ -80,48 +84,77 @@ internal sealed class PictureConverter : IDisposable
 
     private static ConvertedPicture Convert(byte[] bytes)
     {
-        if (string.IsNullOrEmpty(Image.FindLoadBuffer(bytes)))
-            throw new PictureException(PictureFault.NotAPicture);
-
+        var started = Stopwatch.GetTimestamp();
         try
         {
-            using var image = Shrink(bytes);
+            using var image = HeifHeader.Read(bytes) is { } header ? ShrinkHeif(bytes, header) : Shrink(bytes);
             using var limit = new Timer(_ => image.SetKill(true), null, MaxTime, Timeout.InfiniteTimeSpan);
             using var large = image.CopyMemory();
-            using var small = large.ThumbnailImage(SmallSide, height: SmallSide, size: Enums.Size.Down);
             return new ConvertedPicture(
                 large.WebpsaveBuffer(q: LargeQuality, keep: Enums.ForeignKeep.None),
-                small.WebpsaveBuffer(q: SmallQuality, keep: Enums.ForeignKeep.None),
+                SaveSmaller(large, PictureName.MediumSide),
+                SaveSmaller(large, PictureName.SmallSide),
                 large.Width,
                 large.Height
             );
         }
         catch (Exception exception) when (exception is VipsException or MagickException)
         {
-            throw new PictureException(PictureFault.Damaged, exception);
+            throw new PictureException(
+                Stopwatch.GetElapsedTime(started) >= MaxTime ? PictureFault.TooSlow : Classify(exception),
+                exception
+            );
         }
+    }
+
+    // The libraries have no error codes.
+    private static PictureFault Classify(Exception exception) =>
+        UnsupportedMessages.Any(text => exception.Message.Contains(text, StringComparison.Ordinal))
+            ? PictureFault.Unsupported
+            : PictureFault.Damaged;
+
+    private static byte[] SaveSmaller(Image large, int side)
+    {
+        using var smaller = large.ThumbnailImage(side, height: side, size: Enums.Size.Down);
+        return smaller.WebpsaveBuffer(q: SmallQuality, keep: Enums.ForeignKeep.None);
+    }
+
+    private static Image ShrinkHeif(byte[] bytes, HeifHeader header)
+    {
+        PictureLimits.CheckPixels(header.Width, header.Height);
+        using var photo = header.IsAvif
+            ? Image.HeifloadBuffer(bytes, access: Enums.Access.Sequential, failOn: Enums.FailOn.Error)
+            : HeicFile.Read(bytes, MaxTime);
+        // The libraries can choose different pictures of a file that has several.
+        PictureLimits.CheckPixels(photo.Width, photo.Height);
+        using var large = photo.ThumbnailImage(
+            PictureName.LargeSide,
+            height: PictureName.LargeSide,
+            size: Enums.Size.Down,
+            outputProfile: SrgbProfile
+        );
+        return header.Colors?.ToSrgb(large) ?? large.Copy();
     }
 
     private static Image Shrink(byte[] bytes)
     {
+        if (bytes.Length == 0 || string.IsNullOrEmpty(Image.FindLoadBuffer(bytes)))
+        {
+            throw new PictureException(PictureFault.NotAPicture);
+        }
+
         using (var header = Image.NewFromBuffer(bytes, access: Enums.Access.Sequential))
         {
-            if ((long)header.Width * header.Height > MaxPixels)
-                throw new PictureException(PictureFault.TooManyPixels);
-            if (HeicFile.Is(header))
-            {
-                using var photo = HeicFile.Read(bytes, MaxTime);
-                return photo.ThumbnailImage(LargeSide, height: LargeSide, size: Enums.Size.Down, outputProfile: SrgbProfile);
-            }
+            PictureLimits.CheckHeader(header, bytes);
         }
 
         // This also rotates the picture according to its EXIF data. It reads only the first frame of an animation.
         return Image.ThumbnailBuffer(
             bytes,
-            LargeSide,
+            PictureName.LargeSide,
             // The method ignores its own parameter failOn.
             optionString: "[fail_on=error]",
-            height: LargeSide,
+            height: PictureName.LargeSide,
             size: Enums.Size.Down,
             outputProfile: SrgbProfile
         );

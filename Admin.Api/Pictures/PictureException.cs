@@ -6,7 +6,14 @@ internal enum PictureFault
     NotAPicture,
     TooManyBytes,
     TooManyPixels,
+    TooManyJpegBytes,
+    TooManyJpegPixels,
+    LargeProgressiveJpeg,
     Damaged,
+
+    /// <summary>The file uses a feature of its format that the libraries can't read.</summary>
+    Unsupported,
+    TooSlow,
 
     /// <summary>Too many pictures are waiting, or the storage is unavailable.</summary>
     Unavailable,

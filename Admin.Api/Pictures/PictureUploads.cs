@@ -16,9 +16,7 @@ internal sealed class PictureUploads(
     /// <exception cref="PictureException">The file was not stored.</exception>
     internal async Task<StoredPicture> SaveAsync(Stream file, string? fileName, string actor, CancellationToken cancellationToken)
     {
-        if (file.Length > PictureConverter.MaxBytes)
-            throw new PictureException(PictureFault.TooManyBytes);
-
+        await PictureLimits.CheckLengthAsync(file, cancellationToken);
         file.Position = 0;
         var name = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellationToken))[..PictureName.Length];
         var (large, small) = (PictureName.LargeFile(name), PictureName.SmallFile(name));
@@ -28,8 +26,9 @@ internal sealed class PictureUploads(
             await pictures.RenewAsync(name, actor, cancellationToken);
             var picture = await converter.ConvertAsync(file, cancellationToken);
             await storage.SaveAsync(small, picture.Small, cancellationToken);
+            await storage.SaveAsync(PictureName.MediumFile(name), picture.Medium, cancellationToken);
             await storage.SaveAsync(large, picture.Large, cancellationToken);
-            var size = picture.Large.Length + picture.Small.Length;
+            var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length;
             var stored = await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
             if (!string.IsNullOrWhiteSpace(fileName))
             {

@@ -10,7 +10,7 @@ public sealed class StoredPicture
     public int Width { get; init; }
     public int Height { get; init; }
 
-    /// <summary>The size of both files in bytes.</summary>
+    /// <summary>The size of all files in bytes.</summary>
     public int Size { get; init; }
 
     /// <summary>The user who uploaded the picture last.</summary>

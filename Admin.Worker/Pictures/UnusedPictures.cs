@@ -70,6 +70,7 @@ internal sealed partial class UnusedPictures(
     {
         await storage.DeleteAsync(PictureName.LargeFile(name), cancellationToken);
         await storage.DeleteAsync(PictureName.SmallFile(name), cancellationToken);
+        await storage.DeleteAsync(PictureName.MediumFile(name), cancellationToken);
     }
 
     private static partial class Log

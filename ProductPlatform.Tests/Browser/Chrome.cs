@@ -21,6 +21,8 @@ internal sealed record TabOptions
 
     public int Width { get; init; } = 1280;
 
+    public int PixelDensity { get; init; } = 1;
+
     public string Zone { get; init; } = "UTC";
 
     /// <summary>The preferred language of the browser.</summary>
@@ -100,6 +102,7 @@ internal sealed class Chrome : IAsyncDisposable
                 JavaScriptEnabled = options.Script,
                 ColorScheme = options.Dark ? ColorScheme.Dark : ColorScheme.Light,
                 ViewportSize = new ViewportSize { Width = options.Width, Height = TabOptions.Height },
+                DeviceScaleFactor = options.PixelDensity,
                 TimezoneId = options.Zone,
                 Locale = options.Language,
                 ReducedMotion = ReducedMotion.Reduce,

@@ -1,3 +1,5 @@
+using Admin.Data;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Playwright;
 using ProductPlatform.Tests.Pictures;
 using static Microsoft.Playwright.Assertions;
@@ -64,6 +66,7 @@ public sealed class PhotoTests(BrowserFixture dashboard)
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync("/admin/products");
         await SendAsync(tab, "drop", Photo($"{_word}-oak_chair.png", 4), Photo($"{_word}-table.png", 5));
+        await tab.Button("Publish").ClickAsync();
 
         await Expect(tab.Message).ToContainTextAsync("2 products were added.");
         var titles = tab.Page.Locator("td .main");
@@ -73,6 +76,77 @@ public sealed class PhotoTests(BrowserFixture dashboard)
         await Expect(tab.Message).ToContainTextAsync("2 added products were deleted.");
         Assert.Equal(0, await dashboard.CountAsync(_word));
         tab.AssertNoErrors();
+    }
+
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task Photos_can_be_added_named_and_removed_during_the_upload(int width)
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = width, PixelDensity = 2 });
+        var network = new TaskCompletionSource();
+        await tab.Page.RouteAsync(
+            "**/*handler=Upload",
+            async route =>
+            {
+                await network.Task;
+                await route.ContinueAsync();
+            }
+        );
+        await tab.GoAsync("/admin/products");
+        await SendAsync(tab, "drop", Photo("IMG_1.png", 0x2040C0), Photo("IMG_2.png", 0x40A040));
+        await SendAsync(tab, "drop", Photo("IMG_3.png", 0xC06020));
+        await Expect(tab.Page.Locator(".photo-cards canvas")).ToHaveCountAsync(3);
+        await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 0 of 3.");
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+
+        await tab.Button("Remove: IMG_2.png").ClickAsync();
+        await tab.Field("Title IMG_1.png").FillAsync($"{_word} T-shirt no. 1");
+        await tab.Page.Keyboard.PressAsync("Enter");
+        await tab.Page.Keyboard.TypeAsync($"{_word} vase");
+        await tab.Button("Keep hidden").ClickAsync();
+        network.SetResult();
+
+        await Expect(tab.Message).ToContainTextAsync("2 hidden products were added.");
+        var products = await dashboard.WithAsync(
+            (AdminDbContext db) => db.Products.Where(found => found.Title.Contains(_word)).OrderBy(found => found.Id).ToListAsync()
+        );
+        Assert.Equal(
+            [($"{_word} T-shirt no. 1", true), ($"{_word} vase", true)],
+            products.Select(product => (product.Title, product.IsHidden))
+        );
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Photos_survive_a_lost_connection_a_wrong_title_and_a_click_on_a_link()
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });
+        await tab.Page.RouteAsync("**/*handler=Upload", route => route.AbortAsync(), new PageRouteOptions { Times = 1 });
+        await tab.GoAsync("/admin/products/photos");
+        await SendAsync(tab, "drop", Photo("vase.png", 0x2080C0), new FilePayload { Name = "broken.png", Buffer = [1] });
+        await tab.Button("Upload again").ClickAsync();
+        await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 1 of 2. Failed: 1.");
+
+        var question = new TaskCompletionSource<IDialog>();
+        tab.Page.Dialog += (_, dialog) => question.TrySetResult(dialog);
+        var leaving = tab.Link("Cancel").DispatchEventAsync("click");
+        var warning = await question.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal(DialogType.BeforeUnload, warning.Type);
+        await warning.DismissAsync();
+        await leaving;
+
+        await tab.Field("Title vase.png").FillAsync(" ");
+        await tab.Button("Publish").ClickAsync();
+        await Expect(tab.Page.Locator(".photo-cards .errors")).ToContainTextAsync(["Title is missing.", "This file isn’t a picture."]);
+        await tab.Field("Title vase.png").FillAsync(_word);
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("1 product was added.");
+        Assert.False(
+            (await dashboard.WithAsync((AdminDbContext db) => db.Products.SingleAsync(product => product.Title == _word))).IsHidden
+        );
     }
 
     [Fact]
@@ -92,7 +166,7 @@ public sealed class PhotoTests(BrowserFixture dashboard)
                 },
             ]
         );
-        await tab.Button("Add products").ClickAsync();
+        await tab.Button("Publish").ClickAsync();
         await Expect(tab.Message.First).ToContainTextAsync("13 products were added.");
         await Expect(tab.Page.Locator(".errors")).ToContainTextAsync("x.png: This file isn’t a picture.");
 

@@ -7,6 +7,8 @@ internal static class PictureFolder
 {
     private const string Variable = "Pictures__Folder";
 
+    internal static string Location => Environment.GetEnvironmentVariable(Variable)!;
+
     [ModuleInitializer]
     internal static void Set()
     {

@@ -63,7 +63,10 @@ public sealed class UploadTests : IAsyncLifetime
             ),
             answer
         );
-        Assert.Equal([$"{name}-small.webp", $"{name}.webp"], _folder.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            [$"{name}-medium.webp", $"{name}-small.webp", $"{name}.webp"],
+            _folder.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal)
+        );
 
         using var picture = await _http.GetAsync(path);
         Assert.Equal("image/webp", picture.Content.Headers.ContentType?.ToString());
@@ -127,6 +130,10 @@ public sealed class UploadTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_JPEG_can_be_larger_than_other_files() =>
+        Assert.Equal(201, (await PostAsync([.. TestPictures.TurnedJpeg(40, 20), .. new byte[40 * 1024 * 1024]], "image/jpeg")).Status);
+
+    [Fact]
     public async Task Other_files_are_refused_with_a_reason()
     {
         var photo = TestPictures.TurnedJpeg(400, 200);
@@ -135,9 +142,10 @@ public sealed class UploadTests : IAsyncLifetime
         await AssertRefusedAsync(422, "The picture is damaged. Send another copy of it.", heic[..(heic.Length / 2)]);
         await AssertRefusedAsync(422, "The picture is damaged. Send another copy of it.", heic[..^100]);
         await AssertRefusedAsync(422, "The picture is damaged. Send another copy of it.", photo[..(photo.Length / 2)]);
-        await AssertRefusedAsync(413, "The picture has more than 50 megapixels. Send a smaller one.", TestPictures.Png(8500, 6000, 1));
+        await AssertRefusedAsync(413, "The picture has more than 50 megapixels. Send a smaller one.", TestPictures.Png(8700, 6000, 1));
         await AssertRefusedAsync(413, "The picture has more than 50 megapixels. Send a smaller one.", TestPictures.LargeHeic());
         await AssertRefusedAsync(413, "The picture is larger than 25 MB. Send a smaller one.", new byte[(25 * 1024 * 1024) + 1]);
+        await AssertRefusedAsync(413, "The picture is larger than 64 MB. Send a smaller one.", [.. photo, .. new byte[64 * 1024 * 1024]]);
         Assert.Equal(Answer.Json(HttpStatusCode.BadRequest, """{"file":["No file was submitted."]}"""), await PostAsync([], "image/png"));
         Assert.Equal(415, (await PostAsync("{}"u8.ToArray(), "application/json")).Status);
         Assert.Empty(_folder.GetFiles());
@@ -182,6 +190,7 @@ public sealed class UploadTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(used));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(earlier));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(unused));
+        Assert.Empty(_folder.GetFiles(PictureName.FromAddress(unused) + "*"));
         Assert.Equal(unused, await UploadAsync(3));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(unused));
     }

@@ -12,6 +12,14 @@ public static class PictureAddress
             ? $"{PictureName.Path}/{(small ? PictureName.SmallFile(name) : PictureName.LargeFile(name))}"
             : Parse(image);
 
+    /// <summary>Returns the <c>srcset</c> of an uploaded picture that is fitted into a square; null for other pictures.</summary>
+    public static string? FindSourceSet(string? image) =>
+        PictureName.FromAddress(Parse(image)) is { } name
+            ? $"{PictureName.Path}/{PictureName.SmallFile(name)} {PictureName.SmallSide}w, "
+                + $"{PictureName.Path}/{PictureName.MediumFile(name)} {PictureName.MediumSide}w, "
+                + $"{PictureName.Path}/{PictureName.LargeFile(name)} {PictureName.LargeSide}w"
+            : null;
+
     /// <summary>Returns a URL for pages; null for text that isn't a relative URL or one with the scheme HTTP or HTTPS.</summary>
     public static string? Parse(string? image)
     {

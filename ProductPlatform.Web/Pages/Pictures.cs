@@ -27,8 +27,12 @@ public static partial class Pictures
             (HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method))
             && context.Request.Path.StartsWithSegments(PictureName.Path, out var rest)
             && rest.Value is ['/', .. var file]
-            && PictureName.FromFile(file) is not null
-            && await TryServeAsync(context, file)
+            && PictureName.FromFile(file) is { } name
+            && (
+                await TryServeAsync(context, file)
+                // Not every stored picture has a medium file.
+                || (file == PictureName.MediumFile(name) && await TryServeAsync(context, PictureName.LargeFile(name)))
+            )
         )
         {
             return;

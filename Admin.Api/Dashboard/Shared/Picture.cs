@@ -5,6 +5,11 @@ internal sealed record Picture(string? Image, bool Large = false)
 {
     internal string? Address => PictureAddress.Find(Image, small: !Large);
 
+    /// <summary>Whether the picture is so wide that dense screens need more than the small file.</summary>
+    internal bool IsTile { get; init; }
+
+    internal string? SourceSet => IsTile ? PictureAddress.FindSourceSet(Image) : null;
+
     /// <summary>The URL of the product if <see cref="Address"/> is a path of this host instead.</summary>
     internal string? Original => PictureAddress.Parse(Image) is { } original && original != Address && original[0] != '/' ? original : null;
 

@@ -14,21 +14,17 @@ internal static class PictureEndpoints
 {
     private const string Formats = "Send a JPEG, HEIC, PNG, WebP, GIF or AVIF file";
     private const string FileField = "file";
-    private const int MaxBytes = PictureConverter.MaxBytes;
-
-    /// <summary>Higher than the limit of a picture, so that a client gets status 413 and not a connection reset.</summary>
-    private const int MaxBodyBytes = 4 * MaxBytes;
 
     internal static void MapPictures(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/pictures", CreateAsync)
             .WithTags("Pictures")
             .RequireWriteAccess()
-            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
+            .WithMetadata(new RequestSizeLimitAttribute(PictureLimits.MaxRequestBytes))
             .WithName("createPicture")
             .WithSummary("Upload a picture")
             .WithDescription(
                 "Use the returned image for products. Pictures that no product uses are deleted after some time. "
-                    + "The file has at most 25 MB and 50 megapixels."
+                    + "A JPEG file has at most 64 MB and 200 megapixels, another file 25 MB and 50 megapixels."
             )
             .Produces<PictureBody>(201)
             .DescribePicture()
@@ -72,7 +68,7 @@ internal static class PictureEndpoints
     /// <exception cref="ApiException">The request has no file, or another media type.</exception>
     private static async Task<Stream> ReadAsync(HttpRequest request, CancellationToken cancellationToken)
     {
-        if (request.ContentLength > MaxBodyBytes)
+        if (request.ContentLength > PictureLimits.MaxRequestBytes)
             throw new PictureException(PictureFault.TooManyBytes);
 
         var type = ContentType.Parse(request.ContentType);
@@ -80,7 +76,10 @@ internal static class PictureEndpoints
         {
             try
             {
-                var form = await request.ReadFormAsync(new FormOptions { MultipartBodyLengthLimit = MaxBodyBytes }, cancellationToken);
+                var form = await request.ReadFormAsync(
+                    new FormOptions { MultipartBodyLengthLimit = PictureLimits.MaxRequestBytes },
+                    cancellationToken
+                );
                 return form.Files[FileField] switch
                 {
                     null => throw Invalid("No file was submitted."),
@@ -129,6 +128,23 @@ internal static class PictureEndpoints
                 StatusCodes.Status413PayloadTooLarge,
                 "The picture has more than 50 megapixels. Send a smaller one."
             ),
+            PictureFault.TooManyJpegBytes => new(
+                StatusCodes.Status413PayloadTooLarge,
+                "The picture is larger than 64 MB. Send a smaller one."
+            ),
+            PictureFault.TooManyJpegPixels => new(
+                StatusCodes.Status413PayloadTooLarge,
+                "The picture has more than 200 megapixels. Send a smaller one."
+            ),
+            PictureFault.LargeProgressiveJpeg => new(
+                StatusCodes.Status413PayloadTooLarge,
+                "The picture is too large for a progressive JPEG. Send a baseline JPEG or a smaller one."
+            ),
+            PictureFault.Unsupported => new(
+                StatusCodes.Status422UnprocessableEntity,
+                "This variant of the format is not supported. Send an ordinary JPEG."
+            ),
+            PictureFault.TooSlow => new(StatusCodes.Status422UnprocessableEntity, "Reading the picture took too long. Send a smaller one."),
             PictureFault.Damaged => new(StatusCodes.Status422UnprocessableEntity, "The picture is damaged. Send another copy of it."),
             _ => new(StatusCodes.Status503ServiceUnavailable, "The picture can't be stored at the moment. Try again in a few seconds."),
         };

@@ -6,6 +6,7 @@ import './lines.js';
 import { keyOf } from './keys.js';
 import './lists.js';
 import './live.js';
+import './photo-batch.js';
 import './photos.js';
 import './pictures.js';
 import { remember } from './remember.js';

@@ -2,8 +2,9 @@
 import { T } from './texts.js';
 
 // The page loads uploaded pictures from this host. If a picture is missing there, it tries the host in the product's picture address.
-const own = address => /\/pictures\/[0-9a-f]{32}(-small)?\.webp$/.exec(address)?.[0] ?? address;
+const own = address => /\/pictures\/[0-9a-f]{32}(-small|-medium)?\.webp$/.exec(address)?.[0] ?? address;
 const broken = image => {
+  if (image.srcset) return image.removeAttribute('srcset');
   const { original } = image.dataset;
   delete image.dataset.original;
   if (original) image.src = original;

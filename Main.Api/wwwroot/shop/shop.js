@@ -1,6 +1,7 @@
 // Replaces a picture that fails to load with its original address, or else with an icon.
 for (const image of document.querySelectorAll('.picture img')) {
   const broken = () => {
+    if (image.srcset) return image.removeAttribute('srcset');
     const { original } = image.dataset;
     delete image.dataset.original;
     if (original) image.src = original;

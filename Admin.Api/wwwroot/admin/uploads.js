@@ -1,0 +1,87 @@
+// Receives photos from the user and sends them to the server.
+import { T } from './texts.js';
+
+/** @typedef {{ name?: string, image?: string, small?: string, error?: string, canRetry?: boolean }} Upload */
+
+// The server closes the connection of a larger request.
+const maxRequestBytes = 100 * 1024 * 1024;
+
+/**
+ * Returns the body of a request with the form's anti-forgery token.
+ * @param {HTMLFormElement} form
+ */
+export const createBody = form => {
+  const token = '__RequestVerificationToken';
+  const body = new FormData();
+  body.append(token, new FormData(form).get(token) ?? '');
+  return body;
+};
+
+/**
+ * @param {string} address
+ * @param {HTMLFormElement} form
+ * @param {File} file
+ * @param {(share: number) => void} [showProgress]
+ * @returns {Promise<Upload>}
+ */
+export const upload = (address, form, file, showProgress) => new Promise(resolve => {
+  const tooLarge = { error: T('This picture is too large.') };
+  if (file.size >= maxRequestBytes) return resolve(tooLarge);
+  const body = createBody(form);
+  body.append('file', file);
+  // Unlike fetch, this reports the progress of an upload.
+  const request = new XMLHttpRequest();
+  request.upload.addEventListener('progress', event => { if (event.total > 0) showProgress?.(event.loaded / event.total); });
+  request.addEventListener('loadend', () => {
+    if (request.status === 200 && request.response) resolve(request.response);
+    // A proxy can have a lower limit than the server.
+    else if (request.status === 413) resolve(tooLarge);
+    else resolve({ error: T('The upload failed. Check in another tab that you are online and signed in, then try again.'), canRetry: true });
+  });
+  request.open('POST', address);
+  request.responseType = 'json';
+  request.send(body);
+});
+
+/** @param {File} file */
+export const mayBePhoto = file => file.type.startsWith('image/') || /\.(heic|heif|hif|avif)$/i.test(file.name);
+
+/** @param {DragEvent} event */
+const hasFiles = event => event.dataTransfer?.types.includes('Files');
+
+/**
+ * Accepts files that are dropped anywhere on the page, because a browser would otherwise leave the page to show them.
+ * @param {Element} target
+ * @param {(files: File[]) => void} take
+ */
+export const acceptDrops = (target, take) => {
+  let depth = 0;
+  const mark = () => target.classList.toggle('dropping', depth > 0);
+  addEventListener('dragenter', event => { if (hasFiles(event)) { depth++; mark(); } });
+  addEventListener('dragleave', event => { if (hasFiles(event)) { depth--; mark(); } });
+  addEventListener('dragover', event => { if (hasFiles(event)) event.preventDefault(); });
+  addEventListener('drop', event => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    depth = 0;
+    mark();
+    take([...(event.dataTransfer?.files ?? [])]);
+  });
+  addEventListener('paste', event => {
+    const photos = [...(event.clipboardData?.files ?? [])].filter(mayBePhoto);
+    // Spreadsheet programs copy a cell both as text and as a picture.
+    const isText = event.target instanceof Element && event.target.closest('.photo-cards') && event.clipboardData?.getData('text/plain');
+    if (photos.length === 0 || isText) return;
+    event.preventDefault();
+    take(photos);
+  });
+};
+
+/**
+ * @param {Element} status
+ * @param {string[]} texts
+ */
+export const say = (status, texts, isError = true) => {
+  status.className = isError && texts.length > 0 ? 'errors' : 'help';
+  status.replaceChildren(...texts.map(text => Object.assign(document.createElement('p'), { textContent: text })));
+};
