@@ -11,7 +11,13 @@ internal sealed class PageLanguage : IAsyncResourceFilter
         var language = Language.From(context.HttpContext.Request);
         CultureInfo.CurrentUICulture = language.Culture;
         PageCulture.Current = language.Culture;
-        context.HttpContext.Response.AddVary(HeaderNames.AcceptLanguage);
+        var response = context.HttpContext.Response;
+        // The filter of [ResponseCache] runs later and removes the Vary header.
+        response.OnStarting(() =>
+        {
+            response.AddVary(HeaderNames.AcceptLanguage);
+            return Task.CompletedTask;
+        });
         return next();
     }
 }
