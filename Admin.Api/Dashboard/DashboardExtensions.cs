@@ -3,6 +3,7 @@ using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.DeadLetters;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
+using Admin.Api.Dashboard.Products.Importing;
 using Admin.Api.Mail;
 using Admin.Data.DeadLetters;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;
@@ -36,6 +37,7 @@ internal static class DashboardExtensions
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();
+        builder.Services.AddScoped<KnownProductsReader>();
         builder.AddShopLookup();
         builder.Services.Configure<RouteOptions>(routes => routes.LowercaseUrls = true);
         builder.Services.AddFormCookies(FlashCookie);

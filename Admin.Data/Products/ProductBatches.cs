@@ -5,6 +5,9 @@ public sealed record ProductDraft(int? Id, string Title, string Image, ulong Ini
 {
     /// <summary>Whether the shop hides the product. Null keeps the visibility; new products are then visible.</summary>
     public bool? IsHidden { get; init; }
+
+    public bool Changes(Product product) =>
+        (product.Title, product.Image, product.IsHidden) != (Title, Image, IsHidden ?? product.IsHidden);
 }
 
 /// <summary>The number of deleted products and the time that their histories record.</summary>
@@ -204,7 +207,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                 if (products.Count < changes.Count)
                     return null;
 
-                var changed = products.Where(product => Differs(product, changes[product.Id])).ToList();
+                var changed = products.Where(product => changes[product.Id].Changes(product)).ToList();
                 foreach (var product in changed)
                 {
                     var draft = changes[product.Id];
@@ -226,9 +229,6 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
             },
             cancellationToken
         );
-
-    private static bool Differs(Product product, ProductDraft draft) =>
-        (product.Title, product.Image, product.IsHidden) != (draft.Title, draft.Image, draft.IsHidden ?? product.IsHidden);
 
     /// <summary>Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock.</summary>
     private Task<List<Product>> LockAsync(IReadOnlyCollection<int> ids, CancellationToken cancellationToken)

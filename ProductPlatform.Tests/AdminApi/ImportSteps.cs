@@ -11,7 +11,7 @@ internal static class ImportSteps
 
     internal static Task<string> PreviewAsync(Visitor visitor, string file) => PreviewAsync(visitor, Encoding.UTF8.GetBytes(file));
 
-    /// <summary>Returns the file content that the preview submits again.</summary>
+    /// <summary>Returns the ID of the upload, which the preview submits.</summary>
     internal static string Previewed(string preview) => preview.Split("name=\"previewed\" value=\"")[1].Split('"')[0];
 
     /// <summary>Previews and imports a file. Returns the page with the result.</summary>

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Dashboard.Spreadsheets;
 using Admin.Api.Rest.Products;
 
 namespace Admin.Api.Dashboard.Products;
@@ -18,25 +20,27 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);
         if (format == "json")
+        {
             await new JsonRows<ProductBody>(products.Select(ProductBody.From)).ExecuteAsync(HttpContext);
+        }
         else if (format == "xlsx")
-            await Workbook.SendAsync(Response, products.Select(ToColumns), "products");
+        {
+            var rows = products.Select(product => ProductField.All.Select(field => field.Export(product)).ToArray());
+            await WorkbookWriter.SendAsync(Response, "products", [.. ProductField.All.Select(field => field.Name)], rows);
+        }
         else
-            await Csv.SendAsync(Response, ["id", "title", "image", "likes"], products.Select(ToCells));
+        {
+            // Programs expect four columns. The fifth appears only where an import would otherwise publish hidden products.
+            var hasHidden = !filter.Deleted && await filter.Apply(db).AnyAsync(product => product.HiddenAt != null, cancellationToken);
+            var fields = ProductField.All.Where(field => hasHidden || field != ProductField.Visible).ToArray();
+            var rows = products.Select(product => Array.ConvertAll(fields, field => ToText(field.Export(product))));
+            await Csv.SendAsync(Response, Array.ConvertAll(fields, field => field.Name), rows);
+        }
+
         return new EmptyResult();
     }
 
-    private static Dictionary<string, object> ToColumns(Product row) =>
-        new()
-        {
-            ["id"] = row.Id,
-            ["title"] = row.Title,
-            ["image"] = row.Image,
-            ["likes"] = row.Likes,
-            ["visible"] = !row.IsHidden,
-        };
-
-    private static string[] ToCells(Product row) => [$"{row.Id}", row.Title, row.Image, $"{row.Likes}"];
+    private static string ToText(object value) => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
 
     private async IAsyncEnumerable<Product> ReadAsync(
         ProductFilter filter,

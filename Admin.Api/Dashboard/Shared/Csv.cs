@@ -4,7 +4,7 @@ using CsvHelper;
 namespace Admin.Api.Dashboard.Shared;
 
 /// <summary>
-/// Writes and reads comma-separated values (RFC 4180) of spreadsheet programs. It writes an apostrophe before a formula, so that the programs
+/// Writes comma-separated values (RFC 4180) for spreadsheet programs. It writes an apostrophe before a formula, so that the programs
 /// don't run it, and <see cref="Unescape"/> removes it. A formula can also follow a separator within a cell, because some languages use
 /// other separators.
 /// </summary>
@@ -40,49 +40,11 @@ internal static partial class Csv
         response.Headers.CacheControl = "no-store";
     }
 
-    /// <param name="escape">Whether to write an apostrophe before formulas. Only text that no spreadsheet program opens needs none.</param>
-    internal static async Task WriteRowAsync(
-        this CsvWriter writer,
-        IEnumerable<string> cells,
-        CancellationToken cancellationToken,
-        bool escape = true
-    )
+    internal static async Task WriteRowAsync(this CsvWriter writer, IEnumerable<string> cells, CancellationToken cancellationToken)
     {
         foreach (var cell in cells)
-            writer.WriteField(escape ? Escape(cell) : cell);
+            writer.WriteField(Escape(cell));
         await writer.EndRecordAsync(cancellationToken);
-    }
-
-    /// <summary>Reads the rows that aren't empty, with their line numbers. A line such as <c>sep=;</c> can name the separator.</summary>
-    /// <exception cref="FormatException">A quoted cell has no closing quotation mark, or text after it.</exception>
-    internal static IEnumerable<(int Line, string[] Cells)> Read(string text)
-    {
-        var options = new CsvReaderOptions
-        {
-            HasHeader = false,
-            TrackLineNumbers = true,
-            OnMalformedRecord = Refuse,
-        };
-        using var reader = CsvReader.FromText(text, options);
-        while (reader.Read())
-        {
-            var cells = reader.Current.ToArray();
-            if (Array.Exists(cells, cell => cell.Length > 0) && !IsSeparatorLine(cells))
-                yield return ((int)reader.LineNumber, cells);
-        }
-    }
-
-    /// <summary>Removes a quoted <c>sep=;</c>, which the reader would treat as a cell.</summary>
-    private static bool IsSeparatorLine(string[] cells) =>
-        cells is [{ Length: 5 } cell] && cell.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
-
-    // A quotation mark in an unquoted cell (24" print) is text.
-    private static void Refuse(CsvMalformedRecord record)
-    {
-        if (record.Reason == CsvMalformedReason.UnterminatedQuote)
-            throw new FormatException(T("Line {0}: a quotation mark has no counterpart.", record.LineNumber));
-        if (record.Reason == CsvMalformedReason.TextAfterClosingQuote)
-            throw new FormatException(T("Line {0}: there is text between a closing quotation mark and the separator.", record.LineNumber));
     }
 
     private static string Escape(string cell) => PlainFormula.Replace(PlainStart.Replace(cell, "'"), "$1'");

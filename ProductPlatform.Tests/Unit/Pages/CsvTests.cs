@@ -1,6 +1,6 @@
 using System.Text;
-using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Shared;
+using Admin.Api.Dashboard.Spreadsheets;
 
 namespace ProductPlatform.Tests.Unit.Pages;
 
@@ -33,7 +33,7 @@ public sealed class CsvTests
         // Quotation marks don't prevent formulas, because a program with another separator doesn't recognize them.
         foreach (var separator in ",;\t|")
             Assert.DoesNotMatch("(?m)^\"*[=+\\-@\uFF1D\uFF0B\uFF0D\uFF20]", string.Join('\n', text.Split(separator, '\r', '\n')));
-        Assert.Equal(["1", title, "i", "0"], Csv.Read(text).Last().Cells.Select(Csv.Unescape));
+        Assert.Equal(["1", title, "i", "0"], Read(text)[^1].Cells.Select(Csv.Unescape));
     }
 
     [Theory]
@@ -52,7 +52,7 @@ public sealed class CsvTests
     {
         var text = await WriteAsync(["id", "title", "image"], ["1", title, "i"], ["2", "next", "i"]);
 
-        var rows = Csv.Read(text).ToList();
+        var rows = Read(text);
 
         Assert.Equal(["1", title, "i"], rows[1].Cells.Select(Csv.Unescape));
         Assert.Equal(["2", "next", "i"], rows[2].Cells);
@@ -75,48 +75,57 @@ public sealed class CsvTests
     [InlineData("SEP=|\r\ntitle|image\r\na|i", "title image/a i")]
     [InlineData("something else", "something else")]
     public void The_separator_is_detected(string text, string expected) =>
-        Assert.Equal(expected, string.Join('/', Csv.Read(text).Select(row => string.Join(' ', row.Cells))));
+        Assert.Equal(expected, string.Join('/', Read(text).Select(row => string.Join(' ', row.Cells))));
 
     [Theory]
     [InlineData("title,image\n\"a,i\nb,j\n", "Line 2: a quotation mark has no counterpart.")]
     [InlineData("title,image\n\"a\"\"", "Line 2: a quotation mark has no counterpart.")]
     [InlineData("title,image\n\"a\nb\",i\n\"c\"d,i", "Line 4: there is text between a closing quotation mark and the separator.")]
     public void A_missing_quotation_mark_is_reported_with_its_line(string text, string expected) =>
-        Assert.Equal(expected, Assert.Throws<FormatException>(() => Csv.Read(text).ToList()).Message);
+        Assert.Equal(expected, Assert.Throws<SpreadsheetException>(() => Read(text)).Message);
 
     [Fact]
-    public void A_quotation_mark_within_a_cell_is_text() =>
-        Assert.Equal(["24\" print", "i"], Csv.Read("title,image\n24\" print,i").Last().Cells);
+    public void A_quotation_mark_within_a_cell_is_text() => Assert.Equal(["24\" print", "i"], Read("title,image\n24\" print,i")[^1].Cells);
 
     [Theory]
     [InlineData("title,image\ra,i\rb,j")]
     [InlineData("title,image\r\na,i\r\n\r\nb,j\r\n")]
     [InlineData("sep=,\r\ntitle,image\na,i\n,\nb,j\n\n")]
     public void All_line_endings_are_supported_and_empty_lines_are_skipped(string text) =>
-        Assert.Equal(["title image", "a i", "b j"], Csv.Read(text).Select(row => string.Join(' ', row.Cells)));
+        Assert.Equal(["title image", "a i", "b j"], Read(text).Select(row => string.Join(' ', row.Cells)));
 
     [Fact]
     public void Rows_have_line_numbers() =>
-        Assert.Equal([2, 3, 6], Csv.Read("sep=,\ntitle,image\n\"a\r\nb\",i\n\n\"c\rd\",j").Select(row => row.Line));
+        Assert.Equal([2, 3, 6], Read("sep=,\ntitle,image\n\"a\r\nb\",i\n\n\"c\rd\",j").Select(row => row.Line));
 
     [Fact]
-    public async Task The_byte_order_mark_determines_the_encoding()
+    public void The_byte_order_mark_determines_the_encoding()
     {
-        var expected = new ImportText("Käse 🧀");
+        var expected = ("Käse 🧀", false);
         foreach (var encoding in new Encoding[] { Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode, Encoding.UTF32 })
-            Assert.Equal(expected, await ReadAsync([.. encoding.Preamble, .. encoding.GetBytes("Käse 🧀")]));
-        Assert.Equal(expected, await ReadAsync(Encoding.UTF8.GetBytes("Käse 🧀")));
-        Assert.Equal(new ImportText("Käse", IsGuessed: true), await ReadAsync(Encoding.Latin1.GetBytes("Käse")));
+            Assert.Equal(expected, Decode([.. encoding.Preamble, .. encoding.GetBytes("Käse 🧀")]));
+        Assert.Equal(expected, Decode(Encoding.UTF8.GetBytes("Käse 🧀")));
+        Assert.Equal(("Käse", true), Decode(Encoding.Latin1.GetBytes("Käse")));
     }
 
-    private static Task<ImportText> ReadAsync(byte[] file) => ImportText.ReadAsync(file, CancellationToken.None);
+    private static (string Text, bool IsGuessed) Decode(byte[] bytes)
+    {
+        using var file = new TextFile(bytes, CancellationToken.None);
+        return (file.Text, file.IsEncodingGuessed);
+    }
+
+    private static List<(int Line, string[] Cells)> Read(string text)
+    {
+        using var file = new TextFile(Encoding.UTF8.GetBytes(text), CancellationToken.None);
+        return [.. file.Sheets[0].Rows.Select(row => (row.Number, Array.ConvertAll(row.Cells, cell => cell.Text)))];
+    }
 
     [Fact]
-    public async Task A_file_in_an_unknown_encoding_is_rejected_with_instructions()
+    public void A_file_in_an_unknown_encoding_is_rejected_with_instructions()
     {
         foreach (var file in new[] { Encoding.Unicode.GetBytes("Käse"), [0xFF, 0xFE, 0x00, 0xD8], [0xEF, 0xBB, 0xBF, 0xFF] })
         {
-            var refusal = await Assert.ThrowsAsync<FormatException>(() => ReadAsync(file));
+            var refusal = Assert.Throws<SpreadsheetException>(() => Decode(file));
             Assert.Contains("CSV UTF-8", refusal.Message, StringComparison.Ordinal);
         }
     }
@@ -138,7 +147,7 @@ public sealed class CsvTests
         var started = System.Diagnostics.Stopwatch.GetTimestamp();
 
         var text = await WriteAsync(["title", "image"], [cell, "i"]);
-        Assert.Equal(cell, Csv.Unescape(Csv.Read(text).Last().Cells[0]));
+        Assert.Equal(cell, Csv.Unescape(Read(text)[^1].Cells[0]));
 
         // It takes much less time. If the time grew with the square of the length, it would take an hour.
         Assert.InRange(System.Diagnostics.Stopwatch.GetElapsedTime(started).TotalSeconds, 0, 20);

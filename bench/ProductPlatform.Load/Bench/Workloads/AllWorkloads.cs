@@ -26,6 +26,7 @@ internal static class AllWorkloads
             .. BrowsingWorkloads.For(options),
             .. HardSearchWorkloads.For(options),
             .. PopularProductWorkload.For(options),
+            .. ImportWorkloads.For(options),
             // This workload starts the whole platform several times, so it isn't quick.
             .. options.Quick && options.Only.Length == 0 ? [] : StartWorkload.All,
         ];

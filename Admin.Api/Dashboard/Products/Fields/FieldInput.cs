@@ -1,0 +1,40 @@
+using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Rest.Input;
+
+namespace Admin.Api.Dashboard.Products.Fields;
+
+/// <summary>What the fields of one row share.</summary>
+/// <param name="Stored">The product that the row changes; null for a new one.</param>
+/// <param name="IsExact">Whether the file has only the columns of an export, so that its values need no interpretation.</param>
+/// <param name="Photos">The addresses of uploaded photos by their file names.</param>
+internal sealed record RowContext(Product? Stored, bool IsExact, IReadOnlyDictionary<string, string> Photos)
+{
+    internal List<string> Errors { get; } = [];
+
+    internal List<string> Warnings { get; } = [];
+}
+
+/// <param name="Heading">The name of the column in the file, for messages.</param>
+/// <param name="Text">The value without surrounding space; empty if the file has no such column.</param>
+internal sealed record FieldInput(RowContext Row, string Heading, Cell Cell, string Text)
+{
+    internal void Report(IEnumerable<FieldFault> faults) =>
+        Row.Errors.AddRange(faults.Select(fault => FieldErrors.From(fault, Heading, Text)));
+
+    /// <summary>Whether the cell has the stored text. Editors and browsers change line endings.</summary>
+    internal bool Repeats(string? stored) =>
+        stored is not null && (Normalize(Text) == Normalize(stored) || Cell.Text == stored && Cell.Link is null);
+
+    /// <summary>Checks the text by the rules of the API. An unchanged text is accepted, because an old product can violate them.</summary>
+    internal string ReadRequiredText(string? stored)
+    {
+        if (Repeats(stored))
+            return stored!;
+
+        var text = TextField.Read(new FieldValue(FieldKind.Text, Text), out var faults);
+        Report(faults);
+        return faults.Length == 0 ? text : Text;
+    }
+
+    private static string Normalize(string text) => text.Trim().ReplaceLineEndings("\n");
+}

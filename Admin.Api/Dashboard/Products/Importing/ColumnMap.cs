@@ -1,0 +1,93 @@
+using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Dashboard.Spreadsheets;
+
+namespace Admin.Api.Dashboard.Products.Importing;
+
+/// <summary>Assigns the columns of a table to the fields of a product, by their headings or by the user's choice.</summary>
+internal sealed class ColumnMap
+{
+    /// <summary>The additional column in a file of skipped rows. An import ignores it.</summary>
+    internal const string Reason = "reason";
+
+    private readonly Dictionary<ProductField, int[]> _columns;
+    private readonly HashSet<int> _used;
+    private readonly bool _isEscaped;
+
+    /// <exception cref="SpreadsheetException">It isn't clear which of two columns is meant.</exception>
+    internal ColumnMap(SheetRow header, IReadOnlyDictionary<ProductField, int>? chosen = null)
+    {
+        Header = header;
+        var names = Array.ConvertAll(header.Cells, cell => cell.Text.Trim().ToLowerInvariant());
+        var hasOwnNames = names.Contains("title") && names.Contains("image");
+        IsExact = chosen is null && hasOwnNames && names.All(name => name == Reason || ProductField.All.Any(field => field.Name == name));
+        if (IsExact && names.Distinct().Count() < names.Length)
+            throw new SpreadsheetException(T("Two columns have the same name. Rename one of them."));
+
+        var isExport = hasOwnNames && names.Contains("id") && names.Contains("likes");
+        var isText = header.ValueCount is not null;
+        _isEscaped = isText && (isExport || names is ["id", "title", "image", ..] or [.., Reason]);
+        _columns = ProductField.All.ToDictionary(field => field, field => Assign(field, chosen));
+        if (chosen is null && !IsExact && !isExport)
+            _columns[ProductField.Id] = [];
+
+        _used = [.. _columns.Values.SelectMany(columns => columns)];
+        IdColumn = Find(ProductField.Id) ?? Find(ProductField.Id.Headings);
+    }
+
+    internal SheetRow Header { get; }
+
+    /// <summary>Whether all columns are those of an export.</summary>
+    internal bool IsExact { get; }
+
+    /// <summary>The column with IDs, which can be those of another program.</summary>
+    internal int? IdColumn { get; }
+
+    /// <summary>Whether the IDs mean products here, because the file is an export or the user says so.</summary>
+    internal bool HasOwnIds => Find(ProductField.Id) is not null;
+
+    /// <summary>Returns the columns with these headings, the best one first. A remark, as in "Title (required)", makes a heading worse.</summary>
+    internal static int[] FindColumns(SheetRow header, Vocabulary headings) =>
+        [
+            .. header
+                .Cells.Select(cell => (cell.Column, Parts: cell.Text.Split(['(', '['], 2), cell.Text))
+                .Select(cell =>
+                    (cell.Column, HasRemark: cell.Parts.Length > 1, Rank: headings.FindRank(cell.Text) ?? headings.FindRank(cell.Parts[0]))
+                )
+                .Where(cell => cell.Rank is not null)
+                .OrderBy(cell => (cell.HasRemark, cell.Rank))
+                .Select(cell => cell.Column),
+        ];
+
+    internal int? Find(Vocabulary headings) => FindColumns(Header, headings) is [var best, ..] ? best : null;
+
+    internal int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
+
+    internal IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
+
+    internal bool IsUsed(int column) => _used.Contains(column);
+
+    internal bool IsReason(int column) => !IsUsed(column) && Header[column].Text.Trim().Equals(Reason, StringComparison.OrdinalIgnoreCase);
+
+    internal string GetHeading(int column) => Header[column].IsEmpty ? T("Column {0}", column + 1) : Excerpt.Of(Header[column].Text.Trim());
+
+    internal string Read(SheetRow row, ProductField field) => Read(row[Find(field)], field);
+
+    internal string Read(Cell cell, ProductField field) => Unescape(field.Read(cell)).Trim();
+
+    /// <summary>Removes the apostrophes that the dashboard's CSV files have before formulas.</summary>
+    internal string Unescape(string text) => _isEscaped ? Csv.Unescape(text) : text;
+
+    private int[] Assign(ProductField field, IReadOnlyDictionary<ProductField, int>? chosen)
+    {
+        var found = FindColumns(Header, field.Headings);
+        int[] recognized = field.CombinesColumns ? found : [.. found.Take(1)];
+        if (chosen is null)
+            return recognized;
+
+        if (!chosen.TryGetValue(field, out var column))
+            return [];
+
+        // The form names combined columns by the first of them.
+        return recognized is [var first, ..] && first == column ? recognized : [column];
+    }
+}

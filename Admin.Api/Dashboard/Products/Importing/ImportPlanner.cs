@@ -1,0 +1,107 @@
+using System.Collections.ObjectModel;
+using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Dashboard.Spreadsheets;
+
+namespace Admin.Api.Dashboard.Products.Importing;
+
+/// <summary>What happens to rows whose products already exist.</summary>
+internal enum ExistingProducts
+{
+    Update,
+    Skip,
+    Add,
+
+    /// <summary>Only an ID identifies a product. Without a preview, nobody could check a match by title.</summary>
+    UpdateById,
+}
+
+/// <summary>Checks the rows of a table and compares them with the catalogue.</summary>
+internal sealed class ImportPlanner(ProductTable table, KnownProducts known, ExistingProducts existing)
+{
+    private readonly ColumnMap _map = table.Map;
+    private readonly Dictionary<(string Title, string Image), int> _firstLines = [];
+
+    internal ImportPlan CreatePlan()
+    {
+        var matches = new ProductMatcher(table, known).Match(onlyById: existing == ExistingProducts.UpdateById);
+        var lines = table.Products.Select(product =>
+            Plan(product, existing == ExistingProducts.Add ? null : matches.GetValueOrDefault(product.Row))
+        );
+        return new ImportPlan(
+            table,
+            [.. lines.Concat(table.OtherLines).OrderBy(line => line.Number)],
+            matches.Values.Count(match => match.Product is not null)
+        );
+    }
+
+    private ImportLine Plan(ProductRow product, ProductMatch? match)
+    {
+        var number = product.Row.Number;
+        var stored = match?.Product;
+        if (stored is not null && existing == ExistingProducts.Skip)
+        {
+            return ImportLine.WithoutProduct(number, RowOutcome.Skipped, stored.Title) with
+            {
+                Reason = T("It already exists as #{0}.", stored.Id),
+            };
+        }
+
+        // An export must not change a product whose picture is a text that a photo happens to have as its name.
+        var keepsImage = _map.HasOwnIds && stored?.Image == _map.Read(product.Row, ProductField.Image);
+        var context = new RowContext(stored, _map.IsExact, keepsImage ? ReadOnlyDictionary<string, string>.Empty : known.Photos);
+        var draft = ReadFields(product.Row, context);
+        context.Errors.AddRange(new[] { product.Error, match?.Error }.OfType<string>());
+        if (context.Errors.Count > 0)
+            return new ImportLine(number, RowOutcome.Wrong, draft) { Before = stored, Errors = context.Errors };
+
+        var outcome = stored switch
+        {
+            null => RowOutcome.Added,
+            _ when draft.Changes(stored) => RowOutcome.Changed,
+            _ => RowOutcome.Unchanged,
+        };
+        if (outcome == RowOutcome.Changed && match?.Warning is { } warning)
+            context.Warnings.Add(warning);
+
+        if (!_firstLines.TryAdd((draft.Title, draft.Image), number) && outcome == RowOutcome.Added)
+            context.Warnings.Add(T("Line {0} has the same title and picture.", _firstLines[(draft.Title, draft.Image)]));
+
+        return new ImportLine(number, outcome, draft) { Before = stored, Warnings = context.Warnings };
+    }
+
+    private ProductDraft ReadFields(SheetRow row, RowContext context)
+    {
+        var draft = new ProductDraft(null, "", "", 0);
+        foreach (var field in ProductField.All)
+        {
+            var inputs = _map.GetColumns(field)
+                .Select(column => new FieldInput(context, _map.GetHeading(column), row[column], _map.Read(row[column], field)))
+                .DefaultIfEmpty(new FieldInput(context, field.Name, Cell.Empty, ""));
+            foreach (var input in inputs)
+            {
+                if (IsFailedFormula(input, field))
+                {
+                    context.Errors.Add(
+                        T(
+                            "{0}: The formula has no result ({1}). Correct it in the spreadsheet and save the file again.",
+                            input.Heading,
+                            Excerpt.Of(input.Text)
+                        )
+                    );
+                }
+                else
+                {
+                    draft = field.Import(input, draft);
+                }
+            }
+        }
+
+        return draft;
+    }
+
+    /// <summary>The address in a formula needs no result, and an exported text can look like an error.</summary>
+    private bool IsFailedFormula(FieldInput input, ProductField field) =>
+        input.Cell.IsError
+        && input.Text != input.Cell.Link
+        && !(_map.HasOwnIds && input.Row.Stored is { } stored && input.Repeats(field.Export(stored) as string));
+}

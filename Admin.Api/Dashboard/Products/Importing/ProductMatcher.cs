@@ -1,0 +1,94 @@
+using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Dashboard.Spreadsheets;
+
+namespace Admin.Api.Dashboard.Products.Importing;
+
+internal sealed record ProductMatch(Product? Product, string? Error = null, string? Warning = null);
+
+/// <summary>Finds the existing product of each row, by the strongest evidence first. No two rows get the same product.</summary>
+internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
+{
+    private readonly ColumnMap _map = table.Map;
+    private readonly Dictionary<int, Product> _byId = known.Products.ToDictionary(product => product.Id);
+    private readonly Dictionary<SheetRow, ProductMatch> _matches = [];
+    private readonly HashSet<int> _taken = [];
+
+    private IEnumerable<SheetRow> OpenRows => table.Products.Select(product => product.Row).Where(row => !_matches.ContainsKey(row));
+
+    internal static int? ReadId(ColumnMap map, SheetRow row) => ListQuery.ParseNumber(map.Read(row[map.IdColumn], ProductField.Id));
+
+    internal IReadOnlyDictionary<SheetRow, ProductMatch> Match(bool onlyById)
+    {
+        if (_map.HasOwnIds)
+            MatchOwnIds();
+
+        if (!onlyById)
+        {
+            MatchConfirmedIds();
+            MatchBy(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image));
+            MatchBy(GetTitle, GetTitle);
+        }
+
+        return _matches;
+    }
+
+    private void MatchOwnIds()
+    {
+        var heading = _map.GetHeading(_map.IdColumn!.Value);
+        foreach (var row in OpenRows.Where(row => !row[_map.IdColumn].IsEmpty))
+        {
+            _matches[row] = FindById(row) switch
+            {
+                null => new(
+                    null,
+                    T("{0}: There is no product {1}. Leave the id empty to add one.", heading, Excerpt.Of(_map.Read(row, ProductField.Id)))
+                ),
+                var product when _taken.Add(product.Id) => new(product),
+                var product => new(product, T("{0}: Product {1} is in this file twice.", heading, product.Id)),
+            };
+        }
+    }
+
+    /// <summary>
+    /// The IDs of another program can equal ours by chance, so the title must confirm them. If it does in at least half of the rows, the picture
+    /// is enough for the others, which were renamed.
+    /// </summary>
+    private void MatchConfirmedIds()
+    {
+        var pairs = OpenRows.Where(row => FindById(row) is not null).Select(row => (Row: row, Product: FindById(row)!)).ToList();
+        var mostAgree = 2 * pairs.Count(pair => GetTitle(pair.Row) == GetTitle(pair.Product)) >= pairs.Count;
+        foreach (var (row, product) in pairs)
+        {
+            var isConfirmed = GetTitle(row) == GetTitle(product) || (mostAgree && GetImage(row) == product.Image);
+            if (isConfirmed && _taken.Add(product.Id))
+                _matches[row] = new ProductMatch(product);
+        }
+    }
+
+    /// <summary>Pairs rows and products with the same key in their order, which is how an import of the same file has created them.</summary>
+    private void MatchBy<TKey>(Func<SheetRow, TKey> rowKey, Func<Product, TKey> productKey)
+    {
+        var free = known.Products.Where(product => !_taken.Contains(product.Id)).ToLookup(productKey);
+        foreach (var rows in OpenRows.ToLookup(rowKey))
+        {
+            var warning = free[rows.Key].Count() > 1 ? T("Several products have this title. Check that this is the right one.") : null;
+            foreach (var (row, product) in rows.Zip(free[rows.Key]))
+            {
+                _taken.Add(product.Id);
+                _matches[row] = new ProductMatch(product, Warning: warning);
+            }
+        }
+    }
+
+    private Product? FindById(SheetRow row) => ReadId(_map, row) is { } id ? _byId.GetValueOrDefault(id) : null;
+
+    private static string GetTitle(Product product) => product.Title.Trim().ToUpperInvariant();
+
+    private string GetTitle(SheetRow row) => _map.Read(row, ProductField.Title).ToUpperInvariant();
+
+    private string GetImage(SheetRow row)
+    {
+        var image = ImageField.GetFirst(_map.Read(row, ProductField.Image));
+        return known.Photos.GetValueOrDefault(image, image);
+    }
+}
