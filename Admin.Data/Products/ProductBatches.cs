@@ -34,6 +34,9 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     // Limits the number of locks and the size of the log of a transaction.
     private const int BatchSize = 200;
 
+    // Limits the history entries and events that an import keeps in memory.
+    private const int ImportChunkSize = 2000;
+
     private DateTime Now => ProductJournal.GetNow(time);
 
     /// <summary>Deletes the existing products among <paramref name="ids"/>, in transactions of up to 200 products.</summary>
@@ -208,19 +211,28 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                     return null;
 
                 var changed = products.Where(product => changes[product.Id].Changes(product)).ToList();
-                foreach (var product in changed)
+                foreach (var chunk in changed.Chunk(ImportChunkSize))
                 {
-                    var draft = changes[product.Id];
-                    journal.Update(product, draft.Title, draft.Image, draft.IsHidden);
+                    foreach (var product in chunk)
+                    {
+                        var draft = changes[product.Id];
+                        journal.Update(product, draft.Title, draft.Image, draft.IsHidden);
+                    }
+
+                    await ProductJournal.SaveAsync(db, cancellationToken);
                 }
 
                 var created = drafts
                     .Where(draft => draft.Id is null)
                     .Select(draft => Product.Create(draft.Title, draft.Image, draft.InitialLikes, now, draft.IsHidden ?? false))
                     .ToList();
-                await db.InsertAsync(created, cancellationToken);
-                created.ForEach(journal.AddCreated);
-                await ProductJournal.SaveAsync(db, cancellationToken);
+                foreach (var chunk in created.Chunk(ImportChunkSize))
+                {
+                    await db.InsertAsync(chunk, cancellationToken);
+                    Array.ForEach(chunk, journal.AddCreated);
+                    await ProductJournal.SaveAsync(db, cancellationToken);
+                }
+
                 await db.CountChangeAsync(cancellationToken);
                 var result = new ImportResult(created.Count, changed.Count, products.Count - changed.Count, now);
                 record?.Invoke(result);

@@ -1,6 +1,4 @@
-using DocumentFormat.OpenXml.Packaging;
 using ExcelNumberFormat;
-using Excel = DocumentFormat.OpenXml.Spreadsheet;
 
 namespace Admin.Api.Dashboard.Spreadsheets;
 
@@ -15,16 +13,27 @@ internal sealed class CellFormats
     private readonly List<NumberFormat?> _byStyle;
     private readonly bool _countsFrom1904;
 
-    internal CellFormats(WorkbookPart book)
+    internal CellFormats(ArchivePart? styles, bool countsFrom1904)
     {
-        _countsFrom1904 = book.Workbook?.WorkbookProperties?.Date1904?.Value ?? false;
-        var styles = book.WorkbookStylesPart?.Stylesheet;
-        var custom = (styles?.NumberingFormats?.Elements<Excel.NumberingFormat>() ?? []).ToLookup(
-            format => format.NumberFormatId?.Value,
-            format => format.FormatCode?.Value
-        );
-        var ids = (styles?.CellFormats?.Elements<Excel.CellFormat>() ?? []).Select(style => style.NumberFormatId?.Value ?? 0).ToList();
-        var formats = ids.Distinct().ToDictionary(id => id, id => Parse(custom[id].FirstOrDefault() ?? FindBuiltIn(id)));
+        _countsFrom1904 = countsFrom1904;
+        Dictionary<int, string?> custom = [];
+        List<int> ids = [];
+        using var reader = styles?.Open();
+        if (reader?.MoveTo("styleSheet") == true)
+        {
+            foreach (
+                var element in reader.ReadChildren().Where(list => list is "numFmts" or "cellXfs").SelectMany(_ => reader.ReadChildren())
+            )
+            {
+                var id = ListQuery.ParseNumber(reader["numFmtId"]) ?? 0;
+                if (element == "numFmt")
+                    custom[id] = reader["formatCode"];
+                else
+                    ids.Add(id);
+            }
+        }
+
+        var formats = ids.Distinct().ToDictionary(id => id, id => Parse(custom.GetValueOrDefault(id) ?? FindBuiltIn(id)));
         _byStyle = ids.ConvertAll(id => formats[id]);
     }
 
@@ -73,7 +82,7 @@ internal sealed class CellFormats
         code is { Length: <= MaxFormatLength } and not "General" ? new NumberFormat(code) : null;
 
     /// <summary>Returns a format that files name only by number (ECMA-376, numFmt). Dates that depend on the viewer's region get ISO 8601.</summary>
-    private static string? FindBuiltIn(uint id) =>
+    private static string? FindBuiltIn(int id) =>
         id switch
         {
             2 => "0.00",

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using DocumentFormat.OpenXml.Packaging;
 
 namespace Admin.Api.Dashboard.Spreadsheets;
 
@@ -9,13 +8,13 @@ internal sealed partial class Hyperlinks
     private readonly PriorityQueue<Link, int> _byFirstRow = new();
     private readonly Dictionary<int, Link> _currentByColumn = [];
 
-    internal Hyperlinks(WorksheetPart part, CancellationToken cancellationToken)
+    internal Hyperlinks(ArchivePart part)
     {
-        var targets = part.HyperlinkRelationships.ToDictionary(link => link.Id, link => link.Uri.OriginalString);
+        var targets = part.ReadRelationships("hyperlink").ToDictionary(link => link.Id, link => link.Target);
         if (targets.Count == 0)
             return;
 
-        using var reader = new PartReader(part, cancellationToken);
+        using var reader = part.Open();
         while (reader.MoveTo("hyperlink"))
         {
             if (reader["ref"]?.Split(':') is { } corners && targets.TryGetValue(reader.RelationshipId ?? "", out var target))

@@ -1,15 +1,11 @@
 using System.Xml;
-using DocumentFormat.OpenXml.Packaging;
 
 namespace Admin.Api.Dashboard.Spreadsheets;
 
-/// <summary>Reads the XML of a large part of a workbook from start to end. It ignores namespaces, because the Strict format has others.</summary>
-internal sealed class PartReader(OpenXmlPart part, CancellationToken cancellationToken) : IDisposable
+/// <summary>Reads the XML of a part of a workbook from start to end. It ignores namespaces, because the Strict format has others.</summary>
+internal sealed class PartReader(Stream part, CancellationToken cancellationToken) : IDisposable
 {
-    private readonly XmlReader _xml = XmlReader.Create(
-        part.GetStream(FileMode.Open, FileAccess.Read),
-        new XmlReaderSettings { CloseInput = true, CheckCharacters = false }
-    );
+    private readonly XmlReader _xml = XmlReader.Create(part, new XmlReaderSettings { CloseInput = true, CheckCharacters = false });
 
     private readonly char[] _buffer = new char[4096];
     private readonly StringBuilder _text = new();

@@ -1,11 +1,9 @@
-using DocumentFormat.OpenXml.Packaging;
-
 namespace Admin.Api.Dashboard.Spreadsheets;
 
 /// <summary>The texts that the cells of a workbook refer to by number. The list is read only as far as cells need it.</summary>
-internal sealed class SharedStrings(SharedStringTablePart? part, CancellationToken cancellationToken) : IDisposable
+internal sealed class SharedStrings(ArchivePart? part) : IDisposable
 {
-    private readonly PartReader? _reader = part is null ? null : new(part, cancellationToken);
+    private readonly PartReader? _reader = part?.Open();
     private readonly List<string> _texts = [];
 
     internal string Get(int index)

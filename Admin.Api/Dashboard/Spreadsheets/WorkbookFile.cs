@@ -1,69 +1,65 @@
 using System.IO.Compression;
-using DocumentFormat.OpenXml.Packaging;
-using Excel = DocumentFormat.OpenXml.Spreadsheet;
 
 namespace Admin.Api.Dashboard.Spreadsheets;
 
 /// <summary>An Excel workbook (.xlsx).</summary>
 internal sealed class WorkbookFile : Spreadsheet
 {
-    /// <summary>Limits the list of sheets and the styles, which are loaded as a whole.</summary>
-    private const int MaxLoadedCharacters = 20_000_000;
-
-    private readonly SpreadsheetDocument _document;
+    private readonly ZipArchive _archive;
     private readonly SharedStrings _strings;
 
-    private WorkbookFile(SpreadsheetDocument document, CancellationToken cancellationToken)
+    private WorkbookFile(byte[] file, CancellationToken cancellationToken)
     {
-        _document = document;
-        var book = document.WorkbookPart ?? throw UnknownFormat();
-        _strings = new SharedStrings(book.SharedStringTablePart, cancellationToken);
-        var reader = new WorksheetReader(_strings, new CellFormats(book), cancellationToken);
-        List<Sheet> sheets = [];
-        foreach (var sheet in book.Workbook?.Sheets?.Elements<Excel.Sheet>() ?? [])
-        {
-            var isVisible = sheet.State?.InnerText is not ("hidden" or "veryHidden");
-            if (isVisible && book.GetPartById(sheet.Id!) is WorksheetPart part)
-                sheets.Add(new Sheet(sheet.Name?.Value ?? "", SheetLimits.Enforce(ReportDamage(reader.Read(part)), cancellationToken)));
-        }
-
-        Sheets = sheets;
+        _archive = new ZipArchive(new MemoryStream(file));
+        CheckSize(_archive);
+        var book = FindWorkbook(ArchivePart.GetRoot(_archive, cancellationToken));
+        _strings = new SharedStrings(book.FindRelated("sharedStrings") ?? book.Find("sharedStrings.xml"));
+        var reader = new WorksheetReader(_strings, new CellFormats(book.FindRelated("styles"), CountsFrom1904(book)));
+        Sheets =
+        [
+            .. ReadVisibleSheets(book)
+                .Select(sheet => new Sheet(sheet.Name, SheetLimits.Enforce(ReportDamage(reader.Read(sheet.Part)), cancellationToken))),
+        ];
     }
 
     internal override IReadOnlyList<Sheet> Sheets { get; }
 
     internal static WorkbookFile From(byte[] file, CancellationToken cancellationToken) =>
-        ReportDamage(() =>
-        {
-            CheckArchive(file);
-            var settings = new OpenSettings { MaxCharactersInPart = MaxLoadedCharacters };
-            return new WorkbookFile(
-                SpreadsheetDocument.Open(new MemoryStream(file, writable: false), isEditable: false, settings),
-                cancellationToken
-            );
-        });
+        ReportDamage(() => new WorkbookFile(file, cancellationToken));
 
     public override void Dispose()
     {
         _strings.Dispose();
-        _document.Dispose();
+        _archive.Dispose();
         base.Dispose();
     }
 
-    private static void CheckArchive(byte[] file)
+    /// <summary>Files of Numbers, LibreOffice and Word, and binary workbooks, are ZIP archives too.</summary>
+    private static ArchivePart FindWorkbook(ArchivePart root)
     {
-        using var archive = new ZipArchive(new MemoryStream(file));
-        // Files of Numbers, LibreOffice and Word are ZIP archives too.
-        if (
-            !archive.Entries.Any(entry =>
-                entry.Name.Contains("workbook", StringComparison.OrdinalIgnoreCase)
-                && entry.Name.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
-            )
-        )
-        {
-            throw UnknownFormat();
-        }
+        var book = root.FindRelated("officeDocument") ?? root.Find("xl/workbook.xml");
+        return book?.FindRelated("worksheet") is not null && book.Find("workbook.bin") is null ? book : throw UnknownFormat();
+    }
 
+    private static bool CountsFrom1904(ArchivePart book)
+    {
+        using var reader = book.Open();
+        return reader.MoveTo("workbookPr") && reader["date1904"] is "1" or "true";
+    }
+
+    private static IEnumerable<(string Name, ArchivePart Part)> ReadVisibleSheets(ArchivePart book)
+    {
+        var paths = book.ReadRelationships("worksheet").ToDictionary(sheet => sheet.Id, sheet => sheet.Target);
+        using var reader = book.Open();
+        while (reader.MoveTo("sheet"))
+        {
+            if (reader["state"] is not ("hidden" or "veryHidden") && paths.Remove(reader.RelationshipId ?? "", out var path))
+                yield return (reader["name"] ?? "", book.Find(path) ?? throw new InvalidDataException($"{path} is missing."));
+        }
+    }
+
+    private static void CheckSize(ZipArchive archive)
+    {
         if (archive.Entries.Sum(entry => entry.Length) > SheetLimits.MaxUnpackedBytes)
         {
             throw new SpreadsheetException(
@@ -90,7 +86,7 @@ internal sealed class WorkbookFile : Spreadsheet
         }
         catch (Exception exception) when (exception is not (SpreadsheetException or OperationCanceledException or OutOfMemoryException))
         {
-            // The libraries throw many kinds of exceptions for damaged files.
+            // Damage in the archive, its XML or its numbers causes many kinds of exceptions.
             throw new SpreadsheetException(
                 T("This Excel file is damaged. Open it in Excel, save it again and choose the new file."),
                 exception

@@ -1,14 +1,12 @@
-using DocumentFormat.OpenXml.Packaging;
-
 namespace Admin.Api.Dashboard.Spreadsheets;
 
 /// <summary>Reads the cells that a worksheet contains. It ignores the size that the sheet declares, which is often wrong.</summary>
-internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats, CancellationToken cancellationToken)
+internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats)
 {
-    internal IEnumerable<SheetRow> Read(WorksheetPart part)
+    internal IEnumerable<SheetRow> Read(ArchivePart part)
     {
-        var links = new Hyperlinks(part, cancellationToken);
-        using var reader = new PartReader(part, cancellationToken);
+        var links = new Hyperlinks(part);
+        using var reader = part.Open();
         if (!reader.MoveTo("sheetData"))
             yield break;
 

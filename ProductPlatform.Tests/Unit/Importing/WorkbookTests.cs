@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Admin.Api.Dashboard.Products.Importing;
 using Admin.Api.Dashboard.Spreadsheets;
 using static ProductPlatform.Tests.Unit.Importing.TestWorkbook;
@@ -93,6 +94,20 @@ public sealed class WorkbookTests
         var file = new TestWorkbook().Add(Rows("Title" + string.Concat(Enumerable.Repeat("\nMug", 99))) + "<row>").Build();
 
         Assert.Contains("damaged", Assert.Throws<SpreadsheetException>(() => Plans.Create(file)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Missing_parts_without_cells_do_not_matter()
+    {
+        using var file = new MemoryStream();
+        file.Write(From("Title\nMug"));
+        using (var archive = new ZipArchive(file, ZipArchiveMode.Update))
+        {
+            archive.GetEntry("xl/styles.xml")!.Delete();
+            archive.GetEntry("[Content_Types].xml")!.Delete();
+        }
+
+        Assert.Equal("Added Mug", Plans.Create(file.ToArray()).Describe());
     }
 
     private static ImportLine Plan(TestWorkbook book, string cells, string linked = "Z9") =>
