@@ -3,7 +3,8 @@ namespace Admin.Data.Uploads;
 /// <summary>A part of a file that waits for its import. A whole file can be larger than the largest packet that a server accepts.</summary>
 internal sealed class UploadPart
 {
-    internal const int MaxBytes = 512 * 1024;
+    /// <summary>Keeps the copies that EF Core and the driver make off the large object heap, which is rarely collected.</summary>
+    internal const int MaxBytes = 64 * 1024;
 
     public Guid UploadId { get; init; }
 

@@ -31,7 +31,8 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         else
         {
             // Programs expect four columns. The fifth appears only where an import would otherwise publish hidden products.
-            var hasHidden = !filter.Deleted && await filter.Apply(db).AnyAsync(product => product.HiddenAt != null, cancellationToken);
+            var hiddenIds = db.Products.Where(product => product.HiddenAt != null).Select(product => product.Id);
+            var hasHidden = (await hiddenIds.ToHashSetAsync(cancellationToken)).Overlaps(ids);
             var fields = ProductField.All.Where(field => hasHidden || field != ProductField.Visible).ToArray();
             var rows = products.Select(product => Array.ConvertAll(fields, field => ToText(field.Export(product))));
             await Csv.SendAsync(Response, Array.ConvertAll(fields, field => field.Name), rows);

@@ -77,7 +77,7 @@ internal sealed class ImportModel(StoredUploads uploads, KnownProductsReader cat
         if (await WriteWrongRowsAsync(cancellationToken) is { } rows)
         {
             Text = Encoding.UTF8.GetString(rows).TrimStart('\uFEFF');
-            Plan = WrongRows.Renumber(Plan!, Text);
+            Plan = WrongRows.Renumber(Plan!, rows);
             IsRest = true;
         }
 
@@ -104,7 +104,7 @@ internal sealed class ImportModel(StoredUploads uploads, KnownProductsReader cat
             _content = await ReadAsync(file, cancellationToken);
             Source = Spreadsheet.Open(_content, cancellationToken);
             Response.RegisterForDispose(Source);
-            Text = (Source as TextFile)?.Text;
+            Text = Source is TextFile text && _content.Length <= MaxEditableLength ? text.Text : null;
         }
         catch (SpreadsheetException exception)
         {

@@ -1,3 +1,4 @@
+using System.Text.Unicode;
 using Admin.Api.Rest.Input;
 using CsvHelper;
 
@@ -22,49 +23,47 @@ internal sealed class TextFile : Spreadsheet
         .. "#NV #BEZUG! #WERT! #N/D #¡REF! #¡VALOR! #¿NOMBRE? #VALEUR! #NOM?".Split(' '),
     ];
 
+    /// <summary>The text stays UTF-8, because a string would be a copy of twice the size.</summary>
+    private readonly ReadOnlyMemory<byte> _utf8;
+
     internal TextFile(byte[] file, CancellationToken cancellationToken)
     {
         var marked = ByteOrderMark.Find(file);
-        var text = TryDecode(file.AsSpan(marked?.Preamble.Length ?? 0), marked ?? StrictUtf8);
-        if (text is null && marked is null)
-        {
-            text = TryDecode(file, Windows);
-            IsEncodingGuessed = true;
-        }
-
+        IsEncodingGuessed = marked is null && !Utf8.IsValid(file);
+        _utf8 = ToUtf8(file.AsMemory(marked?.Preamble.Length ?? 0), marked ?? (IsEncodingGuessed ? Windows : StrictUtf8));
         // Old programs end a file with Ctrl+Z, or fill its last block with zeros.
-        Text = text?.TrimStart('\uFEFF').TrimEnd('\0', '\u001A') ?? throw UnknownFormat();
-        if (Text.IndexOf('\0') is >= 0 and var position)
+        _utf8 = _utf8.TrimEnd("\0\u001A"u8);
+        if (_utf8.Span.IndexOf((byte)0) is >= 0 and var position)
         {
-            var line = Text.AsSpan(0, position).Count('\n') + 1;
+            var line = _utf8.Span[..position].Count((byte)'\n') + 1;
             throw line == 1 || IsEncodingGuessed
                 ? UnknownFormat()
                 : new SpreadsheetException(T("Line {0} contains a NUL character. Remove it, or save the file as CSV UTF-8.", line));
         }
 
-        Sheets = [new Sheet(null, SheetLimits.Enforce(ReadRows(Text), cancellationToken))];
+        Sheets = [new Sheet(null, SheetLimits.Enforce(ReadRows(_utf8), cancellationToken))];
     }
 
-    internal string Text { get; }
+    internal string Text => StrictUtf8.GetString(_utf8.Span);
 
     /// <summary>Whether the file isn't Unicode, so that the user should check the accents.</summary>
     internal bool IsEncodingGuessed { get; }
 
     internal override IReadOnlyList<Sheet> Sheets { get; }
 
-    private static string? TryDecode(ReadOnlySpan<byte> file, Encoding encoding)
+    private static ReadOnlyMemory<byte> ToUtf8(ReadOnlyMemory<byte> file, Encoding encoding)
     {
         try
         {
-            return encoding.GetString(file);
+            return encoding is UTF8Encoding && Utf8.IsValid(file.Span) ? file : StrictUtf8.GetBytes(encoding.GetString(file.Span));
         }
         catch (DecoderFallbackException)
         {
-            return null;
+            throw UnknownFormat();
         }
     }
 
-    internal static IEnumerable<SheetRow> ReadRows(string text)
+    internal static IEnumerable<SheetRow> ReadRows(ReadOnlyMemory<byte> utf8)
     {
         var options = new CsvReaderOptions
         {
@@ -72,7 +71,7 @@ internal sealed class TextFile : Spreadsheet
             TrackLineNumbers = true,
             OnMalformedRecord = Refuse,
         };
-        using var reader = CsvReader.Create(new StringReader(text), options);
+        using var reader = CsvReader.Create(utf8, options);
         while (reader.Read())
         {
             SheetLimits.CheckColumns(reader.Current.FieldCount, SheetLimits.SheetWidth);

@@ -34,7 +34,7 @@ internal static class WrongRows
     }
 
     /// <summary>Returns a plan with only the wrong rows, which have the line numbers of the written file.</summary>
-    internal static ImportPlan Renumber(ImportPlan plan, string written) =>
+    internal static ImportPlan Renumber(ImportPlan plan, byte[] written) =>
         plan with
         {
             Lines =
