@@ -21,6 +21,10 @@ internal abstract class HeartPage(MainDbContext db) : PageModel
         CancellationToken cancellationToken
     )
     {
+        // If the form can't be read, MVC binds no parameter and reports an error without a field name.
+        if (ModelState[string.Empty]?.Errors.Count > 0)
+            return BadRequest();
+
         var (outcome, likes) = await ChangeAsync(id, cancellationToken);
         if (StorefrontExtensions.IsBrowserRequest(HttpContext))
         {
