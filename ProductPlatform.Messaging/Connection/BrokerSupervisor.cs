@@ -24,12 +24,14 @@ internal sealed partial class BrokerSupervisor(
 
     private readonly long _started = time.GetTimestamp();
 
+    /// <summary>The reason of the last warning. Connections with the same role share it, because they usually fail together.</summary>
+    private readonly Dictionary<BrokerRole, string> _lastReasons = [];
+
     /// <summary>Runs <paramref name="work"/> in consecutive sessions until the process stops.</summary>
     /// <param name="queues">The queues that the work consumes or publishes to. Health is degraded while they have no consumer.</param>
     internal async Task RunAsync(BrokerRole role, IReadOnlyList<string> queues, Func<BrokerSession, Task> work, CancellationToken stopping)
     {
         var failures = 0;
-        string? reason = null;
         var health = status.AddConnection();
         while (!stopping.IsCancellationRequested)
         {
@@ -45,8 +47,9 @@ internal sealed partial class BrokerSupervisor(
                 if (stopping.IsCancellationRequested)
                     return;
 
-                failures = time.GetElapsedTime(started) > TimeSpan.FromSeconds(30) ? 1 : failures + 1;
-                reason = Report(role, exception, failures == 1 ? null : reason);
+                var wasStable = time.GetElapsedTime(started) > TimeSpan.FromSeconds(30);
+                failures = wasStable ? 1 : failures + 1;
+                var reason = Report(role, exception, wasStable);
                 metrics.CountReconnect(role);
                 var maxDelay = reason is null ? MaxDelayAtStartup : MaxDelay;
                 await Task.Delay(Backoff.GetDelay(failures, TimeSpan.FromMilliseconds(200), maxDelay), time, stopping);
@@ -59,13 +62,25 @@ internal sealed partial class BrokerSupervisor(
 
     /// <summary>Logs why a session ended. A repeated reason is logged at debug level.</summary>
     /// <returns>The reason, or null if the broker may still be starting.</returns>
-    private string? Report(BrokerRole role, Exception failure, string? lastReason)
+    private string? Report(BrokerRole role, Exception failure, bool wasStable)
     {
         status.Refusal = (failure as BrokerUnavailableException)?.Message;
         var reason = status.Refusal ?? BrokerFailure.GetReason(failure);
         var isStarting = BrokerFailure.IsConnectionRefused(failure) && time.GetElapsedTime(_started) < StartupGracePeriod;
-        Log.SessionEnded(logger, isStarting || reason == lastReason ? LogLevel.Debug : LogLevel.Warning, role, reason);
+        var warns = !isStarting && (Remember(role, reason) || wasStable);
+        Log.SessionEnded(logger, warns ? LogLevel.Warning : LogLevel.Debug, role, reason);
         return isStarting ? null : reason;
+    }
+
+    /// <returns>Whether the reason is new.</returns>
+    private bool Remember(BrokerRole role, string reason)
+    {
+        lock (_lastReasons)
+        {
+            var isNew = _lastReasons.GetValueOrDefault(role) != reason;
+            _lastReasons[role] = reason;
+            return isNew;
+        }
     }
 
     private async Task RunSessionAsync(BrokerRole role, ConnectionHealth health, Func<BrokerSession, Task> work, CancellationToken stopping)
