@@ -5,7 +5,8 @@ namespace Admin.Api.Dashboard.Audit;
 /// <summary>Translates texts of the audit log, which are stored in English. Names and other values stay as they are.</summary>
 internal static partial class StoredText
 {
-    private const int TimeoutMilliseconds = 100;
+    /// <summary>The timeout includes the time that the thread waits for a busy processor.</summary>
+    private const int TimeoutMilliseconds = 5000;
 
     /// <summary>Shorter words are in too many translations.</summary>
     private const int MinSearchLength = 3;
