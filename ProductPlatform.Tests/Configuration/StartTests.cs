@@ -64,7 +64,7 @@ public sealed class StartTests
     )]
     [InlineData(
         "Main.Api",
-        "LikeLimits:PerMinute is ignored: LikeLimits has PagePerMinute, ApiPerSecond.",
+        "LikeLimits:PerMinute is ignored: LikeLimits has PagePerMinute, NewVisitorsPerHour, ApiPerSecond.",
         "AdminUsers:Url is ignored: AdminUsers has Address, Resilience, ",
         "AdminUsers:Resilience:Retry:Attempts is ignored: AdminUsers:Resilience:Retry has ShouldRetryAfterHeader, "
     )]

@@ -224,6 +224,7 @@ public sealed class OddInputTests(DashboardFixture dashboard)
         "/admin/products/import",
         "/admin/products/photos",
         "/admin/products/visibility",
+        "/admin/sample-data/remove",
         "/admin/likes",
         "/admin/users",
         "/admin/users/add",
