@@ -7,6 +7,9 @@ namespace ProductPlatform.Load.Cluster;
 /// <summary>Runs load on three MySQL and three RabbitMQ nodes without a balancer, breaks the nodes, and then checks the data.</summary>
 internal static class ClusterRun
 {
+    /// <summary>The extra time for consistent data. A node that was frozen keeps its dead consumers until they miss their heartbeats.</summary>
+    private static readonly TimeSpan AfterThaw = TimeSpan.FromMinutes(1);
+
     internal static async Task<(bool Succeeded, string Table)> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
     {
         var programs = Requires.NativeServers();
@@ -26,6 +29,7 @@ internal static class ClusterRun
             {
                 RequestTimeout = TimeSpan.FromMinutes(3),
                 ClientPause = TimeSpan.FromMilliseconds(200),
+                ConvergeWithin = options.ConvergeWithin + AfterThaw,
             };
             result = await RunAsync(group, brokers, paced, cancellationToken);
         }
