@@ -2,7 +2,7 @@ using Admin.Data.Audit;
 
 namespace Admin.Data.Seeding;
 
-/// <summary>Sample products and users that nobody has changed.</summary>
+/// <summary>Sample products and users that are unchanged.</summary>
 public sealed record UnchangedSamples(IReadOnlyList<Product> Products, IReadOnlyList<int> UserIds)
 {
     public bool IsEmpty => Products.Count == 0 && UserIds.Count == 0;

@@ -6,6 +6,6 @@ internal static class Excerpt
     private const int MaxLength = 400;
 
     /// <summary>Shortens the text of a cell for a page or a message. A cell can have millions of characters.</summary>
-    internal static string Of(string text) =>
+    internal static string From(string text) =>
         text.Length <= MaxLength ? text : string.Concat(text.EnumerateRunes().Take(MaxLength / 2)) + "…";
 }

@@ -2,7 +2,7 @@ using Admin.Api.Dashboard.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Fields;
 
-/// <summary>A product is hidden if any column says so, or has an unknown value. Publishing a draft does more harm than hiding a product.</summary>
+/// <summary>A product is hidden if any column hides it or has an unknown value. Publishing a draft does more harm than hiding a product.</summary>
 internal sealed class VisibleField : ProductField
 {
     private static readonly Vocabulary Shown = new(
@@ -47,7 +47,7 @@ internal sealed class VisibleField : ProductField
         if (isVisible is null)
         {
             input.Row.Warnings.Add(
-                T("{0}: “{1}” is not understood, so the product is hidden. Write yes or no.", input.Heading, Excerpt.Of(input.Text))
+                T("{0}: “{1}” is not understood, so the product is hidden. Write yes or no.", input.Heading, Excerpt.From(input.Text))
             );
         }
 

@@ -42,7 +42,7 @@ internal sealed class ColumnMap
     /// <summary>The column with IDs, which can be those of another program.</summary>
     internal int? IdColumn { get; }
 
-    /// <summary>Whether the IDs mean products here, because the file is an export or the user says so.</summary>
+    /// <summary>Whether the IDs mean products here, because the file is an export or the user chose the column.</summary>
     internal bool HasOwnIds => Find(ProductField.Id) is not null;
 
     /// <summary>Returns the columns with these headings, the best one first. A remark, as in "Title (required)", makes a heading worse.</summary>
@@ -68,7 +68,8 @@ internal sealed class ColumnMap
 
     internal bool IsReason(int column) => !IsUsed(column) && Header[column].Text.Trim().Equals(Reason, StringComparison.OrdinalIgnoreCase);
 
-    internal string GetHeading(int column) => Header[column].IsEmpty ? T("Column {0}", column + 1) : Excerpt.Of(Header[column].Text.Trim());
+    internal string GetHeading(int column) =>
+        Header[column].IsEmpty ? T("Column {0}", column + 1) : Excerpt.From(Header[column].Text.Trim());
 
     internal string Read(SheetRow row, ProductField field) => Read(row[Find(field)], field);
 

@@ -60,5 +60,5 @@ internal sealed record ImportLine(int Number, RowOutcome Outcome, ProductDraft D
         };
 
     internal static ImportLine WithoutProduct(int number, RowOutcome outcome, string text) =>
-        new(number, outcome, new ProductDraft(null, Excerpt.Of(text), "", 0));
+        new(number, outcome, new ProductDraft(null, Excerpt.From(text), "", 0));
 }

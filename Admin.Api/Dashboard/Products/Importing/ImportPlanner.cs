@@ -11,7 +11,7 @@ internal enum ExistingProducts
     Skip,
     Add,
 
-    /// <summary>Only an ID identifies a product. Without a preview, nobody could check a match by title.</summary>
+    /// <summary>Only an ID identifies a product. Without a preview, the user can't check a match by title.</summary>
     UpdateById,
 }
 
@@ -85,7 +85,7 @@ internal sealed class ImportPlanner(ProductTable table, KnownProducts known, Exi
                         T(
                             "{0}: The formula has no result ({1}). Correct it in the spreadsheet and save the file again.",
                             input.Heading,
-                            Excerpt.Of(input.Text)
+                            Excerpt.From(input.Text)
                         )
                     );
                 }

@@ -41,7 +41,11 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             {
                 null => new(
                     null,
-                    T("{0}: There is no product {1}. Leave the id empty to add one.", heading, Excerpt.Of(_map.Read(row, ProductField.Id)))
+                    T(
+                        "{0}: There is no product {1}. Leave the id empty to add one.",
+                        heading,
+                        Excerpt.From(_map.Read(row, ProductField.Id))
+                    )
                 ),
                 var product when _taken.Add(product.Id) => new(product),
                 var product => new(product, T("{0}: Product {1} is in this file twice.", heading, product.Id)),
