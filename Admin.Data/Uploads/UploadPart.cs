@@ -16,7 +16,7 @@ internal sealed class UploadPart
 
     public required byte[] Content { get; init; }
 
-    /// <summary>The user who uploaded the file. Nobody else can read it.</summary>
+    /// <summary>The user who uploaded the file. Other users can't read it.</summary>
     public required string Actor { get; init; }
 
     public DateTime ExpiresAt { get; init; }
