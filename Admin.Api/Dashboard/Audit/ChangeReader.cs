@@ -86,7 +86,8 @@ internal sealed class ChangeReader(AdminDbContext db)
                 First = same.Min(entry => entry.Id),
             })
             .ToListAsync(cancellationToken);
-        var batches = counts.GroupBy(count => (At: count.Key.ChangedAt, count.Key.Actor)).ToList();
+        // MySQL returns groups in any order, and the first kind of a batch provides its example.
+        var batches = counts.OrderBy(count => count.Key.Kind).GroupBy(count => (At: count.Key.ChangedAt, count.Key.Actor)).ToList();
         var first = batches.ConvertAll(batch => batch.First().First);
         var examples = await db.ProductHistory.Where(entry => first.Contains(entry.Id)).ReadWithPreviousAsync(db, cancellationToken);
         var products = examples.ToDictionary(product => product.Revision.Id);
@@ -94,7 +95,7 @@ internal sealed class ChangeReader(AdminDbContext db)
         var changes = batches.ConvertAll(batch => new Change(batch.Key.At, batch.Key.Actor)
         {
             Entry = logged.Find(entry => entry.Kind == AuditKind.Imported && (entry.At, entry.Actor) == batch.Key),
-            Products = [.. batch.Select(count => new ProductCount(count.Key.Kind, count.Count)).OrderBy(count => count.Kind)],
+            Products = [.. batch.Select(count => new ProductCount(count.Key.Kind, count.Count))],
             Example = products.GetValueOrDefault(batch.First().First),
             Total = totals.GetValueOrDefault(batch.Key),
         });
