@@ -38,7 +38,7 @@ public sealed class MigrationTests
                 Regex.Replace(row, @" changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,", "")
             )
         );
-        Assert.Equal(await NewSchemaAsync<MainDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
+        Assert.Equal(await NewSchema.GetAsync<MainDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class MigrationTests
             ["2 products.view", "2 tokens.view", "3 tokens.view"],
             await DatabaseImage.QueryAsync(old.Database, "SELECT CONCAT(user_id, ' ', permission) FROM user_permissions ORDER BY 1")
         );
-        Assert.Equal(await NewSchemaAsync<AdminDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
+        Assert.Equal(await NewSchema.GetAsync<AdminDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
 
         // Intended changes are compared above. New columns have these values.
         static IEnumerable<string> Others(List<string> rows) =>
@@ -104,7 +104,7 @@ public sealed class MigrationTests
         }
 
         Assert.InRange(interruptions.Count, 3, int.MaxValue);
-        Assert.Equal(await NewSchemaAsync<AdminDbContext>(), await DatabaseImage.ReadSchemaAsync(database.Database));
+        Assert.Equal(await NewSchema.GetAsync<AdminDbContext>(), await DatabaseImage.ReadSchemaAsync(database.Database));
     }
 
     [Fact]
@@ -199,14 +199,6 @@ public sealed class MigrationTests
         var refusal = await Assert.ThrowsAsync<ConfigurationException>(() => database.MigrateAsync());
 
         Assert.Contains("binlog_format=ROW", refusal.Message, StringComparison.Ordinal);
-    }
-
-    private static async Task<List<string>> NewSchemaAsync<TContext>()
-        where TContext : DbContext
-    {
-        await using var created = await MigrationScenario<TContext>.CreateAsync();
-        await created.MigrateAsync();
-        return await DatabaseImage.ReadSchemaAsync(created.Database);
     }
 
     /// <summary>Whether a statement has been running for this number of seconds.</summary>

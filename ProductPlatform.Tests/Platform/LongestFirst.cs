@@ -25,6 +25,10 @@ public sealed class LongestFirst : ITestCollectionOrderer
         nameof(Messaging.ReconcileTests),
         nameof(Messaging.InternalAccessTests),
         nameof(Database.MigrationTests),
+        nameof(Releases.ReleasedDataTests),
+        nameof(Messaging.RelayTests),
+        MainApi.MainApiTests.Name,
+        nameof(Security.KeyRingTests),
         nameof(ServerPairTests),
     ];
 

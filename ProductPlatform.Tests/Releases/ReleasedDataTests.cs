@@ -45,7 +45,6 @@ public sealed class ReleasedDataTests
         where TContext : DbContext
     {
         await using var released = await MigrationScenario<TContext>.CreateAsync(commit);
-        await using var created = await MigrationScenario<TContext>.CreateAsync();
         var columns = await DatabaseImage.QueryAsync(
             released.Database,
             "SELECT CONCAT(TABLE_NAME, '.', COLUMN_NAME) FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE()"
@@ -55,10 +54,9 @@ public sealed class ReleasedDataTests
         rows.RemoveAll(row => commit == "628535c" && row.Split(' ')[0] is "group_permissions" or "user_permissions");
 
         await released.MigrateAsync();
-        await created.MigrateAsync();
 
         Assert.NotEmpty(rows);
         Assert.Empty(rows.Except(await DatabaseImage.ReadRowsAsync(released.Database, columns)));
-        Assert.Equal(await DatabaseImage.ReadSchemaAsync(created.Database), await DatabaseImage.ReadSchemaAsync(released.Database));
+        Assert.Equal(await NewSchema.GetAsync<TContext>(), await DatabaseImage.ReadSchemaAsync(released.Database));
     }
 }

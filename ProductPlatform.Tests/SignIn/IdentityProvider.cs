@@ -1,9 +1,11 @@
 using System.Security.Claims;
+using System.Security.Cryptography;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.IdentityModel.Tokens;
 using OpenIddict.Abstractions;
 using OpenIddict.Server.AspNetCore;
 using static OpenIddict.Abstractions.OpenIddictConstants;
@@ -16,6 +18,10 @@ internal sealed class IdentityProvider : IAsyncDisposable
 {
     internal const string ClientId = "dashboard";
     internal const string ClientSecret = "secret of the dashboard";
+
+    // All providers share the keys, because the creation of RSA keys is slow.
+    private static readonly RsaSecurityKey SigningKey = new(RSA.Create(2048).ExportParameters(includePrivateParameters: true));
+    private static readonly SymmetricSecurityKey EncryptionKey = new(RandomNumberGenerator.GetBytes(32));
 
     private readonly WebApplication _app;
 
@@ -38,7 +44,7 @@ internal sealed class IdentityProvider : IAsyncDisposable
                 server.SetAuthorizationEndpointUris("authorize").SetTokenEndpointUris("token").SetUserInfoEndpointUris("userinfo");
                 server.AllowAuthorizationCodeFlow().RequireProofKeyForCodeExchange();
                 server.RegisterScopes(Scopes.Email, Scopes.Profile);
-                server.AddEphemeralEncryptionKey().AddEphemeralSigningKey().DisableAccessTokenEncryption();
+                server.AddEncryptionKey(EncryptionKey).AddSigningKey(SigningKey).DisableAccessTokenEncryption();
                 // In this mode, the server needs no database and leaves the checks of clients to these handlers.
                 server.EnableDegradedMode();
                 server.AddEventHandler<ValidateAuthorizationRequestContext>(handler =>
