@@ -22,6 +22,7 @@ public sealed class ImportUploadTests(DashboardFixture dashboard)
     private readonly string _word = Guid.NewGuid().ToString("N");
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Another_replica_imports_a_file_of_25_MB_and_a_larger_one_is_refused()
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();

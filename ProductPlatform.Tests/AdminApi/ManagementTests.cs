@@ -45,7 +45,7 @@ public sealed class ManagementTests(AdminApiFixture admin)
         Assert.Equal(200, (await Answer.GetAsync(http, "GET", "/api/products")).Status);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("Admin.Api", "admindb")]
     [InlineData("Main.Worker", "maindb")]
     public async Task With_a_management_port_the_endpoints_are_only_on_this_port(string project, string database)

@@ -48,7 +48,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         Assert.Contains(await staff.ReadAsync("/api/user"), (string[])["""{"id":1}""", $$"""{"id":{{staff.User.Id}}}"""]);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task What_a_person_added_or_changed_stays(bool hasHistoryExpired)

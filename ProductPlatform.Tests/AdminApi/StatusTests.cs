@@ -56,7 +56,7 @@ public sealed class StatusTests(AdminApiFixture admin)
         );
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData(
         "application/json",
         "application/json",

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
+using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.Backup;
 
@@ -22,7 +23,7 @@ public sealed class BackupFailureTests : IAsyncLifetime
         Directory.Delete(_programs, recursive: true);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("mariadb-dump", "{0} \"$@\" | head -c 5000", "incomplete: the end of the dump is missing")]
     [InlineData("mariadb-dump", "{0} \"$@\" | head -c 5000; exit 3", "there is no new backup")]
     [InlineData("gzip", "[ \"$1\" = -dc ] || exec /usr/bin/gzip \"$@\" >/dev/full; exec /usr/bin/gzip \"$@\"", "No space left on device")]

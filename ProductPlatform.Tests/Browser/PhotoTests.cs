@@ -2,6 +2,7 @@ using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Playwright;
 using ProductPlatform.Tests.Pictures;
+using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Browser;
@@ -78,7 +79,7 @@ public sealed class PhotoTests(BrowserFixture dashboard)
         tab.AssertNoErrors();
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData(1280)]
     [InlineData(390)]
     public async Task Photos_can_be_added_named_and_removed_during_the_upload(int width)

@@ -30,6 +30,7 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_visitor_who_turns_off_JavaScript_still_sees_the_hearts()
     {
         await using var scripted = await shop.OpenAsync();

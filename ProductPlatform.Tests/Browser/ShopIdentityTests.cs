@@ -2,6 +2,7 @@ using Admin.Data.Shop;
 using Microsoft.Playwright;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Tests.Pictures;
+using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Browser;
@@ -9,7 +10,7 @@ namespace ProductPlatform.Tests.Browser;
 /// <summary>Tests the dashboard's page "Shop". It has its own database, because there is only one identity.</summary>
 public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {
-    [Theory]
+    [SampledTheory]
     [InlineData(false, 1280)]
     [InlineData(true, 390)]
     public async Task Errors_keep_the_uploaded_logo_and_offer_a_readable_color(bool dark, int width)
@@ -50,7 +51,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         tab.AssertNoErrors();
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData(1280)]
     [InlineData(390)]
     public async Task The_form_and_the_list_of_products_show_the_currency(int width)
@@ -69,6 +70,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task The_change_of_another_user_is_replaced_only_after_a_warning()
     {
         await using var first = await dashboard.OpenAsync();

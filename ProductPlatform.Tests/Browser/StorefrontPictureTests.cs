@@ -1,6 +1,7 @@
 using NetVips;
 using ProductPlatform.Pictures;
 using ProductPlatform.Tests.Pictures;
+using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Browser;
@@ -16,7 +17,7 @@ public sealed class StorefrontPictureTests(StorefrontFixture storefront) : IClas
         }
         """;
 
-    [Theory]
+    [SampledTheory]
     [InlineData(1280, 1, true, 400)]
     [InlineData(390, 3, true, 800)]
     [InlineData(1280, 2, false, 1600)]

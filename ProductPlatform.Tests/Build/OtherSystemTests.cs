@@ -2,6 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Backup;
+using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.Build;
 
@@ -41,7 +42,7 @@ public sealed class OtherSystemTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [Theory]
+    [SampledTheory]
     [InlineData("docker")]
     [InlineData("podman")]
     public async Task The_platform_starts_with_the_engine_that_is_running(string engine)

@@ -11,6 +11,7 @@ public sealed class PackageChoiceTests : IDisposable
     public void Dispose() => _checkout.Dispose();
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Available_packages_replace_the_choice_of_an_earlier_version()
     {
         _checkout.Write("offline/.choice", "offline\n");

@@ -40,6 +40,7 @@ public sealed class SecretFileTests : IDisposable
 
     /// <summary>In Kubernetes, the files are links into a folder that is also a link. An update replaces the folder's link.</summary>
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Secrets_that_Kubernetes_replaces_are_read_again()
     {
         Requires.Linux("the symbolic links of Kubernetes");

@@ -87,7 +87,7 @@ public sealed class StartTests
         Assert.False(process.HasExited);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("Admin.Api")]
     [InlineData("Admin.Worker")]
     [InlineData("Main.Api")]

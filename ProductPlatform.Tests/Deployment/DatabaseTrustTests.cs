@@ -17,7 +17,7 @@ public sealed class DatabaseTrustTests(TlsServers tls)
 
     public static TheoryData<string> Targets => new("ECS", "Kubernetes", "Kubernetes migrations");
 
-    [Theory]
+    [SampledTheory]
     [MemberData(nameof(Targets))]
     public async Task The_certificate_of_the_database_is_verified_with_the_authorities_in_the_images(string target)
     {

@@ -14,6 +14,7 @@ public sealed class ExistingAccountTests
     private const string Configure = @"^(product_created|product_liked|dead-letters|main|main\..+|admin|admin\..+|replay\..+)$";
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Every_kind_of_event_reaches_the_other_service()
     {
         await using var scenario = await Scenario.CreateAsync();

@@ -16,6 +16,7 @@ public sealed partial class HttpCacheTests(MainApiFixture main)
     private string Page => $"/?category={_category}";
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Of_the_views_of_visitors_with_and_without_likes_99_percent_stay_in_the_cache()
     {
         var product = await main.AddProductAsync(details: new() { Category = _category });

@@ -58,6 +58,7 @@ public sealed class CommandTrailTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_failed_command_is_in_the_audit_log()
     {
         var resync = await RunCommandAsync("resync", "--main-url", "http://127.0.0.1:1");

@@ -91,6 +91,7 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Likes_wait_for_a_table_that_is_being_altered()
     {
         var product = await AddProductAsync();

@@ -113,6 +113,7 @@ public sealed class DeadLetterTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Listing_waits_until_the_broker_can_count_the_dead_letters()
     {
         for (var letter = 1; letter <= 5; letter++)

@@ -55,6 +55,7 @@ public sealed class LostNodeTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Dead_letters_can_be_read_although_a_lock_remains_and_two_hosts_are_down()
     {
         await AbandonAsync("admin.dead", "admin.dead.lock");

@@ -29,7 +29,7 @@ public sealed class StorageFailureTests(DashboardFixture dashboard)
 
     public static TheoryData<string> Causes => [.. Faults.Keys];
 
-    [Theory]
+    [SampledTheory]
     [MemberData(nameof(Causes))]
     public async Task A_failing_bucket_gives_503_a_log_entry_and_degraded_health(string cause)
     {
@@ -99,6 +99,7 @@ public sealed class StorageFailureTests(DashboardFixture dashboard)
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Without_a_usable_temporary_folder_uploads_get_503()
     {
         await using var process = await dashboard.StartProcessAsync(

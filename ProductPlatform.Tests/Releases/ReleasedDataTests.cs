@@ -12,14 +12,15 @@ namespace ProductPlatform.Tests.Releases;
 /// <summary>Tests that the databases of each commit in <c>eng/releases.txt</c> open with all their data.</summary>
 public sealed class ReleasedDataTests
 {
+    /// <summary>The last release comes first, because it has the most kinds of data.</summary>
     public static TheoryData<string> Commits =>
-        [.. File.ReadLines(Path.Combine(Repository.Root, "eng", "releases.txt")).Where(line => line is [not '#', ..])];
+        [.. File.ReadLines(Path.Combine(Repository.Root, "eng", "releases.txt")).Where(line => line is [not '#', ..]).Reverse()];
 
-    [Theory]
+    [SampledTheory]
     [MemberData(nameof(Commits))]
     public Task The_migration_of_Admin_keeps_every_value(string commit) => AssertKeptAsync<AdminDbContext>(commit);
 
-    [Theory]
+    [SampledTheory]
     [MemberData(nameof(Commits))]
     public Task The_migration_of_Main_keeps_every_value(string commit) => AssertKeptAsync<MainDbContext>(commit);
 

@@ -127,7 +127,7 @@ public sealed class CommandTests(DashboardFixture dashboard)
         await other.DisposeAsync();
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task The_migration_applies_a_changed_password_of_the_user_admin(bool isUpgrade)

@@ -23,7 +23,7 @@ public sealed class KeyRingTests : IAsyncLifetime
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("keys.pem")]
     [InlineData("keys.pfx")]
     public async Task With_a_certificate_the_keys_are_encrypted_and_all_replicas_can_read_them(string file)
@@ -43,6 +43,7 @@ public sealed class KeyRingTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task The_migration_revokes_keys_that_were_stored_without_encryption()
     {
         using (var before = await _dashboard.VisitAsync())
@@ -62,6 +63,7 @@ public sealed class KeyRingTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Sessions_continue_after_a_change_of_the_certificate()
     {
         var before = Certificate("old.pem");

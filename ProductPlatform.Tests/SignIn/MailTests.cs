@@ -133,7 +133,7 @@ public sealed partial class MailTests(DashboardFixture dashboard)
         Assert.DoesNotContain("Send by email", page, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("MAIL", 530, "requires sign-in or encryption")]
     [InlineData("RCPT", 451, "can't accept mail at the moment")]
     [InlineData("AUTH", 454, "can't accept mail at the moment")]

@@ -32,7 +32,7 @@ public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixtu
         Assert.Equal(getsRole, ProviderIdentity.From(new ClaimsPrincipal(person), options).Roles.Contains("Editor"));
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("AllowedDomains", "", true)]
     [InlineData("AllowedDomains", "contoso.example", false)]
     [InlineData("AllowedDomains:0", "contoso.example", false)]
@@ -46,7 +46,7 @@ public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixtu
         Assert.Equal(warns, (await visitor.ReadAsync("/admin")).Contains("OpenIdConnect__AllowedDomains", StringComparison.Ordinal));
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("realm_access.roles", "realm_access", """{"roles":["other","editors"]}""")]
     [InlineData("resource_access.shop.example.roles", "resource_access", """{"shop.example":{"roles":["editors"]}}""")]
     [InlineData("https://shop.example/roles", "https://shop.example/roles", "editors")]

@@ -99,6 +99,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task An_account_keeps_its_groups_if_a_role_in_the_settings_does_not_exist()
     {
         var person = NewPerson("shop-editors");

@@ -19,7 +19,7 @@ public sealed class MySqlTlsTests(TlsServers tls)
         Assert.True(await IsEncryptedAsync(host));
     }
 
-    [Theory]
+    [SampledTheory]
     [InlineData("SQL_SSL_CA", "")]
     [InlineData("SQL_SSL_MODE", "VerifyFull")]
     [InlineData("", "SslCa={0}")]
