@@ -36,8 +36,7 @@ public sealed class ServerPair : IAsyncDisposable
     private readonly DataFolder _data;
     private readonly IBrokerTool _brokerTool;
     private readonly ConcurrentDictionary<Type, Lazy<Task<DatabaseTemplate>>> _templates = new();
-    private readonly Queue<string> _virtualHosts = new();
-    private readonly SemaphoreSlim _virtualHostsGate = new(1);
+    private readonly VirtualHostPool _virtualHosts;
     private bool _keepsData;
 
     private ServerPair(DistributedApplication app, DataFolder data, IResource mySql, IResource broker, IBrokerTool brokerTool)
@@ -45,6 +44,7 @@ public sealed class ServerPair : IAsyncDisposable
         _app = app;
         _data = data;
         _brokerTool = brokerTool;
+        _virtualHosts = new VirtualHostPool(ImportVirtualHostsAsync);
         MySql = new ServerControl(app, mySql);
         RabbitMq = new ServerControl(app, broker);
     }
@@ -86,10 +86,15 @@ public sealed class ServerPair : IAsyncDisposable
     private static void DisableFlushing(IResourceBuilder<NativeMySqlResource> mySql) =>
         mySql.WithArgs("--innodb-flush-method=nosync", "--loose-sync-frm=0");
 
-    private static Task<ServerPair> StartSharedAsync() =>
-        OperatingSystem.IsLinux() && ServerPrograms.AreAvailable()
-            ? StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { })
-            : StartContainersAsync();
+    private static async Task<ServerPair> StartSharedAsync()
+    {
+        var pair =
+            OperatingSystem.IsLinux() && ServerPrograms.AreAvailable()
+                ? await StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { })
+                : await StartContainersAsync();
+        pair._virtualHosts.CreatesAhead = true;
+        return pair;
+    }
 
     private static async Task<ServerPair> StartContainersAsync()
     {
@@ -148,7 +153,7 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Creates an empty database and returns its connection string.</summary>
     public async Task<string> CreateDatabaseAsync()
     {
-        var name = NextName("db");
+        var name = string.Create(CultureInfo.InvariantCulture, $"db{Interlocked.Increment(ref _numbers)}");
         await using var connection = new MySqlConnection(MySqlConnectionString);
         await connection.OpenAsync();
         await using var command = new MySqlCommand($"CREATE DATABASE `{name}`", connection);
@@ -170,25 +175,10 @@ public sealed class ServerPair : IAsyncDisposable
     }
 
     /// <summary>Creates an empty virtual host and returns its URI.</summary>
-    public async Task<string> CreateVirtualHostAsync()
-    {
-        await _virtualHostsGate.WaitAsync();
-        try
-        {
-            if (_virtualHosts.Count == 0)
-                await CreateVirtualHostsAsync();
-            return $"{BrokerUri}/{_virtualHosts.Dequeue()}";
-        }
-        finally
-        {
-            _virtualHostsGate.Release();
-        }
-    }
+    public async Task<string> CreateVirtualHostAsync() => $"{BrokerUri}/{await _virtualHosts.TakeAsync()}";
 
-    // Create several at once, because the start of the broker's tool takes most of the time.
-    private async Task CreateVirtualHostsAsync()
+    private async Task ImportVirtualHostsAsync(string[] names)
     {
-        string[] names = [.. Enumerable.Range(0, 16).Select(_ => NextName("vhost"))];
         // Use a file, because rabbitmqctl 4.0 doesn't exit when it reads the definitions from standard input.
         var definitions = Path.Combine(_data.Path, $"{names[0]}.json");
         await File.WriteAllTextAsync(
@@ -209,8 +199,6 @@ public sealed class ServerPair : IAsyncDisposable
             )
         );
         await RabbitMqCtlAsync("import_definitions", await _brokerTool.ShareAsync(definitions));
-        foreach (var name in names)
-            _virtualHosts.Enqueue(name);
     }
 
     /// <summary>Runs <c>rabbitmqctl</c>, for example with <c>close_all_connections</c>, and returns its output.</summary>
@@ -220,18 +208,15 @@ public sealed class ServerPair : IAsyncDisposable
         return result.StandardOutput;
     }
 
-    private static string NextName(string prefix) =>
-        string.Create(CultureInfo.InvariantCulture, $"{prefix}{Interlocked.Increment(ref _numbers)}");
-
     public async ValueTask DisposeAsync()
     {
         // Suspended servers can't shut down.
         await MySql.ResumeAsync();
         await RabbitMq.ResumeAsync();
+        await _virtualHosts.DisposeAsync();
         await _app.StopAsync();
         await _app.DisposeAsync();
         _data.Dispose();
-        _virtualHostsGate.Dispose();
         if (!_keepsData)
             Directory.Delete(_data.Path, recursive: true);
     }
