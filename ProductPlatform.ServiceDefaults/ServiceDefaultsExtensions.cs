@@ -24,6 +24,7 @@ public static class ServiceDefaultsExtensions
         {
             http.AddStandardResilienceHandler();
             http.AddServiceDiscovery();
+            http.AddHttpMessageHandler(() => new SocketErrorHandler());
         });
 
         // Long enough to complete and acknowledge a batch, and shorter than the default grace period of Kubernetes (30 s).

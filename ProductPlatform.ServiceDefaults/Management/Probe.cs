@@ -1,3 +1,5 @@
+using System.Net.Sockets;
+
 namespace ProductPlatform.ServiceDefaults.Management;
 
 /// <summary>
@@ -27,7 +29,7 @@ public static class Probe
             await Console.Out.WriteLineAsync(await response.Content.ReadAsStringAsync(cancellationToken));
             return response.IsSuccessStatusCode ? 0 : 1;
         }
-        catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException or TaskCanceledException)
         {
             await Console.Error.WriteLineAsync($"{address}{path}: {exception.Message}");
             return 1;

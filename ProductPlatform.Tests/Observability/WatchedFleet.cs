@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
@@ -186,7 +187,7 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
                     .Matches(await File.ReadAllTextAsync(Path.Combine(Folder, "prometheus", "prometheus.yml")))
                     .Count(found => found.Groups[1].Value != "alertmanager");
         }
-        catch (Exception exception) when (exception is HttpRequestException or JsonException)
+        catch (Exception exception) when (exception is HttpRequestException or SocketException or JsonException)
         {
             // A process has not started yet.
             return false;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Net.Sockets;
 using CliWrap;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
@@ -73,7 +74,7 @@ internal sealed class ServiceProcess : IAsyncDisposable
             using var response = await _client.SendAsync(request);
             return $"{method} {path}\n{response}\n{await response.Content.ReadAsStringAsync()}";
         }
-        catch (HttpRequestException unanswered)
+        catch (Exception unanswered) when (unanswered is HttpRequestException or SocketException)
         {
             return $"{method} {path}: {unanswered.Message}";
         }

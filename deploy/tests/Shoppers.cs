@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 
 namespace ProductPlatform.ContainerTests;
 
@@ -67,7 +68,7 @@ internal sealed class Shoppers : IAsyncDisposable
                     Interlocked.Increment(ref _total);
                 }
             }
-            catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException)
+            catch (Exception exception) when (exception is HttpRequestException or SocketException or TaskCanceledException)
             {
                 // The service is restarting.
             }

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
@@ -39,6 +40,7 @@ internal sealed partial class ProviderSignIn(
             when (exception
                     is InvalidOperationException
                         or HttpRequestException
+                        or SocketException
                         or OpenIdConnectProtocolException
                         or TaskCanceledException { InnerException: TimeoutException }
             )

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net.Sockets;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
@@ -131,7 +132,9 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
                 }
             }
             catch (Exception failure)
-                when (failure is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
+                when (failure is HttpRequestException or SocketException or TaskCanceledException
+                    && !cancellationToken.IsCancellationRequested
+                )
             {
                 // The process is not ready yet.
             }

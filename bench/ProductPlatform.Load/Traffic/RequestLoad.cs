@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Messaging.Contracts;
@@ -234,7 +235,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
                 await PauseAsync(random);
             return new Reply(response.StatusCode, await response.Content.ReadAsStringAsync());
         }
-        catch (Exception failure) when (failure is HttpRequestException or TaskCanceledException)
+        catch (Exception failure) when (failure is HttpRequestException or SocketException or TaskCanceledException)
         {
             Count(kind, failure is TaskCanceledException ? "timeout" : "connection lost");
             await PauseAsync(random);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -78,7 +79,7 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
             using var response = await http.PostAsJsonAsync(address, 0);
             return await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Answer>();
         }
-        catch (Exception failure) when (failure is HttpRequestException or TaskCanceledException or JsonException)
+        catch (Exception failure) when (failure is HttpRequestException or SocketException or TaskCanceledException or JsonException)
         {
             Interlocked.Increment(ref _failures);
             return null;

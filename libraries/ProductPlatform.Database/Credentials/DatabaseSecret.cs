@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Net.Sockets;
 using System.Text.Json;
 using Amazon;
 using Amazon.Runtime;
@@ -122,7 +123,7 @@ internal sealed class DatabaseSecret(
             AmazonServiceException { ErrorCode: "ThrottlingException" } => "AWS refuses requests because there are too many",
             AmazonServiceException { ErrorCode: { Length: > 0 } code } =>
                 $"AWS returned the error {code}. Check the AWS credentials and AWS_REGION",
-            AmazonServiceException or HttpRequestException or IOException =>
+            AmazonServiceException or HttpRequestException or SocketException or IOException =>
                 "Secrets Manager can't be reached. Check the network connection and AWS_ENDPOINT_URL",
             AmazonClientException => "the AWS credentials or the address of Secrets Manager are missing. "
                 + "Assign a role to the process, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
