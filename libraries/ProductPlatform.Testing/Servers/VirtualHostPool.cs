@@ -42,7 +42,7 @@ internal sealed class VirtualHostPool(Func<string[], Task> createAsync) : IAsync
 
     public async ValueTask DisposeAsync()
     {
-        // The broker's tool must not outlive the tests. Nobody needs its result.
+        // Wait until rabbitmqctl has exited. Errors are ignored, because no test uses this batch.
         if (_nextBatch is Task running)
             await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _gate.Dispose();
