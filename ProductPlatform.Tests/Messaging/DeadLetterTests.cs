@@ -114,10 +114,12 @@ public sealed class DeadLetterTests : IAsyncLifetime
 
     [Fact]
     [Trait("Category", "Long")]
-    public async Task Listing_waits_until_the_broker_can_count_the_dead_letters()
+    public async Task Listing_waits_until_the_broker_can_count_the_dead_letters_and_keeps_their_order()
     {
         for (var letter = 1; letter <= 5; letter++)
             await _dead.AddDeadLetterAsync($"letter {letter}");
+        // Once the messages have been returned, the broker puts a single one that is taken and returned behind them.
+        var before = await _dead.Box.ListAsync(DeadLetterScenario.Queue, 0, 10, CancellationToken.None);
         await ControlLeaderAsync("suspend");
         Task<DeadLetterPage> listing;
         Task<long> counting;
@@ -134,8 +136,17 @@ public sealed class DeadLetterTests : IAsyncLifetime
             await ControlLeaderAsync("resume");
         }
 
-        Assert.Equal(5, (await listing).Letters.Count);
+        Assert.Equal(5, before.Total);
+        Assert.Equal(before.Letters, (await listing).Letters);
         Assert.Equal(5, await counting);
+    }
+
+    [Fact]
+    public async Task An_empty_queue_is_counted_when_every_answer_of_the_broker_is_slow()
+    {
+        var depth = _dead.NewQueueDepth(new SlowAnswers());
+
+        Assert.Equal(0, await depth.CountWaitingAsync("admin.dead", CancellationToken.None));
     }
 
     /// <summary>Suspends or resumes the leader process of the dead-letter queue.</summary>
@@ -180,5 +191,15 @@ public sealed class DeadLetterTests : IAsyncLifetime
             ["a", "c"],
             (await _dead.Box.ListAsync(DeadLetterScenario.Queue, 0, 10, CancellationToken.None)).Letters.Select(letter => letter.Id)
         );
+    }
+
+    /// <summary>A clock by which everything that is timed takes 300 ms, as with a broker on another continent.</summary>
+    private sealed class SlowAnswers : TimeProvider
+    {
+        private long _milliseconds;
+
+        public override long TimestampFrequency => 1000;
+
+        public override long GetTimestamp() => _milliseconds += 300;
     }
 }

@@ -51,7 +51,7 @@ internal sealed class DeadLetterScenario : IAsyncDisposable
     internal Task<DeadLetterSession> OpenSessionAsync(CancellationToken cancellationToken) =>
         DeadLetterSession.OpenAsync(NewConnector(), Queue, TimeProvider.System, cancellationToken);
 
-    internal QueueDepth NewQueueDepth() => new(NewConnector(), TimeProvider.System);
+    internal QueueDepth NewQueueDepth(TimeProvider? time = null) => new(NewConnector(), time ?? TimeProvider.System);
 
     private BrokerConnector NewConnector() => BrokerConnector.Create(Scenario.Broker, new ConfigurationBuilder().Build());
 

@@ -8,6 +8,12 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
     /// <summary>A consumer that stays for longer may belong to a node that is down.</summary>
     private static readonly TimeSpan UsualReturnTime = TimeSpan.FromSeconds(1);
 
+    /// <summary>
+    /// If the leader of a quorum queue does not answer within this time, the broker reports 0 messages and 0 consumers
+    /// (rabbit_quorum_queue:stat/2).
+    /// </summary>
+    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromMilliseconds(250);
+
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
@@ -36,20 +42,23 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
     internal async Task<long> CountAsync(IConnection connection, string queue, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
+        var wasBrokerQuick = false;
+        var isLeaderSilent = false;
         while (time.GetElapsedTime(started) <= ReturnTimeout)
         {
             try
             {
+                var asked = time.GetTimestamp();
                 await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+                wasBrokerQuick |= time.GetElapsedTime(asked) < LeaderTimeout / 2;
+
+                asked = time.GetTimestamp();
                 var state = await channel.QueueDeclarePassiveAsync(queue, cancellationToken);
-                var hasConsumer =
-                    time.GetElapsedTime(started) < UsualReturnTime
-                        ? state.ConsumerCount > 0
-                        : await new QueueLock(connector, queue).HasLiveConsumerAsync(state.ConsumerCount, cancellationToken);
-                var isCertain = hasConsumer
-                    ? !Topology.IsDeadQueue(queue)
-                    : state.MessageCount > 0 || await IsEmptyAsync(channel, queue, cancellationToken);
-                if (isCertain)
+                var isLateZero = state is { MessageCount: 0, ConsumerCount: 0 } && time.GetElapsedTime(asked) >= LeaderTimeout;
+                var isEarly = time.GetElapsedTime(started) < UsualReturnTime;
+                // A distant broker is late with every answer, so its delay says nothing about the leader.
+                isLeaderSilent = isLateZero && (wasBrokerQuick || isEarly);
+                if (!isLeaderSilent && await IsCertainAsync(channel, state, isEarly, cancellationToken))
                     return state.MessageCount;
             }
             catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.NotFound)
@@ -61,31 +70,43 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
                     && !cancellationToken.IsCancellationRequested
                 )
             {
-                throw new BrokerUnavailableException(
-                    $"The queue '{queue}' does not answer ({BrokerFailure.GetReason(exception)}). "
-                        + "A majority of the nodes that host it must run. Start them, then try again.",
-                    exception
-                );
+                throw new BrokerUnavailableException(DescribeSilence(queue, BrokerFailure.GetReason(exception)), exception);
             }
 
             await Task.Delay(Poll, time, cancellationToken);
         }
 
         throw new BrokerUnavailableException(
-            $"The messages of '{queue}' are being read, or are still being returned to it. Try again in a moment."
+            isLeaderSilent
+                ? DescribeSilence(queue, "its leader is silent")
+                : $"The messages of '{queue}' are being read, or are still being returned to it. Try again in a moment."
         );
     }
 
+    private static string DescribeSilence(string queue, string reason) =>
+        $"The queue '{queue}' does not answer ({reason}). A majority of the nodes that host it must run. Start them, then try again.";
+
+    private async Task<bool> IsCertainAsync(IChannel channel, QueueDeclareOk state, bool isEarly, CancellationToken cancellationToken)
+    {
+        var hasConsumer = isEarly
+            ? state.ConsumerCount > 0
+            : await new QueueLock(connector, state.QueueName).HasLiveConsumerAsync(state.ConsumerCount, cancellationToken);
+        return hasConsumer
+            ? !Topology.IsDeadQueue(state.QueueName)
+            : state.MessageCount > 0 || await IsEmptyAsync(channel, state.QueueName, cancellationToken);
+    }
+
     /// <summary>
-    /// Verifies that a queue is empty. The broker also reports 0 messages and 0 consumers when the leader of a quorum queue does not answer
-    /// in time (rabbit_quorum_queue:stat/2). Only an attempt to get a message is certain, because a majority of the queue's nodes must
-    /// answer. If the account has no permission to read the queue, the reported count is used.
+    /// Verifies that a queue is empty. The broker also reports 0 messages and 0 consumers, without delay, when a quorum queue has no leader.
+    /// An attempt to get a message is certain, because a majority of the queue's nodes must answer. It is no test for a leader that is
+    /// only busy: the message would return behind those that were returned earlier, which changes the order of dead letters.
+    /// If the account has no permission to read the queue, the reported count is used.
     /// </summary>
     private static async Task<bool> IsEmptyAsync(IChannel channel, string queue, CancellationToken cancellationToken)
     {
         try
         {
-            // When the channel closes, the broker returns the message to the front of the queue.
+            // When the channel closes, the broker returns the message to the queue.
             return await channel.BasicGetAsync(queue, autoAck: false, cancellationToken) is null;
         }
         catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.AccessRefused)
