@@ -12,18 +12,15 @@ public sealed class ServerContainersTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task The_tool_of_the_broker_and_its_files_are_in_the_container_of_the_broker()
+    public async Task The_tool_of_the_broker_runs_in_the_container_of_the_broker()
     {
         var log = Path.Combine(_folder, "calls");
         var programs = new FakePrograms(_folder).Add("engine", $"echo \"$*\" >>'{log}'");
         var containers = new ServerContainers(PartialAppHost.Create(), Path.Combine(programs.Folder, "engine"));
 
-        await containers.Control("import_definitions", await containers.ShareAsync("data/hosts.json")).ExecuteBufferedAsync();
+        await containers.Control("list_vhosts").ExecuteBufferedAsync();
 
         var name = containers.Broker.Annotations.OfType<ContainerNameAnnotation>().Single().Name;
-        Assert.Equal(
-            [$"cp data/hosts.json {name}:/tmp/hosts.json", $"exec {name} rabbitmqctl import_definitions /tmp/hosts.json"],
-            await File.ReadAllLinesAsync(log)
-        );
+        Assert.Equal([$"exec {name} rabbitmqctl list_vhosts"], await File.ReadAllLinesAsync(log));
     }
 }

@@ -27,6 +27,7 @@ internal sealed class Scenario : IAsyncDisposable
     private readonly List<IHost> _hosts = [];
     private IConnection? _connection;
     private IConnection? _isolated;
+    private bool _ownsVirtualHost;
 
     internal IConnection Connection => _connection ?? throw new InvalidOperationException("Open a channel first.");
 
@@ -53,6 +54,7 @@ internal sealed class Scenario : IAsyncDisposable
             AdminDatabase = route(await CreateAdminDatabaseAsync(servers)),
             MainDatabase = route(await CreateMainDatabaseAsync(servers)),
             Broker = await servers.CreateVirtualHostAsync(),
+            _ownsVirtualHost = true,
         };
         return scenario;
     }
@@ -198,5 +200,9 @@ internal sealed class Scenario : IAsyncDisposable
             if (connection is not null)
                 await connection.DisposeAsync();
         }
+
+        if (_ownsVirtualHost)
+            Servers.ReleaseVirtualHost(Broker);
+        _ownsVirtualHost = false;
     }
 }

@@ -7,9 +7,6 @@ namespace ProductPlatform.Testing.Servers;
 internal interface IBrokerTool
 {
     Command Control(params string[] arguments);
-
-    /// <summary>Makes a file of this machine available to the tool, and returns the path at which the tool finds it.</summary>
-    Task<string> ShareAsync(string file);
 }
 
 internal sealed class NativeBrokerTool(RabbitMqFiles files) : IBrokerTool
@@ -18,6 +15,4 @@ internal sealed class NativeBrokerTool(RabbitMqFiles files) : IBrokerTool
         Cli.Wrap(files.Control)
             .WithArguments(arguments)
             .WithEnvironmentVariables(files.Environment.ToDictionary(pair => pair.Key, pair => (string?)pair.Value));
-
-    public Task<string> ShareAsync(string file) => Task.FromResult(file);
 }

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using CliWrap;
-using CliWrap.Buffered;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting.RabbitMq;
 
@@ -39,11 +38,4 @@ internal sealed class ServerContainers : IBrokerTool
 
     public Command Control(params string[] arguments) =>
         Cli.Wrap(_engine).WithArguments(["exec", _brokerContainer, "rabbitmqctl", .. arguments]);
-
-    public async Task<string> ShareAsync(string file)
-    {
-        var copy = $"/tmp/{Path.GetFileName(file)}";
-        await Cli.Wrap(_engine).WithArguments(["cp", file, $"{_brokerContainer}:{copy}"]).ExecuteBufferedAsync();
-        return copy;
-    }
 }

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
-using System.Text.Json;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
@@ -44,7 +43,7 @@ public sealed class ServerPair : IAsyncDisposable
         _app = app;
         _data = data;
         _brokerTool = brokerTool;
-        _virtualHosts = new VirtualHostPool(ImportVirtualHostsAsync);
+        _virtualHosts = new VirtualHostPool(expressions => RabbitMqCtlAsync("eval", expressions));
         MySql = new ServerControl(app, mySql);
         RabbitMq = new ServerControl(app, broker);
     }
@@ -92,7 +91,7 @@ public sealed class ServerPair : IAsyncDisposable
             OperatingSystem.IsLinux() && ServerPrograms.AreAvailable()
                 ? await StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { })
                 : await StartContainersAsync();
-        pair._virtualHosts.CreatesAhead = true;
+        pair._virtualHosts.WorksInBackground = true;
         return pair;
     }
 
@@ -177,29 +176,8 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Creates an empty virtual host and returns its URI.</summary>
     public async Task<string> CreateVirtualHostAsync() => $"{BrokerUri}/{await _virtualHosts.TakeAsync()}";
 
-    private async Task ImportVirtualHostsAsync(string[] names)
-    {
-        // Use a file, because rabbitmqctl 4.0 doesn't exit when it reads the definitions from standard input.
-        var definitions = Path.Combine(_data.Path, $"{names[0]}.json");
-        await File.WriteAllTextAsync(
-            definitions,
-            JsonSerializer.Serialize(
-                new
-                {
-                    vhosts = names.Select(name => new { name }),
-                    permissions = names.Select(name => new
-                    {
-                        user = NativeRabbitMqResource.UserName,
-                        vhost = name,
-                        configure = ".*",
-                        write = ".*",
-                        read = ".*",
-                    }),
-                }
-            )
-        );
-        await RabbitMqCtlAsync("import_definitions", await _brokerTool.ShareAsync(definitions));
-    }
+    /// <summary>Allows the deletion of a virtual host that <see cref="CreateVirtualHostAsync"/> has returned.</summary>
+    internal void ReleaseVirtualHost(string uri) => _virtualHosts.Release(uri[(BrokerUri.Length + 1)..]);
 
     /// <summary>Runs <c>rabbitmqctl</c>, for example with <c>close_all_connections</c>, and returns its output.</summary>
     public async Task<string> RabbitMqCtlAsync(params string[] arguments)

@@ -1,20 +1,23 @@
+using System.Collections.Concurrent;
 using System.Globalization;
+using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.Testing.Servers;
 
 /// <summary>Provides new virtual hosts. It creates several at once, because the start of the broker's tool takes long.</summary>
-/// <param name="createAsync">Creates virtual hosts with these names.</param>
-internal sealed class VirtualHostPool(Func<string[], Task> createAsync) : IAsyncDisposable
+/// <param name="evaluateAsync">Evaluates Erlang expressions in the broker.</param>
+internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsyncDisposable
 {
     private const int BatchSize = 16;
     private static int _numbers;
 
     private readonly Queue<string> _unused = new();
+    private readonly ConcurrentQueue<string> _released = new();
     private readonly SemaphoreSlim _gate = new(1);
     private Task<string[]>? _nextBatch;
 
-    /// <summary>Whether to create the next batch in the background, so that no test waits for it. The broker must keep running.</summary>
-    internal bool CreatesAhead { get; set; }
+    /// <summary>Whether to create the next batch and delete released virtual hosts while tests run. The broker must keep running.</summary>
+    internal bool WorksInBackground { get; set; }
 
     /// <summary>Returns the name of an empty virtual host.</summary>
     internal async Task<string> TakeAsync()
@@ -30,7 +33,7 @@ internal sealed class VirtualHostPool(Func<string[], Task> createAsync) : IAsync
                     _unused.Enqueue(name);
             }
 
-            if (CreatesAhead && _unused.Count <= BatchSize * 3 / 4)
+            if (WorksInBackground && _unused.Count <= BatchSize * 3 / 4)
                 _nextBatch ??= CreateBatchAsync();
             return _unused.Dequeue();
         }
@@ -38,6 +41,16 @@ internal sealed class VirtualHostPool(Func<string[], Task> createAsync) : IAsync
         {
             _gate.Release();
         }
+    }
+
+    /// <summary>
+    /// Marks a virtual host for deletion with the next batch. The time that the broker needs for a new virtual host grows with the number
+    /// of existing ones, and their quorum queues use the processor even when they are idle.
+    /// </summary>
+    internal void Release(string name)
+    {
+        if (WorksInBackground)
+            _released.Enqueue(name);
     }
 
     public async ValueTask DisposeAsync()
@@ -51,9 +64,21 @@ internal sealed class VirtualHostPool(Func<string[], Task> createAsync) : IAsync
     private async Task<string[]> CreateBatchAsync()
     {
         string[] names = [.. Enumerable.Range(0, BatchSize).Select(_ => NextName())];
-        await createAsync(names);
+        List<string> released = [];
+        while (_released.TryDequeue(out var name))
+            released.Add(name);
+        await evaluateAsync(
+            $"""
+            User = <<"{NativeRabbitMqResource.UserName}">>, All = <<".*">>,
+            [ok = rabbit_vhost:add(Host, User) || Host <- {ToErlang(names)}],
+            [ok = rabbit_auth_backend_internal:set_permissions(User, Host, All, All, All, User) || Host <- {ToErlang(names)}],
+            spawn(fun() -> [rabbit_vhost:delete(Host, User) || Host <- {ToErlang(released)}] end).
+            """
+        );
         return names;
     }
+
+    private static string ToErlang(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(name => $"<<\"{name}\">>"))}]";
 
     private static string NextName() => string.Create(CultureInfo.InvariantCulture, $"vhost{Interlocked.Increment(ref _numbers)}");
 }
