@@ -22,6 +22,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
         nameof(Backup.BackupFailureTests),
         TlsTests.Name,
         AdminApi.AdminApiTests.Name,
+        nameof(Observability.QueryTests),
         nameof(Messaging.ReconcileTests),
         nameof(Messaging.InternalAccessTests),
         nameof(Database.MigrationTests),

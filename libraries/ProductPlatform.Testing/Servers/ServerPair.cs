@@ -67,8 +67,12 @@ public sealed class ServerPair : IAsyncDisposable
 
     internal static async Task StopSharedAsync()
     {
-        if (Shared.IsValueCreated && !Shared.Value.IsFaulted)
-            await (await Shared.Value).DisposeAsync();
+        if (!Shared.IsValueCreated || Shared.Value.IsFaulted)
+            return;
+        await using var pair = await Shared.Value;
+        // A shutdown would first write the data of hundreds of tests to the disk.
+        if (pair._brokerTool is NativeBrokerTool)
+            await Task.WhenAll(pair.MySql.KillAsync(), pair.RabbitMq.KillAsync());
     }
 
     /// <summary>Starts a separate pair, which the caller disposes. Without a directory, the data is temporary.</summary>

@@ -8,7 +8,6 @@ namespace ProductPlatform.Testing.Servers;
 /// <param name="evaluateAsync">Evaluates Erlang expressions in the broker.</param>
 internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsyncDisposable
 {
-    private const int BatchSize = 16;
     private static int _numbers;
 
     private readonly Queue<string> _unused = new();
@@ -18,6 +17,8 @@ internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsync
 
     /// <summary>Whether to create the next batch and delete released virtual hosts while tests run. The broker must keep running.</summary>
     internal bool WorksInBackground { get; set; }
+
+    private int BatchSize => WorksInBackground ? 32 : 16;
 
     /// <summary>Returns the name of an empty virtual host.</summary>
     internal async Task<string> TakeAsync()
@@ -33,7 +34,7 @@ internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsync
                     _unused.Enqueue(name);
             }
 
-            if (WorksInBackground && _unused.Count <= BatchSize * 3 / 4)
+            if (WorksInBackground && _unused.Count <= BatchSize / 2)
                 _nextBatch ??= CreateBatchAsync();
             return _unused.Dequeue();
         }
