@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
@@ -118,7 +119,7 @@ public sealed class DeadLetterTests : IAsyncLifetime
     {
         for (var letter = 1; letter <= 5; letter++)
             await _dead.AddDeadLetterAsync($"letter {letter}");
-        // Once the messages have been returned, the broker puts a single one that is taken and returned behind them.
+        // The listing returns all messages to the queue. After that, a message that is returned alone moves to the end.
         var before = await _dead.Box.ListAsync(DeadLetterScenario.Queue, 0, 10, CancellationToken.None);
         await ControlLeaderAsync("suspend");
         Task<DeadLetterPage> listing;
@@ -144,9 +145,10 @@ public sealed class DeadLetterTests : IAsyncLifetime
     [Fact]
     public async Task An_empty_queue_is_counted_when_every_answer_of_the_broker_is_slow()
     {
-        var depth = _dead.NewQueueDepth(new SlowAnswers());
+        // With this clock, every measured request takes 300 ms.
+        var depth = _dead.NewQueueDepth(new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(300) });
 
-        Assert.Equal(0, await depth.CountWaitingAsync("admin.dead", CancellationToken.None));
+        Assert.Equal(0, await depth.CountWaitingAsync("admin.dead", CancellationToken.None).WaitAsync(Eventually.Timeout));
     }
 
     /// <summary>Suspends or resumes the leader process of the dead-letter queue.</summary>
@@ -191,15 +193,5 @@ public sealed class DeadLetterTests : IAsyncLifetime
             ["a", "c"],
             (await _dead.Box.ListAsync(DeadLetterScenario.Queue, 0, 10, CancellationToken.None)).Letters.Select(letter => letter.Id)
         );
-    }
-
-    /// <summary>A clock by which everything that is timed takes 300 ms, as with a broker on another continent.</summary>
-    private sealed class SlowAnswers : TimeProvider
-    {
-        private long _milliseconds;
-
-        public override long TimestampFrequency => 1000;
-
-        public override long GetTimestamp() => _milliseconds += 300;
     }
 }

@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace ProductPlatform.Tests.Platform.Secrets;
 
 /// <summary>
-/// Keeps the AWS SDK of the tests and of the processes they start from asking the instance metadata service. On a build server in AWS, it
-/// would hand out the credentials of the machine's role.
+/// Disables the instance metadata service for the AWS SDK in the tests and their child processes. On a build server in AWS, the SDK would
+/// otherwise use the credentials of the machine's role.
 /// </summary>
 internal static class NoInstanceRole
 {

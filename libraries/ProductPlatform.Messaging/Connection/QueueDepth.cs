@@ -56,7 +56,7 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
                 var state = await channel.QueueDeclarePassiveAsync(queue, cancellationToken);
                 var isLateZero = state is { MessageCount: 0, ConsumerCount: 0 } && time.GetElapsedTime(asked) >= LeaderTimeout;
                 var isEarly = time.GetElapsedTime(started) < UsualReturnTime;
-                // A distant broker is late with every answer, so its delay says nothing about the leader.
+                // If all answers are slow, for example over a long distance, a delay doesn't indicate a busy leader.
                 isLeaderSilent = isLateZero && (wasBrokerQuick || isEarly);
                 if (!isLeaderSilent && await IsCertainAsync(channel, state, isEarly, cancellationToken))
                     return state.MessageCount;
@@ -98,8 +98,8 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
 
     /// <summary>
     /// Verifies that a queue is empty. The broker also reports 0 messages and 0 consumers, without delay, when a quorum queue has no leader.
-    /// An attempt to get a message is certain, because a majority of the queue's nodes must answer. It is no test for a leader that is
-    /// only busy: the message would return behind those that were returned earlier, which changes the order of dead letters.
+    /// An attempt to get a message is certain, because a majority of the queue's nodes must answer. Don't use it if the leader is only
+    /// busy. The broker would append the message to those that were returned earlier, which changes the order of dead letters.
     /// If the account has no permission to read the queue, the reported count is used.
     /// </summary>
     private static async Task<bool> IsEmptyAsync(IChannel channel, string queue, CancellationToken cancellationToken)
