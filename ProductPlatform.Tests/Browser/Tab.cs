@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 
@@ -19,14 +20,18 @@ internal sealed class Tab : IAsyncDisposable
         """;
 
     private readonly Func<Tab, Task> _closeAsync;
-    private readonly List<string> _errors = [];
+    private readonly ConcurrentQueue<string> _errors = new();
     private bool _isReusable = true;
+
+    /// <summary>Whether the tab shows the page on which it waits for the next test. The errors of that page belong to no test.</summary>
+    private volatile bool _isIdle;
 
     /// <param name="closeAsync">Disposes the tab or keeps it for another test.</param>
     internal Tab(IPage page, Func<Tab, Task> closeAsync)
     {
         (Page, _closeAsync) = (page, closeAsync);
-        page.Console += (_, message) => Add(message.Type == "error", $"console: {message.Text}");
+        page.FrameNavigated += (_, _) => _isIdle = false;
+        page.Console += (_, message) => Add(message.Type == "error", $"console: {message.Text} ({message.Location})");
         page.PageError += (_, error) => Add(true, $"script: {error}");
         page.Response += (_, response) =>
             Add(response.Status >= 400 && !response.Request.IsNavigationRequest, $"{response.Status} {response.Url}");
@@ -37,7 +42,7 @@ internal sealed class Tab : IAsyncDisposable
                 !(request.RedirectedFrom ?? request).Url.Contains("/admin/likes/live", StringComparison.Ordinal)
                     && !request.IsNavigationRequest
                     && request is not { ResourceType: "fetch", Failure: "net::ERR_ABORTED" },
-                $"failed: {request.Url}"
+                $"failed: {request.Url} ({request.Failure})"
             );
     }
 
@@ -97,7 +102,8 @@ internal sealed class Tab : IAsyncDisposable
     }
 
     /// <summary>Asserts that there were no failed requests, script errors or errors on the console.</summary>
-    internal void AssertNoErrors() => Assert.Empty(_errors);
+    /// <remarks>Assert.Empty would shorten the messages.</remarks>
+    internal void AssertNoErrors() => Assert.True(_errors.IsEmpty, $"The browser has reported errors:\n{string.Join('\n', _errors)}");
 
     /// <summary>Asserts that axe finds no serious accessibility problem. It requires a tab with scripts enabled.</summary>
     internal Task AssertAccessibleAsync() => AssertAccessibleAsync(new { });
@@ -140,6 +146,7 @@ internal sealed class Tab : IAsyncDisposable
         await Page.UnrouteAllAsync();
         // Pages may write to the storage when the user leaves them.
         await Page.GotoAsync(icon);
+        _isIdle = true;
         await Page.EvaluateAsync("() => { localStorage.clear(); sessionStorage.clear(); }");
         await Page.Context.ClearCookiesAsync();
         await Page.Context.ClearPermissionsAsync();
@@ -161,7 +168,7 @@ internal sealed class Tab : IAsyncDisposable
 
     private void Add(bool isError, string error)
     {
-        if (isError)
-            _errors.Add(error);
+        if (isError && !_isIdle)
+            _errors.Enqueue($"{error} on {Page.Url}");
     }
 }
