@@ -79,6 +79,32 @@ public sealed class IncomingMessageTests
         );
     }
 
+    [Theory]
+    [InlineData("""{"price":"on request"}""")]
+    [InlineData("""{"price":-1}""")]
+    [InlineData("""{"category":7}""")]
+    [InlineData("""{"link":"/p/1"}""")]
+    [InlineData("""{"description":"","sku":"T-1"}""")]
+    [InlineData("""{"description":"\ud800"}""")]
+    [InlineData("""{"colour":"red"}""")]
+    [InlineData("""["a"]""")]
+    public void An_old_producers_own_member_details_is_ignored(string details) =>
+        Assert.Equal(
+            new ProductEvent(7, new ProductContent("t", "i"), null) { HasDetails = false },
+            Read("main", "product_created", $$"""{"id":7,"title":"t","image":"i","details":{{details}}}""")
+        );
+
+    [Theory]
+    [InlineData("""{"description":null,"price":"on request","link":null,"sku":null,"category":null}""", "The price must be")]
+    [InlineData("""{"description":null,"price":null,"link":"/p/1","sku":null,"category":null}""", "'details.link'")]
+    public void Complete_details_with_an_invalid_value_are_rejected(string details, string reason)
+    {
+        var refused = Assert.Throws<InvalidMessageException>(() =>
+            Read("main", "product_created", $$"""{"id":7,"title":"t","image":"i","details":{{details}}}""")
+        );
+        Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_length_of_text_is_counted_in_code_points()
     {

@@ -8,6 +8,9 @@ namespace ProductPlatform.Messaging.Contracts;
 /// the event is then newer than the stored product.</param>
 public sealed record ProductEvent(int ProductId, ProductContent? Content, long? Version) : IIncomingEvent<ProductEvent>
 {
+    /// <summary>The members that <c>details</c> has in every version of the platform.</summary>
+    private static readonly string[] FirstDetails = ["description", "price", "link", "sku", "category"];
+
     /// <summary>Events without a version must be applied in order of arrival.</summary>
     public static bool NeedsSingleConsumer => true;
 
@@ -57,11 +60,18 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
             var isForeign = details == ProductDetails.None && !member.TryGetProperty("description", out _);
             return isForeign ? null : details;
         }
+        catch (Exception exception) when (exception is JsonException or InvalidMessageException && !IsComplete(member))
+        {
+            return null;
+        }
         catch (JsonException)
         {
             throw new InvalidMessageException("'details' is not valid. The price must be a decimal number, and the other values strings.");
         }
     }
+
+    /// <summary>Whether the producer follows the contract, which an old one with its own <c>details</c> doesn't know.</summary>
+    private static bool IsComplete(JsonElement details) => FirstDetails.All(name => details.TryGetProperty(name, out _));
 
     private static string ReadText(JsonElement body, string name)
     {
