@@ -15,9 +15,11 @@ file static class ProcessCulture
         // In the invariant mode, .NET doesn't normalize text. Passwords with accents could then be refused.
         if ("e\u0301".IsNormalized())
         {
-            throw new PlatformNotSupportedException(
-                "ProductPlatform needs ICU. Install libicu and remove the variable DOTNET_SYSTEM_GLOBALIZATION_INVARIANT."
+            Console.Error.WriteLine(
+                "Configuration error: ProductPlatform needs ICU. Install libicu, or use a base image that has it, and remove the variable "
+                    + "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT."
             );
+            Environment.Exit(1);
         }
     }
 }

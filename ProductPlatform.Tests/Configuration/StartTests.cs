@@ -32,6 +32,8 @@ public sealed class StartTests
     [InlineData("Main.Api", "AdminUsers__Resilience__Retry__MaxRetryAttempts", "0", "AdminUsers-standard: ")]
     [InlineData("Main.Worker", "DatabaseSecret__Timeout", "never", "'never' at 'DatabaseSecret:Timeout'")]
     [InlineData("Admin.Worker", "DatabaseSecret__Timeout", "01:00:00", "DatabaseSecret: ")]
+    [InlineData("Main.Worker", "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "true", "Configuration error: ProductPlatform needs ICU.")]
+    [InlineData("Admin.Api", "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "true", "Configuration error: ProductPlatform needs ICU.")]
     public async Task An_invalid_setting_is_reported_in_one_line(string project, string key, string value, string expected)
     {
         var directory = AppContext.BaseDirectory.Replace("ProductPlatform.Tests", project, StringComparison.Ordinal);
