@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Injection;
@@ -76,8 +77,9 @@ internal sealed class UpgradeRun : IAsyncDisposable
         _cookies = await Staff.SignInAsync(_balancer.AdminApi, StaffName);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        // The last release has no /api/v2.
-        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], _options) { WritesDetails = false };
+        // LAST_RELEASE can name a release without /api/v2 and without likes of visitors. Both came in the same release.
+        var hasDetails = await HasApiV2Async(cancellationToken);
+        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], _options) { WritesDetails = hasDetails };
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
         await PauseAsync(cancellationToken);
@@ -88,7 +90,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
         var migrations = await MigrationsAsync() - before;
 
         running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
-        running = await ReplaceAsync(running, old, visitors: null, cancellationToken);
+        running = await ReplaceAsync(running, old, hasDetails ? load.Visitors : null, cancellationToken);
         running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
         await stopping.CancelAsync();
         await clients;
@@ -98,9 +100,16 @@ internal sealed class UpgradeRun : IAsyncDisposable
         return report;
     }
 
+    private async Task<bool> HasApiV2Async(CancellationToken cancellationToken)
+    {
+        using var http = new HttpClient();
+        using var response = await http.GetAsync(new Uri(_balancer.AdminApi, "/api/v2/products"), cancellationToken);
+        return response.StatusCode != HttpStatusCode.NotFound;
+    }
+
     private async Task CheckDetailsAsync(Fleet running, ReleaseBuild old, CancellationToken cancellationToken)
     {
-        ReportProgress("Checking that resync brings the details that an old worker has left out");
+        ReportProgress("Checking that the details survive a change by the last release");
         var earlier = await StartAsync(old, cancellationToken);
         var product = await DetailsCheck.AddAsync(_scenario, running, earlier);
         foreach (var process in earlier.All)
