@@ -74,6 +74,19 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
         Assert.Equal(1, alert.GetArrayLength());
     }
 
+    [Fact]
+    public async Task A_working_platform_has_all_metrics_whose_absence_is_an_alert()
+    {
+        var rule = (await RulesAsync()).Single(rule => rule.GetProperty("name").GetString() == "PlatformMetricsMissing");
+
+        var missing = await Eventually.GetAsync(
+            () => fleet.QueryAsync(rule.GetProperty("query").GetString()!),
+            samples => samples.GetArrayLength() == 0
+        );
+
+        Assert.Equal("[]", missing.GetRawText());
+    }
+
     [Theory]
     [InlineData("""sum(signin_refused_total{reason="no such account"}) == 1""")]
     [InlineData("""certificate_not_after_seconds{job="admin-api", setting="DataProtection:CertificateFile"} - time() > 29 * 86400""")]

@@ -19,7 +19,7 @@ Parameters:
   mainSecretName: { Type: String, Default: my-flask-db-secret-us-east-2, Description: "The secret with the database credentials of Main" }
   adminSecretName: { Type: String, Default: my-django-db-secret-us-east-2, Description: "The secret with the database credentials of Admin" }
   PlatformSecretArn: { Type: String, Description: "A secret with the keys main-rabbit-mq-url, admin-rabbit-mq-url, internal-secret and admin-password" }
-  BrokerName: { Type: String, Default: "", Description: "The name of the Amazon MQ broker. Without it, queues have no alarms." }
+  BrokerName: { Type: String, Default: "", Description: "The name of the Amazon MQ broker. With it, an alarm reports a broker without consumers." }
   AlarmEmail: { Type: String, Default: "", Description: "The email address for alarms. Its owner must confirm the first mail." }
   HiddenProductsNeedToken:
     { Type: String, Default: "false", AllowedValues: ["true", "false"], Description: "deploy/ci/deploy-ecs turns this on for a new installation" }
@@ -173,6 +173,18 @@ Resources:
   Alarms:
     Type: AWS::SNS::Topic
     Properties: { Subscription: !If [HasAlarmEmail, [{ Protocol: email, Endpoint: !Ref AlarmEmail }], []] }
+  # Amazon MQ has no metrics for each queue of RabbitMQ 4, so the workers print the lengths of their queues.
+  QueueLengths:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: '{ $.queue = "*" && $.messages >= 0 }'
+      MetricTransformations:
+        - MetricNamespace: !Sub "ProductPlatform/${AWS::StackName}"
+          MetricName: QueueLength
+          MetricValue: $.messages
+          Dimensions: [{ Key: Queue, Value: $.queue }]
+          Unit: Count
 
   # The processes main-api, main-worker, admin-api and admin-worker.
   Fn::ForEach::Sides:
@@ -231,6 +243,7 @@ Resources:
                     - { Name: services__admin-api__http__0, Value: !Sub "http://admin-api.${AWS::StackName}.internal:8080" }
                     - { Name: services__main-worker__http__0, Value: !Sub "http://main-worker.${AWS::StackName}.internal:8080" }
                     - { Name: Pictures__Bucket, Value: !Ref Pictures }
+                    - { Name: QueueReport__Interval, Value: "00:00:30" }
                   Secrets:
                     - { Name: RABBIT_MQ_URL, ValueFrom: !Sub "${PlatformSecretArn}:${Side}-rabbit-mq-url::" }
                     - { Name: Internal__Secret, ValueFrom: !Sub "${PlatformSecretArn}:internal-secret::" }
@@ -331,51 +344,89 @@ Resources:
                   Dimensions:
                     - { Name: LoadBalancer, Value: !GetAtt Balancer.LoadBalancerFullName }
                     - { Name: TargetGroup, Value: !GetAtt [!Sub "${Side}Targets", TargetGroupFullName] }
-      ${Side}DeadLetters:
-        Condition: HasBrokerName
+      # Without a target, the load balancer counts neither requests nor errors for the alarm above.
+      ${Side}Unreachable:
         Type: AWS::CloudWatch::Alarm
         Properties:
-          AlarmDescription: !Sub "Messages in ${Side} could not be processed. See docs/monitoring.md#platformdeadletters"
+          AlarmDescription: !Sub "The load balancer has no healthy task of ${Side}-api. See docs/monitoring.md#platformservicedown"
+          ActionsEnabled: !If [IsRunning, true, false]
           AlarmActions: [!Ref Alarms]
-          Namespace: AWS/AmazonMQ
-          MetricName: MessageCount
-          Dimensions: [{ Name: Broker, Value: !Ref BrokerName }, { Name: VirtualHost, Value: / }, { Name: Queue, Value: !Sub "${Side}.dead" }]
+          Namespace: AWS/ApplicationELB
+          MetricName: HealthyHostCount
+          Dimensions:
+            - { Name: LoadBalancer, Value: !GetAtt Balancer.LoadBalancerFullName }
+            - { Name: TargetGroup, Value: !GetAtt [!Sub "${Side}Targets", TargetGroupFullName] }
           Statistic: Maximum
           Period: 60
-          EvaluationPeriods: 1
+          EvaluationPeriods: 5
+          ComparisonOperator: LessThanThreshold
+          Threshold: 1
+          TreatMissingData: breaching
+      # The queue alarms change after the workers, whose previous version may not print the lengths.
+      ${Side}DeadLetters:
+        Type: AWS::CloudWatch::Alarm
+        DependsOn: [QueueLengths, mainworkerService, adminworkerService]
+        Properties:
+          AlarmDescription: !Sub "${Side}.dead has messages, or its length is unknown. See docs/monitoring.md#platformdeadletters"
+          ActionsEnabled: !If [IsRunning, true, false]
+          AlarmActions: [!Ref Alarms]
+          Namespace: !Sub "ProductPlatform/${AWS::StackName}"
+          MetricName: QueueLength
+          Dimensions: [{ Name: Queue, Value: !Sub "${Side}.dead" }]
+          Statistic: Maximum
+          Period: 60
+          EvaluationPeriods: 3
           ComparisonOperator: GreaterThanThreshold
           Threshold: 0
-          TreatMissingData: notBreaching
+          TreatMissingData: breaching
       ${Side}Backlog:
-        Condition: HasBrokerName
         Type: AWS::CloudWatch::Alarm
+        DependsOn: [QueueLengths, mainworkerService, adminworkerService]
         Properties:
-          AlarmDescription: !Sub "More than 1,000 messages have waited in ${Side} for ten minutes. See docs/monitoring.md#platformbacklog"
+          AlarmDescription: !Sub "More than 1,000 messages have waited in ${Side} for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog"
+          ActionsEnabled: !If [IsRunning, true, false]
           AlarmActions: [!Ref Alarms]
-          Namespace: AWS/AmazonMQ
-          MetricName: MessageCount
-          Dimensions: [{ Name: Broker, Value: !Ref BrokerName }, { Name: VirtualHost, Value: / }, { Name: Queue, Value: !Sub "${Side}" }]
+          Namespace: !Sub "ProductPlatform/${AWS::StackName}"
+          MetricName: QueueLength
+          Dimensions: [{ Name: Queue, Value: !Sub "${Side}" }]
           Statistic: Minimum
           Period: 60
           EvaluationPeriods: 10
           ComparisonOperator: GreaterThanThreshold
           Threshold: 1000
-          TreatMissingData: notBreaching
+          TreatMissingData: breaching
   UnlikesBacklog:
-    Condition: HasBrokerName
     Type: AWS::CloudWatch::Alarm
+    DependsOn: [QueueLengths, mainworkerService, adminworkerService]
     Properties:
-      AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes. See docs/monitoring.md#platformbacklog
+      AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog
+      ActionsEnabled: !If [IsRunning, true, false]
       AlarmActions: [!Ref Alarms]
-      Namespace: AWS/AmazonMQ
-      MetricName: MessageCount
-      Dimensions: [{ Name: Broker, Value: !Ref BrokerName }, { Name: VirtualHost, Value: / }, { Name: Queue, Value: admin.unlikes }]
+      Namespace: !Sub "ProductPlatform/${AWS::StackName}"
+      MetricName: QueueLength
+      Dimensions: [{ Name: Queue, Value: admin.unlikes }]
       Statistic: Minimum
       Period: 60
       EvaluationPeriods: 10
       ComparisonOperator: GreaterThanThreshold
       Threshold: 1000
-      TreatMissingData: notBreaching
+      TreatMissingData: breaching
+  NoConsumers:
+    Condition: HasBrokerName
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: The broker has no consumers, or sends no metrics. See docs/monitoring.md#platformnoconsumers
+      ActionsEnabled: !If [IsRunning, true, false]
+      AlarmActions: [!Ref Alarms]
+      Namespace: AWS/AmazonMQ
+      MetricName: ConsumerCount
+      Dimensions: [{ Name: Broker, Value: !Ref BrokerName }]
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 5
+      ComparisonOperator: LessThanThreshold
+      Threshold: 1
+      TreatMissingData: breaching
 
 Outputs:
   PictureBucket: { Value: !Ref Pictures }

@@ -59,6 +59,7 @@ public static class WorkerHost
     {
         var builder = CreateBuilder<TWorker>(args);
         TWorker.AddWork(builder);
+        builder.AddQueueReport(TWorker.Queue);
         var app = builder.Build();
         TWorker.Map(app);
         app.MapDefaultEndpoints();

@@ -42,6 +42,20 @@ spec:
           annotations:
             summary: "no instance of {{ $labels.job }} is running"
             runbook_url: docs/monitoring.md#platformservicemissing
+        # Without their metrics, the alerts for queues, outboxes and likes would stay silent.
+        - alert: PlatformMetricsMissing
+          expr: >-
+            absent(rabbitmq_detailed_queue_messages{queue="main"}) or absent(rabbitmq_detailed_queue_messages{queue="admin"})
+            or absent(rabbitmq_detailed_queue_messages{queue="main.shop"}) or absent(rabbitmq_detailed_queue_messages{queue="admin.unlikes"})
+            or absent(rabbitmq_detailed_queue_messages{queue="main.dead"}) or absent(rabbitmq_detailed_queue_messages{queue="admin.dead"})
+            or absent(rabbitmq_detailed_queue_consumers{job="rabbitmq-queues"})
+            or absent(messaging_outbox_oldest_age_seconds{job="main-api"}) or absent(messaging_outbox_oldest_age_seconds{job="admin-api"})
+            or absent(likes_stored{job="main-worker"}) or absent(likes_total{job="admin-worker"})
+          for: 10m
+          labels: { severity: warning }
+          annotations:
+            summary: "metrics of {{ or $labels.queue $labels.job }} are missing, so their alerts can't fire"
+            runbook_url: docs/monitoring.md#platformmetricsmissing
         - alert: PlatformErrors
           expr: job:http_errors:ratio5m > 0.05
           for: 5m

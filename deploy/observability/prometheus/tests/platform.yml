@@ -27,6 +27,30 @@ tests:
           - exp_labels: { severity: critical, job: admin-worker }
             exp_annotations: { summary: "no instance of admin-worker is running", runbook_url: "docs/monitoring.md#platformservicemissing" }
 
+  - name: a metric that other alerts need causes an alert when it disappears
+    interval: 1m
+    input_series:
+      - { series: 'rabbitmq_detailed_queue_messages{queue="main"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="main.shop"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="main.dead"}', values: "0x15 stale" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="admin"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="admin.unlikes"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="admin.dead"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_consumers{job="rabbitmq-queues", queue="main"}', values: "1x30" }
+      - { series: 'messaging_outbox_oldest_age_seconds{job="main-api"}', values: "0x30" }
+      - { series: 'messaging_outbox_oldest_age_seconds{job="admin-api"}', values: "0x30" }
+      - { series: 'likes_stored{job="main-worker"}', values: "0x30" }
+      - { series: 'likes_total{job="admin-worker"}', values: "0x15 stale" }
+    alert_rule_test:
+      - { eval_time: 25m, alertname: PlatformMetricsMissing, exp_alerts: [] }
+      - eval_time: 27m
+        alertname: PlatformMetricsMissing
+        exp_alerts:
+          - exp_labels: { severity: warning, queue: main.dead }
+            exp_annotations: { summary: "metrics of main.dead are missing, so their alerts can't fire", runbook_url: "docs/monitoring.md#platformmetricsmissing" }
+          - exp_labels: { severity: warning, job: admin-worker }
+            exp_annotations: { summary: "metrics of admin-worker are missing, so their alerts can't fire", runbook_url: "docs/monitoring.md#platformmetricsmissing" }
+
   - name: an alert fires if 6 % of the requests fail
     interval: 1m
     input_series:
