@@ -10,3 +10,7 @@ patches:
   - target: { kind: Deployment, name: admin-api }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1536Mi }
+  # Searching 1,000,000 products needs about 520 MiB, and a reload holds a second index.
+  - target: { kind: Deployment, name: main-api }
+    patch: |
+      - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1024Mi }

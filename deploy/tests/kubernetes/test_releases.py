@@ -20,6 +20,14 @@ def git(*arguments: str) -> bytes:
     return subprocess.check_output(["git", "-C", ROOT, *arguments])
 
 
+def read_peak_memory() -> dict[str, int]:
+    """Returns the highest resident memory of each process in the newest benchmark result, in MiB."""
+    result = max((ROOT / "bench/results").glob("????-??-??.md")).read_text()
+    table = result.split("## Peak resident memory under load, MiB")[1].strip().split("\n\n")[0]
+    heading, _, *rows = ([cell.strip() for cell in line.split("|")[2:6]] for line in table.splitlines())
+    return {name.lower().replace(".", "-"): max(int(row[column] or 0) for row in rows) for column, name in enumerate(heading)}
+
+
 class Installation(Cluster):
     """A prepared cluster, and a copy of deploy/ that a test can edit."""
 
@@ -116,6 +124,16 @@ class ReleasesTest(unittest.TestCase):
                 self.assertEqual({"broken"}, cluster.versions())
                 cluster.script("rollback")
                 self.assertEqual({"1.5"}, cluster.versions())
+
+    def test_each_memory_limit_fits_the_peak_of_the_benchmark(self) -> None:
+        with prepare() as cluster:
+            cluster.script("deploy", "production", version="1")
+
+            for process, peak in read_peak_memory().items():
+                limit = cluster.pods()[process]["containers"][0]["resources"]["limits"]["memory"]
+                mebibytes = int(limit[:-2]) * {"Mi": 1, "Gi": 1024}[limit[-2:]]
+                # .NET limits its heap to three quarters of the container's memory.
+                self.assertLess(peak, mebibytes * 3 / 4, process)
 
     def test_a_bucket_needs_no_volume_and_an_ingress_no_gateway(self) -> None:
         with prepare(has_gateway=False) as cluster:
