@@ -121,6 +121,30 @@ public sealed class PhotoTests(BrowserFixture dashboard)
     }
 
     [Fact]
+    public async Task A_photo_that_only_the_web_server_refuses_is_not_called_too_large()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.Page.RouteAsync("**/*handler=Upload", route => route.FulfillAsync(new() { Status = 413, ContentType = "text/html" }));
+        await tab.GoAsync("/admin/products/photos");
+        await Expect(tab.Page.Locator(".hint").First).ToContainTextAsync("Drop");
+
+        await tab.Page.EvaluateAsync(
+            """
+            () => {
+                const data = new DataTransfer();
+                // This size is allowed only for JPEG. Real content would take long to intercept.
+                for (const type of ['image/jpeg', 'image/png'])
+                    data.items.add(Object.defineProperty(new File(['x'], type, { type }), 'size', { value: 26 << 20 }));
+                for (const type of ['dragenter', 'drop']) dispatchEvent(new DragEvent(type, { dataTransfer: data, cancelable: true }));
+            }
+            """
+        );
+
+        await Expect(tab.Page.Locator(".photo-cards .errors"))
+            .ToContainTextAsync(["The web server in front of the dashboard refuses files of this size.", "This picture is too large."]);
+    }
+
+    [Fact]
     public async Task Photos_survive_a_lost_connection_a_wrong_title_and_a_click_on_a_link()
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });

@@ -7,6 +7,12 @@ import { T } from './texts.js';
 const maxRequestBytes = 100 * 1024 * 1024;
 
 /**
+ * Whether the size is within the limits of PictureLimits.cs.
+ * @param {File} file
+ */
+const hasAllowedSize = file => file.size <= (file.type === 'image/jpeg' ? 64 : 25) * 1024 * 1024;
+
+/**
  * Returns the body of a request with the form's anti-forgery token.
  * @param {HTMLFormElement} form
  */
@@ -27,6 +33,10 @@ export const createBody = form => {
 export const upload = (address, form, file, showProgress) =>
   new Promise(resolve => {
     const tooLarge = { error: T('This picture is too large.') };
+    const refusedInFront = {
+      error: T('The web server in front of the dashboard refuses files of this size. Ask your administrator to raise its limit.'),
+      canRetry: true,
+    };
     if (file.size >= maxRequestBytes) return resolve(tooLarge);
     const body = createBody(form);
     body.append('file', file);
@@ -37,8 +47,8 @@ export const upload = (address, form, file, showProgress) =>
     });
     request.addEventListener('loadend', () => {
       if (request.status === 200 && request.response) resolve(request.response);
-      // A proxy can have a lower limit than the server.
-      else if (request.status === 413) resolve(tooLarge);
+      // Only a proxy sends this status. The server gives its reasons with status 200.
+      else if (request.status === 413) resolve(hasAllowedSize(file) ? refusedInFront : tooLarge);
       else
         resolve({ error: T('The upload failed. Check in another tab that you are online and signed in, then try again.'), canRetry: true });
     });
