@@ -21,7 +21,7 @@ builder.AddMainData();
 builder.AddMainPublishing();
 builder.AddMainKeys();
 builder.AddAdminUsers();
-builder.AddHttpDefaults();
+builder.AddHttpDefaults(isShop: true);
 builder.AddPictureStorage();
 builder.AddProducts();
 builder.AddLikeLimits();

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Rewrite;
-using Microsoft.Net.Http.Headers;
 
 namespace Admin.Api.Dashboard;
 
@@ -35,7 +34,6 @@ internal static class DashboardRedirects
             return;
 
         context.HttpContext.Response.Redirect(request.PathBase + Addresses.Root);
-        context.HttpContext.Response.Headers.CacheControl = CacheControlHeaderValue.NoCacheString;
         context.Result = RuleResult.EndResponse;
     }
 }

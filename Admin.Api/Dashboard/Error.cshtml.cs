@@ -6,7 +6,6 @@ namespace Admin.Api.Dashboard;
 /// <summary>The error page. It says what happened and what to do, and never shows the message of an exception.</summary>
 [AllowAnonymous]
 [IgnoreAntiforgeryToken]
-[ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
 internal sealed class ErrorModel : PageModel
 {
     [BindProperty(SupportsGet = true)]

@@ -1,5 +1,3 @@
-using Microsoft.Net.Http.Headers;
-
 namespace Admin.Api.Http;
 
 internal static class SecurityHeaders
@@ -47,9 +45,6 @@ internal static class SecurityHeaders
         {
             headers["Cross-Origin-Opener-Policy"] = "same-origin";
             headers["Cross-Origin-Resource-Policy"] = "same-origin";
-            // Pages must not be in the browser's cache after the user signs out. Static files have their own Cache-Control header.
-            if (!headers.ContainsKey(HeaderNames.CacheControl))
-                headers.CacheControl = "no-store";
         }
 
         return Task.CompletedTask;

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Mvc.Filters;
 namespace Main.Api.Storefront;
 
 /// <summary>The error page for browsers. It never shows an exception message.</summary>
-[ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
 internal sealed class ErrorModel : PageModel
 {
     [BindProperty(SupportsGet = true)]

@@ -3,7 +3,6 @@ using Main.Api.Storefront.Visitors;
 
 namespace Main.Api.Storefront;
 
-[ResponseCache(NoStore = true, Location = ResponseCacheLocation.None)]
 internal sealed class MyLikesModel(MainDbContext db, CurrentSummary summary, Hearts hearts) : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.

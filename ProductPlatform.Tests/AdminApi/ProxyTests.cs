@@ -116,7 +116,10 @@ public sealed class ProxyTests(AdminApiFixture admin)
     [Fact]
     public async Task A_configured_public_URL_has_priority_over_the_host_of_the_request()
     {
-        await using var app = admin.Start(("Proxy:PublicAddress", "https://admin.shop.example/"));
+        await using var app = admin.Start(
+            ("Proxy:PublicAddress", "https://admin.shop.example/"),
+            ("Storefront:Address", "https://shop.example")
+        );
         using var http = app.NewClient();
         await admin.CreateProductAsync();
         await admin.CreateProductAsync();
@@ -130,7 +133,7 @@ public sealed class ProxyTests(AdminApiFixture admin)
             Assert.Single(list.Headers.GetValues("Link")),
             StringComparison.Ordinal
         );
-        Assert.Null(list.Headers.CacheControl);
+        Assert.Equal("no-cache", $"{list.Headers.CacheControl}");
     }
 
     [Theory]

@@ -98,9 +98,31 @@ public sealed partial class ShopTests(MainApiFixture main)
     }
 
     [Fact]
-    public async Task URLs_contain_the_configured_public_address()
+    public async Task The_address_of_the_shop_alone_changes_URLs_but_not_the_cookies_of_visitors()
     {
-        await using var app = main.Start(main.Admin, ("Proxy:PublicAddress", "https://shop.example"));
+        var id = await main.AddProductAsync();
+        await main.AddProductAsync();
+        await using var app = main.Start(main.Admin, ("Storefront:Address", "https://shop.example"));
+        using var http = app.NewClient();
+        http.DefaultRequestHeaders.Add("Origin", http.BaseAddress!.GetLeftPart(UriPartial.Authority));
+
+        using var like = await http.PostAsync($"/products/{id}/like", null);
+        using var list = await http.GetAsync("/flask/api/products?limit=1");
+
+        Assert.Contains(like.Headers.GetValues("Set-Cookie"), cookie => cookie.StartsWith("visitor-shop", StringComparison.Ordinal));
+        Assert.StartsWith("<https://shop.example/flask/", list.Headers.GetValues("Link").Single(), StringComparison.Ordinal);
+        Assert.Equal("https://shop.example/", Canonical(await http.GetStringAsync("/")));
+    }
+
+    [Theory]
+    [InlineData("https://admin.shop.example", "https://shop.example/")]
+    [InlineData("https://shop.example", null)]
+    [InlineData("https://shop.example", "http://localhost:5000")]
+    [InlineData("https://shop.example", "https://www.example/shop")]
+    public async Task URLs_contain_the_public_address_of_the_shop(string proxy, string? storefront)
+    {
+        (string, string)[] shopAddress = storefront is null ? [] : [("Storefront:Address", storefront)];
+        await using var app = main.Start(main.Admin, [("Proxy:PublicAddress", proxy), .. shopAddress]);
         using var http = app.NewClient();
 
         Assert.Equal("https://shop.example/", Canonical(await http.GetStringAsync("/")));

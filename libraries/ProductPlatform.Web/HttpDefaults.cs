@@ -8,15 +8,16 @@ using ProductPlatform.Web.Proxies;
 
 namespace ProductPlatform.Web;
 
-/// <summary>HTTP settings that both APIs share: server limits, proxies, CORS and OPTIONS requests.</summary>
+/// <summary>HTTP settings that both APIs share: server limits, proxies, cache headers, CORS and OPTIONS requests.</summary>
 public static class HttpDefaults
 {
     private const long MaxBodyBytes = 16 * 1024 * 1024;
     private static readonly string[] ExposedHeaders = ["Retry-After", "Link", "ETag", "Location"];
 
     /// <summary>Configures the server limits, the proxies (<c>Proxy</c>) and the CORS policy (<c>Cors:Origins</c>).</summary>
+    /// <param name="isShop">Whether <c>Storefront:Address</c> is the address of this service.</param>
     /// <exception cref="ConfigurationException">One of these settings is invalid.</exception>
-    public static void AddHttpDefaults(this WebApplicationBuilder builder)
+    public static void AddHttpDefaults(this WebApplicationBuilder builder, bool isShop = false)
     {
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
@@ -38,7 +39,9 @@ public static class HttpDefaults
         // With the web defaults of the serializer, the OpenAPI document would describe every number as "integer or string".
         builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict);
         builder.Services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
-        builder.AddProxies();
+        // It must precede the host's filter for AllowedHosts, which responds without calling the next middleware.
+        builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, CacheRules>());
+        builder.AddProxies(isShop);
         var origins = ReadOrigins(builder.Configuration.GetSection("Cors:Origins"));
         builder.Services.AddCors(cors => cors.AddDefaultPolicy(policy => Allow(policy, origins)));
     }

@@ -45,7 +45,6 @@ public static class ServiceStatusEndpoints
             !database ? "unhealthy"
             : report.Status == HealthStatus.Healthy ? "healthy"
             : "degraded";
-        context.Response.Headers.CacheControl = "no-store";
         return new CompactJsonResult<ServiceStatus>(
             new(status, Describe(database), Describe(messaging), service),
             database ? StatusCodes.Status200OK : StatusCodes.Status500InternalServerError

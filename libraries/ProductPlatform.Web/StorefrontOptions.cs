@@ -7,7 +7,7 @@ public sealed class StorefrontOptions
 {
     public const string SectionName = "Storefront";
 
-    /// <summary>The public URL of the shop. Without it, the dashboard has no links to the shop.</summary>
+    /// <summary>The public URL of the shop, which Main.Api uses in absolute URLs. Without it, the dashboard has no links to the shop.</summary>
     [Url]
     public string? Address { get; set; }
 

@@ -24,7 +24,6 @@ internal static class LiveLikes
             return TypedResults.StatusCode(StatusCodes.Status400BadRequest);
         }
 
-        context.Response.Headers.CacheControl = "no-store";
         return AsksForStream(context.Request)
             ? streams.Open(context, id)
             : TypedResults.Ok(await ReadCountsAsync(db, id, cancellationToken));

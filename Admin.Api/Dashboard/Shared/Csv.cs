@@ -37,7 +37,6 @@ internal static partial class Csv
     {
         var time = response.HttpContext.UtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
         response.Headers.ContentDisposition = $"attachment; filename=\"{name}-{time}.{format}\"";
-        response.Headers.CacheControl = "no-store";
     }
 
     internal static async Task WriteRowAsync(this CsvWriter writer, IEnumerable<string> cells, CancellationToken cancellationToken)

@@ -16,19 +16,13 @@ internal static class UserEndpoints
     internal static void MapUserBatches(this IEndpointRouteBuilder internals) =>
         internals.MapGet("/users", PickManyAsync).ExcludeFromDescription();
 
-    private static async Task<IResult> PickAsync(HttpResponse response, AdminDbContext db, CancellationToken cancellationToken)
-    {
-        response.Headers.CacheControl = "no-store";
-        return await RandomUsers.PickAsync(db, 1, cancellationToken) is [var id]
+    private static async Task<IResult> PickAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        await RandomUsers.PickAsync(db, 1, cancellationToken) is [var id]
             ? new CompactJsonResult<UserBody>(new UserBody(id))
             : new ApiError(StatusCodes.Status404NotFound, "No users available", Key: "error");
-    }
 
-    private static async Task<IResult> PickManyAsync(HttpContext context, AdminDbContext db, int count = 1)
-    {
-        context.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(new UsersBody(await RandomUsers.PickAsync(db, Math.Clamp(count, 1, MaxBatchSize), context.RequestAborted)));
-    }
+    private static async Task<IResult> PickManyAsync(HttpContext context, AdminDbContext db, int count = 1) =>
+        TypedResults.Ok(new UsersBody(await RandomUsers.PickAsync(db, Math.Clamp(count, 1, MaxBatchSize), context.RequestAborted)));
 
     private sealed record UserBody(int Id);
 

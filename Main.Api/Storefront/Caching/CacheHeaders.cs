@@ -1,6 +1,6 @@
 namespace Main.Api.Storefront.Caching;
 
-/// <summary>Tells browsers and shared caches what they may keep.</summary>
+/// <summary>Allows browsers and shared caches to keep the responses that are the same for all visitors.</summary>
 internal static class CacheHeaders
 {
     /// <summary>A shared cache keeps the response for a second. A browser asks each time, and gets 304 if nothing has changed.</summary>
@@ -19,17 +19,16 @@ internal static class CacheHeaders
 
         var body = await ResponseBuffer.ReadAsync(context, next);
         var response = context.Response;
-        if (isShared && SharedResponseAttribute.CanShare(response))
+        // Some caches serve an expired product until they may store its 404.
+        var isMissing = response.StatusCode == StatusCodes.Status404NotFound;
+        if (isShared && (isMissing || SharedResponseAttribute.CanShare(response)))
         {
             // Other middleware adds its headers when the response starts, which is after the output cache has copied them.
             response.Headers.Vary = policy.IsPage ? "Accept, Accept-Encoding, Accept-Language, Cookie, Origin" : "Accept-Encoding, Origin";
             response.Headers.XContentTypeOptions = "nosniff";
             response.Headers.CacheControl = Shared;
-            response.Headers.ETag = EntityTags.Create(body.Span);
-        }
-        else
-        {
-            response.Headers.CacheControl = "no-store";
+            if (!isMissing)
+                response.Headers.ETag = EntityTags.Create(body.Span);
         }
 
         await ResponseBuffer.SendAsync(response, body);

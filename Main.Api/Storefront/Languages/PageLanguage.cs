@@ -24,13 +24,7 @@ internal sealed class PageLanguage : IAsyncResourceFilter
     {
         CultureInfo.CurrentUICulture = Language.From(context.Request).Culture;
         PageCulture.Current = GetNumberCulture(context.Request);
-        var response = context.Response;
-        // The filter of [ResponseCache] runs later and removes the Vary header.
-        response.OnStarting(() =>
-        {
-            response.AddVary(HeaderNames.AcceptLanguage);
-            return Task.CompletedTask;
-        });
+        context.Response.AddVary(HeaderNames.AcceptLanguage);
     }
 
     public Task OnResourceExecutionAsync(ResourceExecutingContext context, ResourceExecutionDelegate next)

@@ -4,7 +4,7 @@ namespace Main.Api.Storefront.Visitors;
 
 /// <summary>
 /// Decides who adds a visitor's hearts to a page. The cookie <c>hearts</c> means that the page's script has a current copy of them, so the
-/// visitor gets the shared page. Without it, the server renders a page with the hearts. deploy/nginx/shop-cache.conf has the same rule.
+/// visitor gets the shared page. Without it, the server renders a page with the hearts. The files in deploy/nginx have the same rule.
 /// </summary>
 internal static class HeartCookies
 {

@@ -36,7 +36,6 @@ internal static class HeartEndpoints
 
     private static Task<HashSet<int>> ReadAsync(HttpContext context, Hearts hearts)
     {
-        context.Response.Headers.CacheControl = "no-store";
         // Another origin could otherwise load the styles and find out which products they match.
         context.Response.Headers["Cross-Origin-Resource-Policy"] = "same-origin";
         return hearts.FindAllAsync(context);

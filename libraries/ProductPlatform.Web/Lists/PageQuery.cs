@@ -25,7 +25,7 @@ public sealed record PageQuery(int? Limit, int After)
         context.Response.Headers.Link = $"<{CreateNextUrl(context.Request, id(rows[^1]))}>; rel=\"next\"";
         // The link contains the host that the client sent. A shared cache must not return it to other clients.
         if (!context.HasPublicAddress())
-            context.Response.Headers.CacheControl = "private";
+            context.Response.Headers.CacheControl = CacheRules.PrivateRevalidated;
     }
 
     private static string CreateNextUrl(HttpRequest request, int after)

@@ -4,10 +4,15 @@ namespace ProductPlatform.Web.Proxies;
 public static class AbsoluteUrl
 {
     /// <summary>Adds scheme and host to a path of this service. Other addresses don't change.</summary>
-    public static string Create(HttpRequest request, string address) =>
-        request.Host.HasValue && address is ['/', .. var rest] && !rest.StartsWith('/')
-            ? $"{request.Scheme}://{request.Host.ToUriComponent()}{address}"
+    public static string Create(HttpRequest request, string address)
+    {
+        var (scheme, host) = request.HttpContext.FindLinkAddress() is { } configured
+            ? (configured.Scheme, new HostString(configured.Authority))
+            : (request.Scheme, request.Host);
+        return host.HasValue && address is ['/', .. var rest] && !rest.StartsWith('/')
+            ? $"{scheme}://{host.ToUriComponent()}{address}"
             : address;
+    }
 
     /// <summary>Allows caching of a response with absolute URLs for an hour, unless the host comes from the client.</summary>
     public static void SetCacheControl(HttpContext context) =>

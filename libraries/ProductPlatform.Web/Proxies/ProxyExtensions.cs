@@ -31,10 +31,12 @@ public static class ProxyExtensions
         );
     }
 
-    internal static void AddProxies(this IHostApplicationBuilder builder)
+    internal static void AddProxies(this IHostApplicationBuilder builder, bool isShop)
     {
         builder.LimitForwardedHeaders();
         var settings = ProxySettings.Read(builder.Configuration);
+        if (isShop)
+            settings = settings.ForShop(builder.Configuration);
         builder.Services.AddSingleton(settings);
         builder.Services.Configure<ForwardedHeadersOptions>(forwarded =>
         {
@@ -67,7 +69,9 @@ public static class ProxyExtensions
         }
     }
 
-    /// <summary>Whether the host of the request is the configured one and not a value of the client.</summary>
-    public static bool HasPublicAddress(this HttpContext context) =>
-        context.RequestServices.GetRequiredService<ProxySettings>().PublicAddress is not null;
+    /// <summary>Whether absolute URLs have a configured host and not a value of the client.</summary>
+    public static bool HasPublicAddress(this HttpContext context) => context.FindLinkAddress() is not null;
+
+    internal static Uri? FindLinkAddress(this HttpContext context) =>
+        context.RequestServices.GetRequiredService<ProxySettings>().LinkAddress;
 }

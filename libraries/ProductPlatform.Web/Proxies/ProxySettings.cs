@@ -17,6 +17,24 @@ internal sealed record ProxySettings(IReadOnlyList<IPNetwork> Known, int Hops, U
     private const string KnownNetworks = "KnownNetworks";
     private const int MaxHops = 10;
 
+    /// <summary>The scheme and the host of absolute URLs; null for those of the request.</summary>
+    internal Uri? LinkAddress { get; private init; } = PublicAddress;
+
+    /// <summary>Prefers the shop's own address. If both APIs share their settings, <see cref="PublicAddress"/> is that of the dashboard.</summary>
+    internal ProxySettings ForShop(IConfiguration configuration)
+    {
+        // Installations begin with localhost as the shop's address, and keep it behind a proxy until somebody changes it.
+        if (!HttpOrigin.TryParse(configuration["Storefront:Address"] ?? "", out var shop) || shop.IsLoopback)
+            return this;
+
+        // The shop's address alone doesn't change requests. Their scheme is part of the name of a visitor's cookie.
+        return this with
+        {
+            PublicAddress = PublicAddress is null ? null : shop,
+            LinkAddress = shop,
+        };
+    }
+
     internal static bool HasKnown(IConfiguration configuration) => ReadKnown(configuration.GetSection(SectionName)).Any();
 
     /// <exception cref="ConfigurationException">A value is invalid, or a key doesn't exist.</exception>
