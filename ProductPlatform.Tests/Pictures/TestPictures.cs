@@ -20,6 +20,14 @@ internal static class TestPictures
         return photo.JpegsaveBuffer(q: 90);
     }
 
+    /// <summary>A photo with this file size. Like the video of a motion photo, most of it follows the end of the picture.</summary>
+    internal static byte[] JpegOfMegabytes(int megabytes)
+    {
+        var file = new byte[megabytes * 1024 * 1024];
+        TurnedJpeg(200, 100).CopyTo(file, 0);
+        return file;
+    }
+
     /// <summary>A picture with this content, so that each test has its own.</summary>
     internal static byte[] Png(int width, int height, int seed)
     {

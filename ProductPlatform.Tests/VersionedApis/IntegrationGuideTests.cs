@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
-/// <summary>Runs the commands of docs/integration.md in an empty shop.</summary>
+/// <summary>Runs the commands of docs/integration.md in an empty shop, through the nginx of the manual.</summary>
 public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>, IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("integration-");
@@ -19,13 +20,18 @@ public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IC
         Requires.Program("curl");
         Requires.Program("jq");
         var examples = Example.Matches(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "integration.md")));
+        await using var nginx = await FrontServer.StartAsync(FrontServer.BothHosts, apis.Shop.BaseAddress, apis.Admin.BaseAddress);
+        var variables = apis.Variables;
+        variables["ADMIN"] = $"https://{FrontServer.AdminHost}";
+        variables["SHOP"] = $"https://{FrontServer.ShopHost}";
+        variables["CURL_HOME"] = nginx.ConfigureCurl();
 
         Assert.NotEmpty(examples);
         foreach (Match example in examples)
         {
             var result = await Cli.Wrap(Requires.Program("bash"))
                 .WithArguments(["-euo", "pipefail", "-c", example.Groups["commands"].Value])
-                .WithEnvironmentVariables(apis.Variables)
+                .WithEnvironmentVariables(variables)
                 .WithWorkingDirectory(_folder.FullName)
                 .ExecuteBufferedAsync();
             Assert.Equal(example.Groups["output"].Value, result.StandardOutput);
