@@ -133,7 +133,7 @@ public sealed class ProxyTests(AdminApiFixture admin)
             Assert.Single(list.Headers.GetValues("Link")),
             StringComparison.Ordinal
         );
-        Assert.Equal("no-cache", $"{list.Headers.CacheControl}");
+        Assert.True(list.Headers.CacheControl!.NoStore);
     }
 
     [Theory]

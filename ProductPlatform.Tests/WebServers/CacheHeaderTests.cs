@@ -143,7 +143,10 @@ public sealed class AdminCacheHeaderTests(DashboardFixture dashboard) : CacheHea
             await FindNotPrivateAsync(user.Http, dashboard.App.Services, id),
             path => path.StartsWith("/admin", StringComparison.Ordinal)
         );
-        Assert.DoesNotContain(await FindNotPrivateAsync(client, dashboard.App.Services, id), path => !path.StartsWith("/scalar/", StringComparison.Ordinal));
+        Assert.DoesNotContain(
+            await FindNotPrivateAsync(client, dashboard.App.Services, id),
+            path => !path.StartsWith("/scalar/", StringComparison.Ordinal)
+        );
         Assert.Equal((200, PrivateRevalidated), await SendAsync(client, "GET", $"/api/v2/products/{id}"));
     }
 }
