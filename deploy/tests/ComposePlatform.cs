@@ -125,7 +125,7 @@ public sealed class ComposePlatform : IAsyncLifetime
     internal async Task<int> GetLikesAsync(int product) =>
         (await Admin.GetFromJsonAsync<JsonElement>($"/api/products/{product}")).GetProperty("likes").GetInt32();
 
-    private Task<BufferedCommandResult> TryComposeAsync(params string[] arguments) => Docker.TryAsync(_environment, Compose(arguments));
+    internal Task<BufferedCommandResult> TryComposeAsync(params string[] arguments) => Docker.TryAsync(_environment, Compose(arguments));
 
     private string[] Compose(string[] arguments) => ["compose", $"--project-directory={_directory.FullName}", .. arguments];
 

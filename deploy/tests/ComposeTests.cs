@@ -67,7 +67,16 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         using var answer = await platform.LikeAsync(saved);
         answer.EnsureSuccessStatusCode();
         await Eventually.IsTrueAsync(async () => await platform.GetLikesAsync(saved) == 1, "the like is counted");
-        var backup = (await platform.ComposeAsync("run", "--rm", "-T", "backup", "create", "/backups")).Split('\n')[^1];
+        await platform.ComposeAsync("run", "--rm", "-T", "--entrypoint=sh", "backup", "-c", "echo photo >/pictures/saved.webp");
+        var created = await platform.TryComposeAsync("run", "--rm", "-T", "--env=KEEP_DAYS=30", "backup", "create", "/backups");
+        Assert.True(created.ExitCode == 0, created.StandardError);
+        Assert.DoesNotMatch("(?i)error|not found", created.StandardError);
+        var backup = created.StandardOutput.Trim().Split('\n')[^1];
+        Assert.EndsWith(
+            "is complete.",
+            await platform.ComposeAsync("run", "--rm", "-T", "backup", "check", backup),
+            StringComparison.Ordinal
+        );
         var later = await platform.CreateProductAsync("Later");
 
         await platform.ComposeAsync("down", "--volumes", "--timeout=30");
@@ -84,6 +93,7 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         Assert.Equal(1, await platform.GetLikesAsync(saved));
         await Eventually.IsTrueAsync(() => platform.IsInShopAsync(saved), "the product is in the shop again");
         Assert.False(await platform.IsInShopAsync(later));
+        Assert.Equal("photo", await platform.ComposeAsync("run", "--rm", "-T", "--entrypoint=cat", "backup", "/pictures/saved.webp"));
         var again = await Assert.ThrowsAsync<InvalidOperationException>(() =>
             platform.ComposeAsync("run", "--rm", "-T", "backup", "restore", backup)
         );
