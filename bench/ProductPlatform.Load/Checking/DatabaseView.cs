@@ -36,8 +36,10 @@ internal sealed class DatabaseView(Scenario scenario)
     /// <summary>Makes the server read-only for accounts other than administrators, as after a failover, or writable again.</summary>
     /// <returns>False if a running statement prevented it or the server doesn't respond.</returns>
     internal async Task<bool> SetReadOnlyAsync(bool readOnly) =>
-        await ReadAsync($"SET SESSION lock_wait_timeout = 5; SET GLOBAL read_only = {(readOnly ? 1 : 0)}; SELECT @@GLOBAL.read_only", "")
-        == (readOnly ? "1" : "0");
+        await ReadAsync(
+            $"SET SESSION lock_wait_timeout = 5; SET GLOBAL read_only = {(readOnly ? 1 : 0)}; SELECT CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF')",
+            ""
+        ) == (readOnly ? "1" : "0");
 
     /// <summary>
     /// Returns the number of bytes that each account has written to the binary log since the server started; empty if the server doesn't

@@ -99,8 +99,9 @@ internal sealed class ForeignProducer(Scenario scenario, Faults faults, ChaosOpt
     private async Task<bool> SetTitleAsync(int product, string title)
     {
         await using var db = scenario.OpenAdmin();
-        return await db.Database.ExecuteSqlAsync($"UPDATE product SET title = {title} WHERE id = {product} AND NOT @@GLOBAL.read_only")
-            == 1;
+        return await db.Database.ExecuteSqlAsync(
+                $"UPDATE product SET title = {title} WHERE id = {product} AND CAST(@@GLOBAL.read_only AS CHAR) IN ('0', 'OFF')"
+            ) == 1;
     }
 
     /// <summary>Publishes a like once. Without an ID, a repeated message would be another like.</summary>

@@ -20,9 +20,15 @@ internal static class DatabaseSession
     /// <summary>Whether the server is a replica, or has left its cluster. Amazon Aurora sets only the second variable.</summary>
     internal static async Task<bool> IsReadOnlyAsync(this MySqlConnection connection, CancellationToken cancellationToken)
     {
-        await using var command = new MySqlCommand("SELECT @@global.read_only OR @@global.innodb_read_only", connection);
+        await using var command = new MySqlCommand(
+            $"SELECT {IsOn("@@global.read_only")} OR {IsOn("@@global.innodb_read_only")}",
+            connection
+        );
         return Convert.ToBoolean(await command.ExecuteScalarAsync(cancellationToken), CultureInfo.InvariantCulture);
     }
+
+    /// <summary>Returns the SQL condition for a switch. In MariaDB 12, read_only is text, such as ON, which counts as false in SQL.</summary>
+    internal static string IsOn(string variable) => $"CAST({variable} AS CHAR) NOT IN ('0', 'OFF')";
 
     /// <summary>
     /// Sets the timeouts, in whole seconds. The server closes an idle connection and releases its locks. By default, the locks of a process
