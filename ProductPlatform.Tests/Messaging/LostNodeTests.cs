@@ -4,9 +4,13 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Hosting;
+using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
+using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 using RabbitMQ.Client;
@@ -94,6 +98,83 @@ public sealed class LostNodeTests : IAsyncLifetime
             await WaitForHealthAsync(host, report => report.Status == HealthStatus.Healthy);
     }
 
+    [Fact]
+    public async Task A_worker_waits_as_long_as_the_broker_keeps_the_messages_of_a_lost_consumer()
+    {
+        await AbandonAsync("main", "main.consumer");
+        var connector = BrokerConnector.Create(_scenario.Broker, NoSettings);
+        await using var connection = await connector.ConnectAsync("successor", CancellationToken.None);
+        var session = new BrokerSession(
+            connection,
+            () => false,
+            _ => Task.FromResult(connection),
+            CancellationToken.None,
+            CancellationToken.None
+        );
+        var time = new FakeTimeProvider();
+        var holdTime = TimeSpan.FromHours(1);
+
+        var waiting = SingleConsumer.WaitAsync(session, connector, "main", holdTime, time, NullLogger.Instance);
+        await Eventually.IsTrueAsync(
+            () =>
+            {
+                time.Advance(TimeSpan.FromMinutes(1));
+                return Task.FromResult(waiting.IsCompleted);
+            },
+            "the worker starts to consume"
+        );
+
+        await waiting;
+        Assert.True(time.GetUtcNow() - time.Start >= holdTime);
+    }
+
+    [Theory]
+    [InlineData("3.10.8", 0)]
+    [InlineData("4.2.5", 0)]
+    [InlineData("4.3.0", 61)]
+    [InlineData("5.0.0", 61)]
+    public void By_default_a_worker_waits_longer_than_the_default_timeout_of_brokers_that_have_one(string broker, int seconds) =>
+        Assert.Equal(TimeSpan.FromSeconds(seconds), SingleConsumer.GetHoldTime(new MessagingOptions(), Version.Parse(broker)));
+
+    [Fact]
+    public async Task Listing_and_counting_wait_until_the_queue_has_a_leader_again()
+    {
+        await _channel.SendAsync("admin.dead", "product_liked", "1", "letter");
+        var connector = BrokerConnector.Create(_scenario.Broker, NoSettings);
+        var (listingTime, countingTime) = (new ObservedTime(), new ObservedTime());
+        await ControlQueueAsync("admin.dead", "stop_server");
+
+        var opening = DeadLetterSession.OpenAsync(connector, "admin", listingTime, CancellationToken.None);
+        var counting = new QueueDepth(connector, countingTime).CountWaitingAsync("admin.dead", CancellationToken.None);
+        await Task.WhenAny(opening, listingTime.HasWaited);
+        await Task.WhenAny(counting, countingTime.HasWaited);
+        await ControlQueueAsync("admin.dead", "restart_server");
+
+        await using (var session = await opening.WaitAsync(Eventually.Timeout))
+        {
+            Assert.Equal(1, session.Total);
+            // The session has kept its lock, although the broker has closed the connection that counted.
+            await using var other = await _scenario.OpenChannelAsync();
+            var refusal = await Assert.ThrowsAsync<OperationInterruptedException>(() => other.QueueDeclarePassiveAsync("admin.dead.lock"));
+            Assert.Equal(Constants.ResourceLocked, refusal.ShutdownReason!.ReplyCode);
+        }
+
+        Assert.Equal(1, await counting.WaitAsync(Eventually.Timeout));
+    }
+
+    /// <summary>Stops or restarts the process of a quorum queue. Without it, the queue has no leader, as during an election.</summary>
+    private Task<string> ControlQueueAsync(string queue, string function)
+    {
+        var virtualHost = new Uri(_scenario.Broker).AbsolutePath[1..];
+        return _scenario.Servers.RabbitMqCtlAsync(
+            "eval",
+            $$"""
+            {ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"{{virtualHost}}">>, queue, <<"{{queue}}">>)),
+            ok = ra:{{function}}(quorum_queues, amqqueue:get_pid(Q)).
+            """
+        );
+    }
+
     private static Task<HealthReport> WaitForHealthAsync(IHost host, Predicate<HealthReport> expected) =>
         Eventually.GetAsync(() => host.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(), expected);
 
@@ -105,5 +186,23 @@ public sealed class LostNodeTests : IAsyncLifetime
         await _channel.BasicQosAsync(0, prefetchCount: 1, global: false);
         await _channel.BasicConsumeAsync(queue, autoAck: false, new AsyncEventingBasicConsumer(_channel));
         await _channel.SendAsync(queue, "occupies the consumer", "");
+    }
+
+    /// <summary>
+    /// Reports when the code waits. The clock stands still, so that no time limit ends the attempts on a busy machine.
+    /// </summary>
+    private sealed class ObservedTime : TimeProvider
+    {
+        private readonly TaskCompletionSource _waited = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        internal Task HasWaited => _waited.Task;
+
+        public override long GetTimestamp() => 0;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            _waited.TrySetResult();
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
     }
 }

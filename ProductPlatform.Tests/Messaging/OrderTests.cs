@@ -107,6 +107,7 @@ public sealed class OrderTests : IAsyncLifetime, IDisposable
             session,
             BrokerConnector.Create(_scenario.Broker, new ConfigurationBuilder().Build()),
             "main",
+            holdTime: TimeSpan.Zero,
             time,
             NullLogger.Instance
         );

@@ -67,6 +67,13 @@ public sealed class MessagingOptions : IValidatableObject
     [Range(typeof(TimeSpan), "00:00:01", "00:05:00")]
     public TimeSpan ConsumerSilence { get; set; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>
+    /// The broker's <c>consumer_disconnected_timeout</c>: how long RabbitMQ 4.3 and later keep the unacknowledged messages of a lost node.
+    /// The next consumer of product events waits for them. The default is that of the broker.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
+    public TimeSpan ConsumerDisconnectedTimeout { get; set; } = TimeSpan.FromSeconds(60);
+
     /// <summary>The maximum number of outbox rows that are published in one batch.</summary>
     [Range(1, 5000)]
     public int RelayBatchSize { get; set; } = 500;

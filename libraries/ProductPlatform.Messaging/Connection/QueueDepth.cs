@@ -16,6 +16,9 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>The broker logs an error for each attempt during an election.</summary>
+    private static readonly TimeSpan ElectionPoll = TimeSpan.FromMilliseconds(500);
+
     /// <summary>
     /// Counts the messages that wait for a consumer, without those that were delivered and not yet acknowledged. If an operator is reading
     /// dead letters, it waits until they are returned.
@@ -23,23 +26,40 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
     /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
     public Task<long> CountWaitingAsync(string queue, CancellationToken cancellationToken) => CountWaitingAsync([queue], cancellationToken);
 
-    /// <summary>Counts the waiting messages of several queues together.</summary>
+    /// <summary>
+    /// Counts the waiting messages of several queues together, and waits for a queue that elects a leader. The broker closes the whole
+    /// connection that tries to get a message from such a queue, so no other work may share this connection.
+    /// </summary>
     /// <exception cref="BrokerUnavailableException">The number cannot be determined.</exception>
     public async Task<long> CountWaitingAsync(IReadOnlyList<string> queues, CancellationToken cancellationToken)
     {
-        var connection = await connector.ConnectForOperatorAsync("queue depth", cancellationToken);
-        await using var closing = connection.CloseOnDispose();
-        var count = 0L;
-        foreach (var queue in queues)
-            count += await CountAsync(connection, queue, cancellationToken);
-        return count;
+        var started = time.GetTimestamp();
+        while (true)
+        {
+            var connection = await connector.ConnectForOperatorAsync("queue depth", cancellationToken);
+            await using var closing = connection.CloseOnDispose();
+            try
+            {
+                var count = 0L;
+                foreach (var queue in queues)
+                    count += await CountAsync(connection, queue, cancellationToken);
+                return count;
+            }
+            catch (BrokerUnavailableException)
+                when (connection.CloseReason is { Initiator: ShutdownInitiator.Peer, ReplyCode: Constants.InternalError }
+                    && time.GetElapsedTime(started) <= ReturnTimeout
+                )
+            {
+                await Task.Delay(ElectionPoll, time, cancellationToken);
+            }
+        }
     }
 
     /// <summary>
     /// Repeats the query until the count is certain. A dead-letter queue must also have no consumer: the broker returns the messages of a
     /// consumer when it removes the consumer, which can be long after the consumer closed its channel.
     /// </summary>
-    internal async Task<long> CountAsync(IConnection connection, string queue, CancellationToken cancellationToken)
+    private async Task<long> CountAsync(IConnection connection, string queue, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
         var wasBrokerQuick = false;

@@ -11,6 +11,9 @@ internal sealed class QueueLock(BrokerConnector connector, string queue)
     /// <summary>The broker tries to reach a silent node for 7 s (Erlang's net_setuptime) before it rejects a message.</summary>
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whether the lock was acquired under another name, because a holder's node is down.</summary>
+    internal bool FollowsLostHolder { get; private set; }
+
     /// <summary>Acquires the lock until the connection closes.</summary>
     /// <returns>False if a connection to a running node holds it.</returns>
     internal async Task<bool> TryAcquireAsync(IConnection connection, CancellationToken cancellationToken)
@@ -19,7 +22,10 @@ internal sealed class QueueLock(BrokerConnector connector, string queue)
         foreach (var name in Topology.LockNames(queue))
         {
             if (await TryDeclareAsync(connection, name, cancellationToken))
+            {
+                FollowsLostHolder = abandoned is not null;
                 return true;
+            }
 
             abandoned ??= await FindAbandonedAsync(cancellationToken);
             if (!abandoned.Contains(name))

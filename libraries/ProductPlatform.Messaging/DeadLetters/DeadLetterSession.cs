@@ -47,14 +47,17 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         {
             await AcquireLockAsync(connector, connection, queue, time, cancellationToken);
             var depth = new QueueDepth(connector, time);
-            var total = await depth.CountAsync(connection, Topology.DeadQueue(queue), cancellationToken);
+            var total = await depth.CountWaitingAsync(Topology.DeadQueue(queue), cancellationToken);
             var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
             var channel = await connection.CreateChannelAsync(confirms, cancellationToken);
             return new DeadLetterSession(queue, (int)total, connection, channel, depth);
         }
-        catch
+        catch (Exception exception)
         {
             await connection.CloseWithTimeoutAsync();
+            if (exception is OperationInterruptedException)
+                throw CreateInterruption(queue, BrokerFailure.GetReason(exception), exception);
+
             throw;
         }
     }
@@ -149,7 +152,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
             if (channel.IsOpen)
             {
                 await channel.CloseAsync();
-                await depth.CountAsync(connection, Topology.DeadQueue(queue), CancellationToken.None);
+                await depth.CountWaitingAsync(Topology.DeadQueue(queue), CancellationToken.None);
             }
         }
         catch (Exception exception) when (exception is BrokerUnavailableException or OperationInterruptedException or TimeoutException)
@@ -179,17 +182,24 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         };
         consumer.ShutdownAsync += (_, shutdown) =>
         {
-            arrived.Writer.TryComplete(
-                new BrokerUnavailableException(
-                    $"The broker closed the channel for the dead letters of '{queue}' ({shutdown.ReplyText}). Try again."
-                )
-            );
+            arrived.Writer.TryComplete(CreateInterruption(queue, shutdown.ReplyText));
             return Task.CompletedTask;
         };
-        await channel.BasicQosAsync(0, count, global: false, cancellationToken);
-        await channel.BasicConsumeAsync(Topology.DeadQueue(queue), autoAck: false, consumer, cancellationToken);
+        try
+        {
+            await channel.BasicQosAsync(0, count, global: false, cancellationToken);
+            await channel.BasicConsumeAsync(Topology.DeadQueue(queue), autoAck: false, consumer, cancellationToken);
+        }
+        catch (OperationInterruptedException exception)
+        {
+            throw CreateInterruption(queue, BrokerFailure.GetReason(exception), exception);
+        }
+
         return arrived.Reader;
     }
+
+    private static BrokerUnavailableException CreateInterruption(string queue, string reason, Exception? cause = null) =>
+        new($"The broker closed the channel for the dead letters of '{queue}' ({reason}). Try again.", cause);
 
     /// <summary>Reads a delivery in the client's callback, which must not block: the client buffers all other messages meanwhile.</summary>
     private TakenDeadLetter Read(BasicDeliverEventArgs delivered, Predicate<DeadLetter> needsMessage)

@@ -32,7 +32,7 @@ internal sealed class BatchConsumer<TContext, TEvent>(
         try
         {
             await lease.Acquired.WaitAsync(session.Stopping).WaitAsync(session.Lost);
-            await SingleConsumer.WaitAsync(leased, connector, queue, time, logger);
+            await SingleConsumer.WaitAsync(leased, connector, queue, GetHoldTime(session), time, logger);
             await ConsumeAsync(leased);
         }
         catch (OperationCanceledException) when (lease.Lost.IsCancellationRequested)
@@ -40,6 +40,9 @@ internal sealed class BatchConsumer<TContext, TEvent>(
             throw new IOException($"Another process has taken over the queue '{queue}'.");
         }
     }
+
+    private TimeSpan GetHoldTime(BrokerSession session) =>
+        SingleConsumer.GetHoldTime(options.Value, QueueArguments.GetBrokerVersion(session.Connection.ServerProperties));
 
     private async Task ConsumeAsync(BrokerSession session)
     {
