@@ -2,9 +2,9 @@ using System.Diagnostics;
 using Admin.Data;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Load.Checking;
@@ -29,6 +29,8 @@ internal sealed record Verdict(
     ForeignLikes Foreign
 )
 {
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Whether likes were stored, nothing is lost or duplicated, and all times are within their limits.</summary>
     internal bool Succeeded => Stored > 0 && IsComplete && Foreign.IsComplete && IsInTime;
 
@@ -71,9 +73,22 @@ internal sealed record Verdict(
         var acknowledged = false;
         while (true)
         {
-            var pending = await PendingAsync(scenario, tamperer.Poison);
-            var elapsed = Stopwatch.GetElapsedTime(started);
-            var verdict = await CompareAsync(scenario, load, tamperer, foreign, pending);
+            TimeSpan elapsed;
+            Verdict verdict;
+            try
+            {
+                var pending = await Backlog.CountAsync(scenario, tamperer.Poison);
+                elapsed = Stopwatch.GetElapsedTime(started);
+                verdict = await CompareAsync(scenario, load, tamperer, foreign, pending);
+            }
+            catch (Exception exception)
+                when (DatabaseFailure.IsDatabaseError(exception) && Stopwatch.GetElapsedTime(started) <= options.GiveUpAfter)
+            {
+                // The database can still be recovering from the last fault.
+                await Task.Delay(Pause);
+                continue;
+            }
+
             converged = verdict.IsComplete ? converged ?? elapsed : null;
             if (acknowledged || elapsed > options.GiveUpAfter)
             {
@@ -89,30 +104,9 @@ internal sealed record Verdict(
             acknowledged =
                 verdict.IsComplete
                 && verdict.Foreign.Lost == 0
-                && await IsAcknowledgedAsync(scenario, control ?? scenario.Servers.RabbitMqCtlAsync);
-            await Task.Delay(99);
+                && await Backlog.IsAcknowledgedAsync(scenario, control ?? scenario.Servers.RabbitMqCtlAsync);
+            await Task.Delay(Pause);
         }
-    }
-
-    private static async Task<bool> IsAcknowledgedAsync(Scenario scenario, Func<string[], Task<string>> control) =>
-        (await control(["list_queues", "-p", new Uri(scenario.Broker).AbsolutePath[1..], "--no-table-headers", "messages"]))
-            .Split('\n')
-            .All(count => count.Trim() is "" or "0");
-
-    /// <summary>Returns the number of messages in each outbox and queue, and collects the dead letters.</summary>
-    private static async Task<IReadOnlyDictionary<string, int>> PendingAsync(Scenario scenario, Poison poison)
-    {
-        Dictionary<string, int> pending = new()
-        {
-            ["waiting in Admin's outbox"] = await Scenario.OutboxDepthAsync(scenario.OpenAdmin()),
-            ["waiting in Main's outbox"] = await Scenario.OutboxDepthAsync(scenario.OpenMain()),
-        };
-        await using var channel = await scenario.OpenChannelAsync();
-        foreach (var queue in Poison.Queues.Append(Topology.UnlikeQueue))
-            pending[$"waiting in the queue {queue}"] = (int)await channel.CountAsync(queue);
-        await poison.CollectAsync(channel);
-
-        return pending.Where(place => place.Value > 0).ToDictionary();
     }
 
     private static async Task<Verdict> CompareAsync(

@@ -7,9 +7,12 @@ using RabbitMQ.Client.Exceptions;
 
 namespace ProductPlatform.Load.Cluster;
 
-/// <summary>Three RabbitMQ nodes on loopback, with their own port mapper and the default timeouts.</summary>
+/// <summary>Three RabbitMQ nodes on loopback, with their own port mapper. Except for one, the timeouts are the defaults.</summary>
 internal sealed class BrokerCluster : IAsyncDisposable
 {
+    /// <summary>The value in deploy/kubernetes/base/messaging.yaml.</summary>
+    internal static readonly TimeSpan ConsumerDisconnectedTimeout = TimeSpan.FromSeconds(3);
+
     /// <summary>Idle schedulers don't spin, because all nodes share the processors.</summary>
     private const string ErlangArguments = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none";
 
@@ -35,7 +38,9 @@ internal sealed class BrokerCluster : IAsyncDisposable
             ["RABBITMQ_CONF_ENV_FILE"] = "/dev/null",
             ["RABBITMQ_ENABLED_PLUGINS_FILE"] = Path.Combine(folder, "plugins"),
             ["RABBITMQ_CTL_ERL_ARGS"] = ErlangArguments,
-            ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = ErlangArguments,
+            // In the configuration file, this setting would keep versions before 4.3 from starting.
+            ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] =
+                $"{ErlangArguments} -rabbit consumer_disconnected_timeout {(int)ConsumerDisconnectedTimeout.TotalMilliseconds}",
         };
         File.WriteAllText(Path.Combine(folder, "plugins"), "[].");
         Nodes = [.. Names.Select(CreateNode)];
@@ -48,6 +53,9 @@ internal sealed class BrokerCluster : IAsyncDisposable
     internal string Address => GetAddress(string.Join(',', Nodes.Select(node => node.Host)));
 
     internal string GetAddress(string hosts) => $"amqp://platform:{_password}@{hosts}/platform";
+
+    /// <summary>Returns the URL of one running node.</summary>
+    internal string GetRunningAddress(ClusterNode? except = null) => GetAddress(Nodes.First(node => node.IsRunning && node != except).Host);
 
     internal async Task StartAsync()
     {

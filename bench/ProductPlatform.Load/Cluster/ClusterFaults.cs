@@ -18,6 +18,9 @@ internal sealed class ClusterFaults(MySqlGroup group, BrokerCluster brokers, Rec
     /// <summary>For times that the timeouts of the servers determine.</summary>
     private static readonly TimeSpan NoGoal = TimeSpan.MaxValue;
 
+    /// <summary>The number of killed broker nodes after which an event replaced a later one.</summary>
+    internal int OutOfOrder { get; private set; }
+
     /// <summary>Runs the two kills, and then rounds of all faults in random order until the time is over.</summary>
     internal async Task RunAsync(CancellationToken stopping)
     {
@@ -43,8 +46,19 @@ internal sealed class ClusterFaults(MySqlGroup group, BrokerCluster brokers, Rec
         await probe.WaitForHealthAsync("healthy");
     }
 
-    private Task KillBrokerAsync() =>
-        BreakBrokerAsync("broker node killed", node => node.KillAsync(), node => node.StartAsync(), EventGoal);
+    private async Task KillBrokerAsync()
+    {
+        var node = await brokers.FindConsumerAsync(Topology.MainQueue);
+        await using var holder = await HoldDeadLettersAsync(node);
+        await using var scenario = group.CreateScenario(await group.WaitForPrimaryAsync(), brokers.GetRunningAddress(except: node));
+        var order = new OrderProbe(scenario);
+
+        await order.HoldEventDuringAsync(node.KillAsync);
+        await Task.WhenAll(order.SendLaterEventAsync(), WaitForBrokersAsync("broker node killed", EventGoal));
+        if (!await order.IsInOrderAsync())
+            OutOfOrder++;
+        await node.StartAsync();
+    }
 
     private Task RestartBrokerAsync() =>
         BreakBrokerAsync("broker node stopped", node => node.StopAsync(), node => node.StartAsync(), EventGoal);
@@ -60,19 +74,30 @@ internal sealed class ClusterFaults(MySqlGroup group, BrokerCluster brokers, Rec
     private async Task BreakBrokerAsync(string fault, Func<ClusterNode, Task> inject, Func<ClusterNode, Task> repair, TimeSpan goal)
     {
         var node = await brokers.FindConsumerAsync(Topology.MainQueue);
+        await using var holder = await HoldDeadLettersAsync(node);
+        await inject(node);
+        await WaitForBrokersAsync(fault, goal);
+        await repair(node);
+    }
+
+    private async Task<IConnection> HoldDeadLettersAsync(ClusterNode node)
+    {
         var factory = new ConnectionFactory { Uri = new Uri(brokers.GetAddress(node.Host)), AutomaticRecoveryEnabled = false };
-        await using var holder = await factory.CreateConnectionAsync();
+        var holder = await factory.CreateConnectionAsync();
         var channel = await holder.CreateChannelAsync();
         await channel.QueueDeclareAsync("main.dead.lock", durable: false, exclusive: true, autoDelete: false);
         await channel.BasicConsumeAsync("main.dead", autoAck: false, new AsyncEventingBasicConsumer(channel));
+        return holder;
+    }
 
-        await inject(node);
+    /// <summary>Measures the time until events flow again, and then lists the dead letters.</summary>
+    private async Task WaitForBrokersAsync(string fault, TimeSpan goal)
+    {
         log.Count(fault);
         await MeasureAsync($"{fault}: until events flow", probe.WaitForEventsAsync, goal);
         await DeadLetterStore
             .Create(brokers.Address, new ConfigurationBuilder().Build())
             .ListAsync(Topology.MainQueue, 0, 1, CancellationToken.None);
-        await repair(node);
     }
 
     private async Task BreakPrimaryAsync(string fault, Func<ClusterNode, Task> inject, Func<ClusterNode, Task> repair)

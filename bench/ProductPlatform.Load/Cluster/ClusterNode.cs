@@ -57,6 +57,9 @@ internal sealed class ClusterNode(string path, int port, Command command, Func<T
         return Task.CompletedTask;
     }
 
+    /// <summary>Resumes the node if it is frozen, and starts it if it has ended.</summary>
+    internal Task RepairAsync() => _process is { HasExited: false } ? ResumeAsync() : StartAsync();
+
     public async ValueTask DisposeAsync() => await KillAsync();
 
     private async Task EndAsync(ProcessSignal signal)

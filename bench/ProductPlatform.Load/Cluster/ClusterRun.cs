@@ -61,8 +61,13 @@ internal static class ClusterRun
         await ReleaseBuild.Current.MigrateAsync(migration, cancellationToken);
         await ChaosRun.AddUsersAsync(before);
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
-        var fleetOptions = FleetOptions.ForChaos(options.Replicas) with
+        var defaults = FleetOptions.ForChaos(options.Replicas);
+        var fleetOptions = defaults with
         {
+            Environment = new Dictionary<string, string>(defaults.Environment)
+            {
+                ["Messaging__ConsumerDisconnectedTimeout"] = $"{BrokerCluster.ConsumerDisconnectedTimeout}",
+            },
             Route = (_, database) => WithAllHosts(database),
             Broker = brokers.Address,
         };
@@ -71,6 +76,8 @@ internal static class ClusterRun
         using var load = new RequestLoad(fleet, options);
         var log = new FaultLog(options);
         var report = new Report().Line("seed", options.Seed);
+        using var probe = new RecoveryProbe(fleet);
+        var faults = new ClusterFaults(group, brokers, probe, log, options);
         var hasRecovered = await InjectUnderLoadAsync();
 
         options.OnProgress?.Invoke("Checking the data");
@@ -84,8 +91,12 @@ internal static class ClusterRun
         var unclear = load
             .Responses.Where(answer => answer.Key.Split(": ")[1] is "500" or "timeout" or "connection lost")
             .Sum(answer => answer.Value);
-        report.Line("requests without a definite answer", unclear);
-        var good = hasRecovered && verdict.Succeeded && log.IsInTime && unclear == 0;
+        report
+            .Line("requests without a definite answer", unclear)
+            .Line("events without a version applied out of order", faults.OutOfOrder)
+            .Line("the platform recovered from every fault", hasRecovered ? "yes" : "no")
+            .Line("all recoveries met their goals", log.IsInTime ? "yes" : "no");
+        var good = hasRecovered && verdict.Succeeded && log.IsInTime && unclear == 0 && faults.OutOfOrder == 0;
         if (!good)
             fleet.KeepLogs(report);
         return (good, report.ToString());
@@ -105,14 +116,14 @@ internal static class ClusterRun
                 await load.FirstLikeAccepted.WaitAsync(ClusterNode.StartTimeout, cancellationToken);
                 using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
                 stopping.CancelAfter(options.Duration);
-                using var probe = new RecoveryProbe(fleet);
-                await new ClusterFaults(group, brokers, probe, log, options).RunAsync(stopping.Token);
+                await faults.RunAsync(stopping.Token);
                 return true;
             }
             catch (Exception exception)
             {
                 // Catch everything: the report and the logs show why the platform didn't recover.
                 options.OnProgress?.Invoke($"The faults ended early: {exception}");
+                await RepairAsync(group, brokers, options);
                 return false;
             }
             finally
@@ -124,14 +135,21 @@ internal static class ClusterRun
     }
 
     /// <summary>Connects this program to the current primary and to a running broker node.</summary>
-    private static async Task<Scenario> ConnectAsync(MySqlGroup group, BrokerCluster brokers)
+    private static async Task<Scenario> ConnectAsync(MySqlGroup group, BrokerCluster brokers) =>
+        group.CreateScenario(await group.WaitForPrimaryAsync(), brokers.GetRunningAddress());
+
+    /// <summary>Brings back the nodes of a fault that has ended early, so that the data can become consistent.</summary>
+    private static async Task RepairAsync(MySqlGroup group, BrokerCluster brokers, ChaosOptions options)
     {
-        var primary = await group.WaitForPrimaryAsync();
-        return new Scenario
+        try
         {
-            AdminDatabase = group.GetConnectionString(primary.Port, "admindb"),
-            MainDatabase = group.GetConnectionString(primary.Port, "maindb"),
-            Broker = brokers.GetAddress(brokers.Nodes.First(node => node.IsRunning).Host),
-        };
+            await Task.WhenAll(group.Nodes.Concat(brokers.Nodes).Where(node => !node.IsRunning).Select(node => node.RepairAsync()));
+            await group.RejoinAsync();
+        }
+        catch (Exception exception)
+        {
+            // Catch everything: the other nodes can still have all data.
+            options.OnProgress?.Invoke($"A node could not be repaired: {exception.Message}");
+        }
     }
 }

@@ -53,6 +53,15 @@ internal sealed class MySqlGroup : IAsyncDisposable
     internal string GetConnectionString(int port, string database = "") =>
         $"Server=127.0.0.1;Port={port};User ID=root;Password={_password};Database={database}";
 
+    /// <summary>Creates a scenario with the databases on one server.</summary>
+    internal Scenario CreateScenario(ClusterNode node, string broker) =>
+        new()
+        {
+            AdminDatabase = GetConnectionString(node.Port, "admindb"),
+            MainDatabase = GetConnectionString(node.Port, "maindb"),
+            Broker = broker,
+        };
+
     /// <summary>Waits until a running server accepts writes.</summary>
     internal async Task<ClusterNode> WaitForPrimaryAsync()
     {
@@ -132,6 +141,7 @@ internal sealed class MySqlGroup : IAsyncDisposable
             "--socket=mysql.sock",
             $"--pid-file={path}.pid",
             "--mysqlx=OFF",
+            "--secure-file-priv=NULL",
             $"--server-id={port}",
             "--report-host=127.0.0.1",
             "--gtid-mode=ON",

@@ -1,0 +1,51 @@
+using CliWrap.Exceptions;
+using ProductPlatform.Load.Injection;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Testing;
+using RabbitMQ.Client.Exceptions;
+
+namespace ProductPlatform.Load.Checking;
+
+/// <summary>Finds the messages that are still in transit. A broker that doesn't answer counts as a backlog and doesn't end the check.</summary>
+internal static class Backlog
+{
+    /// <summary>Returns the number of messages in each outbox and queue that has any, and collects the dead letters.</summary>
+    internal static async Task<IReadOnlyDictionary<string, int>> CountAsync(Scenario scenario, Poison poison)
+    {
+        Dictionary<string, int> pending = new()
+        {
+            ["waiting in Admin's outbox"] = await Scenario.OutboxDepthAsync(scenario.OpenAdmin()),
+            ["waiting in Main's outbox"] = await Scenario.OutboxDepthAsync(scenario.OpenMain()),
+        };
+        try
+        {
+            await using var channel = await scenario.OpenChannelAsync();
+            foreach (var queue in Poison.Queues.Append(Topology.UnlikeQueue))
+                pending[$"waiting in the queue {queue}"] = (int)await channel.CountAsync(queue);
+            await poison.CollectAsync(channel);
+        }
+        catch (Exception exception)
+            when (exception is RabbitMQClientException or IOException or TimeoutException or OperationCanceledException)
+        {
+            // For example, the broker closes the connection that gets a message from a queue without a leader.
+            pending[$"the queues can't be read ({exception.Message})"] = 1;
+        }
+
+        return pending.Where(place => place.Value > 0).ToDictionary();
+    }
+
+    /// <summary>Whether no queue has a message, including unacknowledged ones.</summary>
+    /// <param name="control">Runs <c>rabbitmqctl</c>.</param>
+    internal static async Task<bool> IsAcknowledgedAsync(Scenario scenario, Func<string[], Task<string>> control)
+    {
+        try
+        {
+            var counts = await control(["list_queues", "-p", new Uri(scenario.Broker).AbsolutePath[1..], "--no-table-headers", "messages"]);
+            return counts.Split('\n').All(count => count.Trim() is "" or "0");
+        }
+        catch (CommandExecutionException)
+        {
+            return false;
+        }
+    }
+}
