@@ -53,6 +53,15 @@ internal sealed class TestAuthority : IDisposable
         return (Write($"{file}.pem", certificate.ExportCertificatePem()), Write($"{file}.key", key.ExportPkcs8PrivateKeyPem()));
     }
 
+    /// <summary>Issues a certificate for a TLS server in this process.</summary>
+    internal X509Certificate2 IssueForServer(string file, string name)
+    {
+        var (certificate, key) = Issue(file, name);
+        // On Windows, a TLS server can't use the ephemeral key that a PEM file gives.
+        using var pem = X509Certificate2.CreateFromPemFile(certificate, key);
+        return X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
+    }
+
     public void Dispose() => _certificate.Dispose();
 
     private string Write(string name, string text)

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -82,9 +81,8 @@ public sealed partial class MailTests(DashboardFixture dashboard)
     {
         var directory = Directory.CreateTempSubdirectory("productplatform-");
         using var authority = new TestAuthority(directory.FullName, "mail-ca");
-        var (certificate, key) = authority.Issue("mail", "127.0.0.1");
-        using var pem = X509Certificate2.CreateFromPemFile(certificate, key);
-        await using var server = new MailServer(pem);
+        using var certificate = authority.IssueForServer("mail", "127.0.0.1");
+        await using var server = new MailServer(certificate);
         foreach (var file in new[] { authority.File, "" })
         {
             await using var app = dashboard.Start([.. server.Settings, ("Smtp:Tls", "true"), ("Smtp:CaFile", file)]);
@@ -168,9 +166,8 @@ public sealed partial class MailTests(DashboardFixture dashboard)
     {
         var directory = Directory.CreateTempSubdirectory("productplatform-");
         using var authority = new TestAuthority(directory.FullName, "mail-ca");
-        var (certificate, key) = authority.Issue("mail", "127.0.0.1");
-        using var pem = X509Certificate2.CreateFromPemFile(certificate, key);
-        await using var server = new MailServer(pem, isImplicitTls: true);
+        using var certificate = authority.IssueForServer("mail", "127.0.0.1");
+        await using var server = new MailServer(certificate, isImplicitTls: true);
         await using var app = dashboard.Start([
             .. server.Settings,
             ("Smtp:Tls", "true"),
