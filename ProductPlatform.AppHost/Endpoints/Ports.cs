@@ -53,8 +53,9 @@ internal sealed class Ports
             return Reserve(defaultPort);
 
         var free = LoopbackPort.Find();
+        var reason = IsForbidden(defaultPort) ? "not allowed by the system" : "in use";
         await Console.Out.WriteLineAsync(
-            $"Port {defaultPort} is in use, so {service} listens on port {free}. Set {key} to choose another port."
+            $"Port {defaultPort} is {reason}, so {service} listens on port {free}. Set {key} to choose another port."
         );
         return Reserve(free);
     }
@@ -69,7 +70,9 @@ internal sealed class Ports
         if (IsChecked && !await WaitUntilFreeAsync(port))
         {
             throw new DistributedApplicationException(
-                $"Port {port} is in use. Stop the program that listens there, or set {key} to another port."
+                IsForbidden(port)
+                    ? $"The system doesn't allow this user to listen on port {port}. Set {key} to another port."
+                    : $"Port {port} is in use. Stop the program that listens there, or set {key} to another port."
             );
         }
 
@@ -91,6 +94,8 @@ internal sealed class Ports
             _builder.Configuration[OtlpEndpoints[0]] = $"http://localhost:{LoopbackPort.Find()}";
     }
 
+    private static bool IsForbidden(int port) => LoopbackPort.Check(port) == PortState.Forbidden;
+
     private int Reserve(int port)
     {
         _reserved.Add(port);
@@ -107,7 +112,7 @@ internal sealed class Ports
     /// <summary>Waits until a port is free. The time limit <see cref="MaxReleaseTime"/> applies to all ports together.</summary>
     private async Task<bool> WaitUntilFreeAsync(int port)
     {
-        if (_reserved.Contains(port))
+        if (_reserved.Contains(port) || IsForbidden(port))
             return false;
         if (LoopbackPort.IsFree(port))
             return true;

@@ -26,25 +26,43 @@ internal static class LoopbackPort
         }
     }
 
-    internal static bool IsFree(int port) =>
-        IsFree(IPAddress.Loopback, port) && (!Socket.OSSupportsIPv6 || IsFree(IPAddress.IPv6Loopback, port));
+    internal static bool IsFree(int port) => Check(port) == PortState.Free;
 
-    private static bool IsFree(IPAddress address, int port)
+    internal static PortState Check(int port)
+    {
+        var state = Check(IPAddress.Loopback, port);
+        return state == PortState.Free && Socket.OSSupportsIPv6 ? Check(IPAddress.IPv6Loopback, port) : state;
+    }
+
+    private static PortState Check(IPAddress address, int port)
     {
         using var listener = new TcpListener(address, port);
         try
         {
             listener.Start();
-            return true;
+            return PortState.Free;
         }
         catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
         {
-            return false;
+            return PortState.InUse;
+        }
+        catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AccessDenied)
+        {
+            return PortState.Forbidden;
         }
         catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressNotAvailable)
         {
             // Without this loopback address (no IPv6), no program can listen on it.
-            return true;
+            return PortState.Free;
         }
     }
+}
+
+internal enum PortState
+{
+    Free,
+    InUse,
+
+    /// <summary>The port needs privileges, or the system has reserved it, as Windows does for Hyper-V.</summary>
+    Forbidden,
 }
