@@ -14,7 +14,7 @@ try
     builder = HostSettings.CreateBuilder(args);
     ports = await Ports.ChooseAsync(builder);
     // Adds MySQL with maindb and admindb, and RabbitMQ, as containers, native programs or external servers (setting Servers).
-    servers = await DataSet.AddServersAsync(builder, ports);
+    servers = await PlatformServers.AddAsync(builder, ports);
 }
 catch (DistributedApplicationException exception)
 {
@@ -33,12 +33,14 @@ var adminMigrate = builder
     .WithSignInLink()
     .WithNewInstallationCheck(servers.AdminDb.Resource)
     .WithReference(servers.AdminDb)
+    .WithSecretName("admin-secret-name")
     .WaitFor(servers.AdminDb);
 
 var mainMigrate = builder
     .AddService<Projects.Main_Worker>("main-migrate")
     .WithArgs("migrate")
     .WithReference(servers.MainDb)
+    .WithSecretName("main-secret-name")
     .WaitFor(servers.MainDb);
 
 var adminApi = builder
@@ -48,8 +50,10 @@ var adminApi = builder
     .WithHttpHealthCheck("/health")
     .WithLinks(("/admin", "Dashboard"), ("/api/products", "Products"), ("/api/health", "Health"))
     .WithReference(servers.AdminDb)
+    .WithSecretName("admin-secret-name")
     .WithBroker(servers)
     .WithEnvironment("Internal__Secret", internalSecret)
+    .WithPictureStorage()
     .WithDemoDataCommands(servers.AdminDb)
     .WaitForCompletion(adminMigrate);
 
@@ -59,6 +63,7 @@ var mainWorker = builder
     .WithHttpHealthCheck("/health")
     .WithoutLinks()
     .WithReference(servers.MainDb)
+    .WithSecretName("main-secret-name")
     .WithBroker(servers)
     .WaitFor(servers.Messaging)
     .WithEnvironment("Internal__Secret", internalSecret)
@@ -71,10 +76,12 @@ builder
     .WithHttpHealthCheck("/health")
     .WithoutLinks()
     .WithReference(servers.AdminDb)
+    .WithSecretName("admin-secret-name")
     .WithBroker(servers)
     .WaitFor(servers.Messaging)
     .WithEnvironment("Internal__Secret", internalSecret)
     .WithReference(mainWorker)
+    .WithPictureStorage()
     .WithDeadLetterCommands(Topology.AdminQueue, servers.Messaging)
     .WaitForCompletion(adminMigrate);
 
@@ -85,9 +92,11 @@ var mainApi = builder
     .WithHttpHealthCheck("/health")
     .WithLinks(("/", "Shop"), ("/flask/api/products", "Products"), ("/flask/api/health", "Health"))
     .WithReference(servers.MainDb)
+    .WithSecretName("main-secret-name")
     .WithBroker(servers)
     .WithEnvironment("Internal__Secret", internalSecret)
     .WithReference(adminApi)
+    .WithPictureStorage()
     .WaitForCompletion(mainMigrate);
 
 adminApi.WithReference(mainWorker).WithHiddenProductAccess().WithStorefront(mainApi);

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using ProductPlatform.AppHost.Lifecycle;
+using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 
 namespace ProductPlatform.AppHost.Commands;
 
@@ -7,6 +9,18 @@ namespace ProductPlatform.AppHost.Commands;
 /// <param name="HostArguments">The arguments before the worker's name. They select the platform by its data folder.</param>
 internal sealed record WorkerCommand(string[] HostArguments, string Worker, string[] Arguments)
 {
+    /// <summary>The settings and sections that decide which data a command changes.</summary>
+    private static readonly string[] Targets =
+    [
+        .. SettingsCheck.DatabaseValues,
+        "SECRET_NAME",
+        "AWS_REGION",
+        "RABBIT_MQ_URL",
+        "Pictures",
+        "Secrets",
+        "Services",
+    ];
+
     public static IReadOnlyDictionary<string, IProjectMetadata> Workers { get; } =
         new Dictionary<string, IProjectMetadata>
         {
@@ -48,18 +62,35 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
     private async Task AddSettingsAsync(IDictionary<string, string?> environment)
     {
         // The builder removes connection strings from this process, but the command keeps its copy: 'import' needs them.
-        var folder = DataSet.ChooseFolder(HostSettings.CreateBuilder(HostArguments));
+        var folder = DataSet.Choose(HostSettings.CreateBuilder(HostArguments)).Folder;
         var settings =
             await WorkerSettings.ReadAsync(folder, Worker)
             ?? throw new DistributedApplicationException(
                 $"No platform is running with the data in {folder}. Start it and wait until it is ready. "
                     + $"If you started it with --production, --DataSet or --DataDirectory, put the same arguments before {Worker}."
             );
-        foreach (var setting in settings)
+        Apply(settings, environment);
+    }
+
+    /// <summary>
+    /// Adds the settings of the platform to the operator's variables. The operator can replace what the worker inherited, but not what the
+    /// AppHost gave it, and nothing that selects the data.
+    /// </summary>
+    internal static void Apply(IReadOnlyList<WorkerSetting> settings, IDictionary<string, string?> environment)
+    {
+        // Several variables can set one key, with a prefix or in another case.
+        var given = settings
+            .Where(setting => setting.IsFromAppHost)
+            .Select(setting => HostSettings.ToKey(setting.Name))
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        foreach (var variable in environment.Keys.ToList())
         {
-            // The operator's variables replace those that the worker inherited, but not those that the AppHost gave it.
-            if (setting.IsFromAppHost || !environment.ContainsKey(setting.Name))
-                environment[setting.Name] = setting.Value;
+            var key = HostSettings.ToKey(variable);
+            if (given.Contains(key) || Targets.Contains(key.Split(ConfigurationPath.KeyDelimiter)[0], StringComparer.OrdinalIgnoreCase))
+                environment.Remove(variable);
         }
+
+        foreach (var setting in settings)
+            environment.TryAdd(setting.Name, setting.Value);
     }
 }

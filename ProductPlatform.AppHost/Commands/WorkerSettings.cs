@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using ProductPlatform.AppHost.Lifecycle;
 
 namespace ProductPlatform.AppHost.Commands;
 
@@ -92,7 +91,7 @@ internal static class WorkerSettingsExtensions
             builder.Services.Insert(
                 0,
                 ServiceDescriptor.Singleton<IHostedService>(provider => new WorkerSettings(
-                    provider.GetService<DataFolder>()?.Path ?? DataSet.FindFolder(builder),
+                    provider.GetService<DataFolder>()?.Path ?? builder.GetDataFolder(),
                     worker,
                     provider.GetRequiredService<ResourceNotificationService>()
                 ))

@@ -8,7 +8,7 @@ namespace ProductPlatform.AppHost.Endpoints;
 /// <summary>Adds the services and the migrations with their common configuration.</summary>
 internal static class PlatformService
 {
-    private const string PictureFolder = "Pictures:Folder";
+    private const string FolderKey = "AppHost:DataFolder";
 
     /// <summary>Adds a project without a launch profile. Its endpoints are defined in the AppHost.</summary>
     public static IResourceBuilder<ProjectResource> AddService<TProject>(this IDistributedApplicationBuilder builder, string name)
@@ -39,13 +39,16 @@ internal static class PlatformService
             .WithEnvironment("SECRET_NAME", builder.Configuration["SECRET_NAME"] ?? "")
             .WithEnvironment(
                 "Pictures__Folder",
-                builder.Configuration[PictureFolder] ?? Path.Combine(DataFolder.Find(builder), "pictures")
+                builder.Configuration["Pictures:Folder"] ?? Path.Combine(builder.GetDataFolder(), "pictures")
             );
     }
 
-    /// <summary>Stores uploaded pictures in this folder beside the data of the servers, unless another folder is configured.</summary>
-    public static void UsePictureFolder(this IDistributedApplicationBuilder builder, string data) =>
-        builder.Configuration[PictureFolder] ??= Path.Combine(data, "pictures");
+    /// <summary>Sets the data directory of this run, in which the services store their files.</summary>
+    public static void UseDataFolder(this IDistributedApplicationBuilder builder, string folder) =>
+        builder.Configuration[FolderKey] = folder;
+
+    public static string GetDataFolder(this IDistributedApplicationBuilder builder) =>
+        builder.Configuration[FolderKey] ?? throw new InvalidOperationException("The servers must be added before the services.");
 
     /// <summary>Adds a secret that is generated once and stored in the user secrets of the AppHost.</summary>
     public static IResourceBuilder<ParameterResource> AddSecret(this IDistributedApplicationBuilder builder, string name) =>

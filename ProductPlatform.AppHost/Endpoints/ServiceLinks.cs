@@ -31,18 +31,25 @@ internal static class ServiceLinks
         return service;
     }
 
-    /// <summary>
-    /// Adds a link to the storefront in the dashboard of the staff. For deployments, set Storefront:Address to the public address.
-    /// </summary>
+    /// <summary>Passes the public address of the shop to both APIs. Without one, the dashboard links to the shop's endpoint.</summary>
     public static void WithStorefront(this IResourceBuilder<ProjectResource> dashboard, IResourceBuilder<ProjectResource> storefront)
     {
-        if (!dashboard.ApplicationBuilder.ExecutionContext.IsRunMode)
-            return;
-
-        if (dashboard.ApplicationBuilder.Configuration["Storefront:Address"] is { Length: > 0 } address)
-            dashboard.WithEnvironment("Storefront__Address", address);
+        const string variable = "Storefront__Address";
+        var builder = dashboard.ApplicationBuilder;
+        if (builder.ExecutionContext.IsPublishMode)
+        {
+            dashboard.WithParameter(variable, "storefront-address", defaultValue: null);
+            storefront.WithParameter(variable, "storefront-address", defaultValue: null);
+        }
+        else if (builder.Configuration["Storefront:Address"] is { Length: > 0 } address)
+        {
+            dashboard.WithEnvironment(variable, address);
+            storefront.WithEnvironment(variable, address);
+        }
         else
-            dashboard.WithEnvironment("Storefront__Address", storefront.GetEndpoint("http"));
+        {
+            dashboard.WithEnvironment(variable, storefront.GetEndpoint("http"));
+        }
     }
 
     /// <summary>Shows the address only in the details, because the worker has no web pages.</summary>

@@ -1,3 +1,5 @@
+using ProductPlatform.AppHost.Servers;
+
 namespace ProductPlatform.AppHost.Lifecycle;
 
 /// <summary>Prepares the configuration and the environment of the AppHost.</summary>
@@ -11,13 +13,14 @@ internal static class HostSettings
     private static readonly string[] Loopback = ["localhost", "127.0.0.1", "::1", "[::1]"];
 
     /// <summary>Creates the builder with the settings from appsettings.json.</summary>
-    /// <exception cref="DistributedApplicationException">The user has no home directory.</exception>
+    /// <exception cref="DistributedApplicationException">The user has no home directory, or the program was built elsewhere.</exception>
     public static IDistributedApplicationBuilder CreateBuilder(string[] args)
     {
         BypassProxy();
         try
         {
             var builder = DistributedApplication.CreateBuilder([.. args.Select(ExpandShortcut)]);
+            CheckLocation(builder);
             builder.AddSettings();
             // The framework reads user secrets only in Development. Elsewhere, each start would replace the generated passwords.
             if (builder.ExecutionContext.IsRunMode)
@@ -39,6 +42,26 @@ internal static class HostSettings
     /// <summary>Reads the parameters in the user secrets, which include the generated passwords.</summary>
     public static IConfiguration ReadStoredParameters() =>
         new ConfigurationBuilder().AddUserSecrets(typeof(HostSettings).Assembly).Build().GetSection("Parameters");
+
+    /// <summary>Returns the configuration key that an environment variable sets.</summary>
+    public static string ToKey(string variable)
+    {
+        var key = variable.Replace("__", ConfigurationPath.KeyDelimiter, StringComparison.Ordinal);
+        return Prefixes.FirstOrDefault(prefix => key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)) is { } found
+            ? key[found.Length..]
+            : key;
+    }
+
+    /// <summary>The build stores the path of the checkout. After a move, the platform would create empty data at that path.</summary>
+    private static void CheckLocation(IDistributedApplicationBuilder builder)
+    {
+        if (!ProjectProgram.IsArchive && !Directory.Exists(builder.AppHostDirectory))
+        {
+            throw new DistributedApplicationException(
+                $"This build belongs to {builder.AppHostDirectory}, which no longer exists. Start once without --no-build."
+            );
+        }
+    }
 
     private static string ExpandShortcut(string argument) => argument == "--production" ? "--environment=Production" : argument;
 
@@ -68,21 +91,19 @@ internal static class HostSettings
         );
 
     /// <summary>
-    /// Moves parameters and connection strings from the environment to the configuration. All programs that the orchestrator starts inherit
+    /// Moves parameters and database addresses from the environment to the configuration. All programs that the orchestrator starts inherit
     /// the environment, and a program should only receive the secrets that it needs.
     /// </summary>
     private static void MoveSecrets(ConfigurationManager configuration)
     {
+        var unusable = SettingsCheck.FindUnusableDatabaseValues(configuration);
         var secrets = (
             from variable in Environment.GetEnvironmentVariables().Keys.Cast<string>()
-            let key = variable.Replace("__", ConfigurationPath.KeyDelimiter, StringComparison.Ordinal)
-            let name = Prefixes
-                .Where(prefix => key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
-                .Select(prefix => key[prefix.Length..])
-                .FirstOrDefault(key)
+            let key = ToKey(variable)
             where
-                SecretSections.Any(section => name.StartsWith(section + ConfigurationPath.KeyDelimiter, StringComparison.OrdinalIgnoreCase))
-            select (variable, key: name)
+                SecretSections.Any(section => key.StartsWith(section + ConfigurationPath.KeyDelimiter, StringComparison.OrdinalIgnoreCase))
+                || unusable.Contains(key, StringComparer.OrdinalIgnoreCase)
+            select (variable, key)
         ).ToList();
         configuration.AddInMemoryCollection(secrets.Select(secret => KeyValuePair.Create(secret.key, configuration[secret.key])).ToList());
         secrets.ForEach(secret => Environment.SetEnvironmentVariable(secret.variable, null));

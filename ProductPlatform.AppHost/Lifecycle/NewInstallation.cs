@@ -36,7 +36,10 @@ internal static class NewInstallation
     public static IResourceBuilder<ProjectResource> WithHiddenProductAccess(this IResourceBuilder<ProjectResource> api)
     {
         var builder = api.ApplicationBuilder;
-        return builder.ExecutionContext.IsRunMode ? api.WithEnvironment("Api__HiddenProductsNeedToken", () => ChooseValue(builder)) : api;
+        const string variable = "Api__HiddenProductsNeedToken";
+        return builder.ExecutionContext.IsRunMode
+            ? api.WithEnvironment(variable, () => ChooseValue(builder))
+            : api.WithParameter(variable, "hidden-products-need-token", "true");
     }
 
     private static string ChooseValue(IDistributedApplicationBuilder builder)
@@ -48,7 +51,7 @@ internal static class NewInstallation
     }
 
     private static string GetMarker(IDistributedApplicationBuilder builder) =>
-        Path.Combine(DataSet.FindFolder(builder), "hidden-products-need-token");
+        Path.Combine(builder.GetDataFolder(), "hidden-products-need-token");
 
     private static async Task<bool> IsEmptyAsync(IResourceWithConnectionString database, CancellationToken cancellationToken)
     {

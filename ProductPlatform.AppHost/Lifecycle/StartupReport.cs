@@ -17,7 +17,12 @@ internal sealed class StartupReport(
     IHostApplicationLifetime lifetime
 ) : BackgroundService
 {
+    private const string PublicAddressKey = "Proxy:PublicAddress";
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    // Health checks fail during every start, so their reasons are shown only after this time.
+    private static readonly TimeSpan UsualStartTime = TimeSpan.FromSeconds(90);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -80,17 +85,32 @@ internal sealed class StartupReport(
     private async Task ReportUntilAsync(Task healthy, CancellationToken cancellationToken)
     {
         var last = "";
+        HashSet<string> explained = [];
         while (await Task.WhenAny(healthy, Task.Delay(Interval, cancellationToken)) != healthy)
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (FindEnded().FirstOrDefault() is { } ended)
                 throw new DistributedApplicationException(ended.Summary);
-            var starting = string.Join(", ", FindStarting());
-            if (starting.Length > 0 && starting != last)
-                await output.WriteLineAsync($"Waiting for {starting}.");
-            last = starting;
+            var starting = FindStarting().ToList();
+            var refusals = starting.Select(each => HealthProblem.FindRefusal(each.Resource, each.Snapshot));
+            if (refusals.FirstOrDefault(text => text is not null) is { } refusal)
+                throw new DistributedApplicationException(refusal);
+
+            var names = string.Join(", ", starting.Select(each => each.Resource.Name));
+            if (names.Length > 0 && names != last)
+                await output.WriteLineAsync($"Waiting for {names}.");
+            last = names;
+
+            foreach (var (resource, snapshot) in starting.Where(each => IsLate(each.Snapshot)))
+            {
+                if (HealthProblem.FindReason(snapshot) is { } reason && explained.Add(resource.Name))
+                    await output.WriteLineAsync($"{resource.Name} is not healthy yet: {reason}");
+            }
         }
     }
+
+    private static bool IsLate(CustomResourceSnapshot snapshot) =>
+        TimeProvider.System.GetUtcNow().UtcDateTime - snapshot.StartTimeStamp?.ToUniversalTime() > UsualStartTime;
 
     /// <summary>Returns the required programs that have ended.</summary>
     private IEnumerable<EndedProgram> FindEnded() =>
@@ -108,29 +128,38 @@ internal sealed class StartupReport(
     private string DescribeLogs() => GetLoginUrl() is { } login ? $" The console logs are at {login}" : "";
 
     /// <summary>Returns the resources that have started and aren't ready yet.</summary>
-    private IEnumerable<string> FindStarting() =>
+    private IEnumerable<(IResource Resource, CustomResourceSnapshot Snapshot)> FindStarting() =>
         from resource in model.Resources
+        let snapshot = notifications.TryGetCurrentState(resource.Name, out var current) ? current.Snapshot : null
         where
-            notifications.TryGetCurrentState(resource.Name, out var current)
-            && current.Snapshot is { IsHidden: false, State.Text: var state } snapshot
+            snapshot is { IsHidden: false, State.Text: var state }
             && (
                 state == KnownResourceStates.Starting
                 || (state == KnownResourceStates.Running && snapshot.HealthStatus is not (null or HealthStatus.Healthy))
             )
-        select resource.Name;
+        select (resource, snapshot!);
 
     private string Describe() =>
         $"""
 
-              Shop              {shop.GetEndpoint("http").Url}
-              Dashboard         {dashboard.GetEndpoint("http").Url}/admin
-                                sign in once: {dashboard.GetEndpoint("http").Url}/admin/welcome?key={SignInLink.Key}
+              Shop              {DescribeAddress(shop, "Storefront:Address", "")}
+              Dashboard         {DescribeAddress(dashboard, PublicAddressKey, "/admin")}
+                                sign in once: {FindPublicAddress(PublicAddressKey)
+                ?? dashboard.GetEndpoint("http").Url}/admin/welcome?key={SignInLink.Key}
                                 or as admin, {DescribePassword()}
                                 (a password that you chose in the dashboard replaces it)
               Aspire dashboard  {GetLoginUrl() ?? "off"}
 
             The platform is ready. Ctrl-C stops it; the data stays.
             """;
+
+    private string DescribeAddress(ProjectResource service, string key, string path)
+    {
+        var local = service.GetEndpoint("http").Url + path;
+        return FindPublicAddress(key) is { } address ? $"{local}, published as {address}{path}" : local;
+    }
+
+    private string? FindPublicAddress(string key) => configuration[key] is { Length: > 0 } address ? address.TrimEnd('/') : null;
 
     /// <summary>Only a generated password is in the user secrets. A configured one hides it.</summary>
     private string DescribePassword() =>

@@ -1,4 +1,5 @@
 using MySqlConnector;
+using ProductPlatform.AppHost.Storage;
 
 namespace ProductPlatform.AppHost.Servers;
 
@@ -7,6 +8,10 @@ internal static class SettingsCheck
 {
     private const string MySqlPassword = "Parameters:mysql-password";
     private const string MessagingPassword = "Parameters:messaging-password";
+
+    /// <summary>The settings that a service prefers to its connection string.</summary>
+    internal static readonly string[] DatabaseValues = ["SQL_USER", "SQL_PASSWORD", "SQL_HOST", "SQL_PORT", "SQL_DATABASE"];
+
     private static readonly string[] Passwords = [MySqlPassword, MessagingPassword, "Parameters:admin-password"];
 
     /// <exception cref="DistributedApplicationException">A configured password is invalid. The message names the setting.</exception>
@@ -32,19 +37,33 @@ internal static class SettingsCheck
     }
 
     /// <summary>Returns a message for each setting that has no effect.</summary>
-    public static IEnumerable<string> FindIgnored(IConfiguration configuration, string source, IEnumerable<string> connections)
+    public static IEnumerable<string> FindIgnored(IConfiguration configuration, ServerKind kind, IEnumerable<string> connections)
     {
-        string[] serverSettings = ["Ports:MySql", "Ports:RabbitMQ", MySqlPassword, MessagingPassword];
-        IEnumerable<string> ignored = source switch
+        string[] containerSettings = [VolumeChoice.SettingName, PasswordReset.SettingName];
+        var connectionStrings = connections.Select(name => $"ConnectionStrings:{name}");
+        var ignored = kind switch
         {
-            ServerSource.External => [.. serverSettings, "DataDirectory"],
-            ServerSource.Containers => [.. connections.Select(name => $"ConnectionStrings:{name}"), "DataDirectory"],
-            _ => connections.Select(name => $"ConnectionStrings:{name}"),
+            ServerKind.External => ["Ports:MySql", "Ports:RabbitMQ", MySqlPassword, MessagingPassword, .. containerSettings],
+            ServerKind.Containers => connectionStrings,
+            _ => [.. connectionStrings, .. containerSettings],
         };
-        return ignored
-            .Where(key => !string.IsNullOrEmpty(configuration[key]))
-            .Select(key => $"{key} is ignored, because Servers is '{source}'.");
+        return
+        [
+            .. ignored.Where(IsSet).Select(key => $"{key} is ignored, because Servers is '{kind.ToSetting()}'."),
+            .. FindUnusableDatabaseValues(configuration)
+                .Where(IsSet)
+                .Select(key => $"{key} is ignored, because each service needs its own database."),
+        ];
+
+        bool IsSet(string key) => !string.IsNullOrEmpty(configuration[key]);
     }
+
+    /// <summary>
+    /// Returns the settings that the services must not inherit. They outrank the connection strings, and would send both services to one
+    /// foreign database. With an AWS secret, they only complete its values.
+    /// </summary>
+    public static string[] FindUnusableDatabaseValues(IConfiguration configuration) =>
+        string.IsNullOrEmpty(configuration["SECRET_NAME"]) ? DatabaseValues : [];
 
     // Aspire doesn't quote passwords in connection strings.
     private static bool IsValidInConnectionString(string password)

@@ -8,7 +8,6 @@ using CliWrap;
 using CliWrap.Buffered;
 using MySqlConnector;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Pictures;
 using ProductPlatform.Tests.Platform;
 using ProductPlatform.Tests.Platform.Secrets;
 
@@ -32,6 +31,7 @@ public sealed class ProductionLikeTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _aws = await SecretsServer.StartAsync();
+        Requires.NativeServers();
         await _platform.StartAsync(_aws.ClientVariables, "--environment=Production", $"--Parameters:admin-password={Password}");
     }
 
@@ -48,7 +48,7 @@ public sealed class ProductionLikeTests : IAsyncLifetime
         Assert.Contains("The shop has no products", await RunSmokeTestAsync(), StringComparison.Ordinal);
         using var staff = new Visitor(Admin);
         Assert.Equal("/admin", await staff.SignInAsync("admin", Password));
-        var id = await AddProductWithPhotoAsync(staff);
+        var id = (await ShownProduct.AddAsync(staff, Shop)).Id;
         var like = $"/products/{id}/like";
         var unlike = $"/products/{id}/unlike";
         _visitors.AddRange(Enumerable.Range(0, 150).Select(_ => new Visitor(Shop)));
@@ -67,25 +67,6 @@ public sealed class ProductionLikeTests : IAsyncLifetime
         await WaitUntilAppliedAsync(events: 204);
         await AssertCountsAsync(staff, id, 100);
         Assert.Equal(0, _aws.Reads);
-    }
-
-    private async Task<int> AddProductWithPhotoAsync(Visitor staff)
-    {
-        using var form = new MultipartFormDataContent
-        {
-            { new StringContent(await staff.TokenAsync()), "__RequestVerificationToken" },
-            { new StringContent("Vase"), "title" },
-            { new ByteArrayContent(TestPictures.TurnedJpeg()), "file", "vase.jpg" },
-        };
-        using var added = await staff.Http.PostAsync("/admin/products/add", form);
-        Assert.Equal(HttpStatusCode.Redirect, added.StatusCode);
-
-        var product = await ReadProductAsync(staff);
-        using var shopper = new Visitor(Shop);
-        using var photo = await shopper.GetAsync(product.Image);
-        Assert.Equal("image/webp", photo.Content.Headers.ContentType?.MediaType);
-        await Eventually.IsTrueAsync(async () => await shopper.StatusAsync($"/products/{product.Id}") == 200, "the shop has the product");
-        return product.Id;
     }
 
     private static Task ClickAsync(IEnumerable<Visitor> visitors, string path, bool isLiked) =>
@@ -140,5 +121,5 @@ public sealed class ProductionLikeTests : IAsyncLifetime
         return (await script.WithArguments([Shop.ToString(), Admin.ToString()]).ExecuteBufferedAsync()).StandardOutput;
     }
 
-    private sealed record ListedProduct(int Id, string Image, int Likes);
+    private sealed record ListedProduct(int Likes);
 }

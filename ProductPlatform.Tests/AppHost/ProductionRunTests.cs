@@ -47,8 +47,12 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
 
         // The data of an earlier version lacks this file.
         File.Delete(Path.Combine(_folder, "data", "hidden-products-need-token"));
-        await using var second = Start(new() { ["ASPNETCORE_ENVIRONMENT"] = "Production" });
+        await using var second = Start(
+            new() { ["ASPNETCORE_ENVIRONMENT"] = "Production", ["Storefront__Address"] = "https://shop.example" }
+        );
         await second.WaitUntilReadyAsync();
+
+        Assert.Contains($"{_shop.Port}, published as https://shop.example\n", second.Output, StringComparison.Ordinal);
 
         using var returning = new Visitor(_admin);
         Assert.Contains("dotnet user-secrets list", second.Output, StringComparison.Ordinal);
@@ -67,11 +71,7 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
     {
         await using var platform = Start(new() { [variable] = value }, "--production");
 
-        await Eventually.IsTrueAsync(
-            () => Task.FromResult(platform.Output.Contains("Ctrl-C stops", StringComparison.Ordinal)),
-            "the start has ended",
-            TimeSpan.FromMinutes(4)
-        );
+        await platform.WaitForOutputAsync("Ctrl-C stops");
 
         Assert.Matches($"The platform is not ready: {expected}", platform.Output);
     }

@@ -46,11 +46,7 @@ public sealed class RunTests
         await File.WriteAllTextAsync(Path.Combine(home, ".erlang.cookie"), "COOKIE");
         await using (var platform = PlatformProcess.Start([.. Ports, $"--DataDirectory={data}"]))
         {
-            await Eventually.IsTrueAsync(
-                () => Task.FromResult(platform.Output.Contains("The platform is not ready", StringComparison.Ordinal)),
-                "the start has failed",
-                TimeSpan.FromMinutes(3)
-            );
+            await platform.WaitForOutputAsync("The platform is not ready");
             Assert.Contains("The platform is not ready: messaging has ended", platform.Output, StringComparison.Ordinal);
 
             Assert.NotEqual(0, await platform.KillHostAsync());
@@ -79,6 +75,24 @@ public sealed class RunTests
             StringComparison.Ordinal
         );
         Assert.Empty(platform.RemainingProcesses);
+    }
+
+    [Fact]
+    public async Task A_configured_port_that_the_system_forbids_is_reported_with_its_option()
+    {
+        // Root may use low ports unless it gives up this capability. In a new network namespace, they are privileged on every machine.
+        string[] launcher = Environment.IsPrivilegedProcess
+            ? [Requires.Program("unshare"), "--net", Requires.Program("setpriv"), "--bounding-set=-net_bind_service"]
+            : [];
+        await using var platform = PlatformProcess.Start([], [.. Ports, "--Ports:AdminApi=80"], [.. launcher, .. PlatformProcess.Command]);
+
+        Assert.Equal(1, await platform.WaitForExitAsync());
+
+        Assert.EndsWith(
+            "The system doesn't allow this user to listen on port 80. Set Ports:AdminApi to another port.",
+            platform.Output,
+            StringComparison.Ordinal
+        );
     }
 
     private static void AssertUrls(string output, string[] ports) =>

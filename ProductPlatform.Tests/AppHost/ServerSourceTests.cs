@@ -1,128 +1,105 @@
 using Aspire.Hosting;
+using Microsoft.Extensions.Configuration;
 using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.AppHost;
 
 public sealed class ServerSourceTests
 {
+    private const string Running = """{"runtime":"docker","installed":true,"running":true}""";
+    private const string Stopped = """{"runtime":"docker","installed":true,"running":false,"error":"Cannot connect\nIs it running?"}""";
+    private const string Missing = """{"runtime":"docker","installed":false,"error":"docker: command not found"}""";
+
     private static readonly string[] Connections = ["maindb", "messaging"];
 
     [Theory]
+    [InlineData(null)]
     [InlineData("native", "--Servers=native")]
     [InlineData("native", "--Servers=Native")]
     [InlineData("external", "--Servers=external", "--ConnectionStrings:maindb=a", "--ConnectionStrings:messaging=b")]
     [InlineData("external", "--ConnectionStrings:maindb=a", "--ConnectionStrings:messaging=b")]
     [InlineData("external", "--Servers=auto", "--ConnectionStrings:maindb=a", "--ConnectionStrings:messaging=b")]
     [InlineData("native", "--Servers=native", "--ConnectionStrings:maindb=a", "--ConnectionStrings:messaging=b")]
-    public async Task The_configuration_determines_the_source_of_the_servers(string expected, params string[] arguments)
-    {
-        var builder = PartialAppHost.Create(arguments);
+    public void The_configuration_determines_the_source_of_the_servers(string? expected, params string[] arguments) =>
+        Assert.Equal(expected, ServerSource.FindConfigured(Configure(arguments), Connections)?.ToSetting());
 
-        Assert.Equal(expected, await ServerSource.ChooseAsync(builder, Connections));
+    [Theory]
+    [InlineData("--Servers=external", "ConnectionStrings:messaging")]
+    [InlineData("--ConnectionStrings:maindb=a", "ConnectionStrings:messaging")]
+    [InlineData("--Servers=cloud", "Use auto, containers, native or external")]
+    public void An_invalid_configuration_is_reported_with_the_remedy(string argument, string expected)
+    {
+        var error = Assert.Throws<DistributedApplicationException>(() => ServerSource.FindConfigured(Configure(argument), Connections));
+
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("--Servers=native")]
-    [InlineData("--ConnectionStrings:maindb=a", "--ConnectionStrings:messaging=b")]
-    public async Task Published_applications_always_use_containers(params string[] arguments)
+    [InlineData("docker", Running)]
+    [InlineData("podman", """{"runtime":"podman","installed":true,"running":true}""")]
+    [InlineData(null, Stopped)]
+    [InlineData(null, Missing)]
+    public async Task New_data_is_in_containers_if_the_orchestrator_supports_them(string? expected, string engine)
     {
-        var builder = PartialAppHost.Create(["--publisher", "manifest", "--output-path", "unused.json", .. arguments]);
+        using var data = new TemporaryData();
 
-        Assert.Equal("containers", await ServerSource.ChooseAsync(builder, Connections));
+        Assert.Equal(expected, (await ChooseAsync(engine, data.Folder))?.Name);
     }
 
     [Theory]
-    [InlineData("--Servers=external")]
-    [InlineData("--ConnectionStrings:maindb=a")]
-    public async Task A_missing_connection_string_is_reported_by_name(params string[] arguments)
+    [InlineData("mysql-mariadb/data/ibdata1", "")]
+    [InlineData("installation.json", """{"servers":"native"}""")]
+    public async Task Native_data_is_used_although_an_engine_runs(string entry, string content)
     {
-        var builder = PartialAppHost.Create(arguments);
+        using var data = new TemporaryData();
+        data.Add(entry, content);
 
-        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ServerSource.ChooseAsync(builder, Connections));
-
-        Assert.Contains("ConnectionStrings:messaging", error.Message, StringComparison.Ordinal);
+        Assert.Null(await ChooseAsync(Running, data.Folder));
     }
 
     [Theory]
-    [InlineData("auto", "containers", """{"installed":true,"running":true}""")]
-    [InlineData("auto", "native", """{"installed":true,"running":false,"error":"Cannot connect to the Docker daemon"}""")]
-    [InlineData("auto", "native", """{"installed":false,"error":"docker: command not found"}""")]
-    [InlineData("containers", "containers", """{"installed":true,"running":true}""")]
-    public async Task Containers_are_used_if_the_orchestrator_supports_them(string wanted, string expected, string engine)
+    [InlineData("containers", "", "data is in containers")]
+    [InlineData("installation.json", """{"servers":"containers"}""", "data is in containers")]
+    [InlineData("commands/admin-worker.json.lock", "", "data may be in containers")]
+    [InlineData("installation.json", """{"servers":"external","environment":"Production"}""", "is on external servers")]
+    public async Task Native_servers_do_not_start_empty_if_the_data_is_elsewhere(string entry, string content, string expected)
     {
-        using var orchestrator = new FakeOrchestrator(engine);
-        using var data = new Programs();
-        var builder = PartialAppHost.Create(
-            $"--Servers={wanted}",
-            $"--DcpPublisher:CliPath={orchestrator.Path}",
-            $"--DataDirectory={data.Folder}"
-        );
+        using var data = new TemporaryData();
+        data.Add(entry, content);
 
-        Assert.Equal(expected, await ServerSource.ChooseAsync(builder, Connections, hasPrograms: true));
+        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ChooseAsync(Stopped, data.Folder));
+
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+        Assert.Null(await ChooseAsync(Stopped, data.Folder, ServerKind.Native));
     }
 
     [Fact]
     public async Task A_stopped_engine_is_reported_if_the_servers_are_not_installed()
     {
-        using var stopped = new FakeOrchestrator("""{"installed":true,"running":false,"error":"Cannot connect"}""");
-        using var data = new Programs();
-        var builder = PartialAppHost.Create($"--DcpPublisher:CliPath={stopped.Path}", $"--DataDirectory={data.Folder}");
+        using var data = new TemporaryData();
 
-        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() =>
-            ServerSource.ChooseAsync(builder, Connections, hasPrograms: false)
-        );
+        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ChooseAsync(Stopped, data.Folder, hasPrograms: false));
 
-        Assert.Contains("cannot be used (Cannot connect). Start it", error.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task The_source_of_the_existing_data_is_used_again()
-    {
-        using var running = new FakeOrchestrator("""{"installed":true,"running":true}""");
-        using var stopped = new FakeOrchestrator("""{"installed":true,"running":false,"error":"Cannot connect"}""");
-        using var data = new Programs();
-        Task<string> ChooseAsync(FakeOrchestrator engine) =>
-            ServerSource.ChooseAsync(
-                PartialAppHost.Create($"--DcpPublisher:CliPath={engine.Path}", $"--DataDirectory={data.Folder}"),
-                Connections
-            );
-
-        Assert.Equal("containers", await ChooseAsync(running));
-        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ChooseAsync(stopped));
-        Assert.Contains("The platform's data is in containers", error.Message, StringComparison.Ordinal);
-        Directory.CreateDirectory(Path.Combine(data.Folder, "mysql-mariadb"));
-        Assert.Equal("native", await ChooseAsync(running));
-        Assert.Equal("native", await ChooseAsync(stopped));
+        Assert.Contains("cannot be used (Cannot connect Is it running?). Start it", error.Message, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(
-        """{"installed":true,"running":false,"error":"Cannot connect to the Docker daemon\nIs it running?"}""",
-        "Cannot connect to the Docker daemon Is it running?"
-    )]
-    [InlineData("""{"installed":false,"error":"docker: command not found"}""", "docker: command not found")]
+    [InlineData(Stopped, "Cannot connect Is it running?")]
+    [InlineData(Missing, "docker: command not found")]
     public async Task Containers_without_a_usable_engine_are_reported_with_instructions(string engine, string reason)
     {
-        using var orchestrator = new FakeOrchestrator(engine);
-        var builder = PartialAppHost.Create("--Servers=containers", $"--DcpPublisher:CliPath={orchestrator.Path}");
+        using var data = new TemporaryData();
 
-        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ServerSource.ChooseAsync(builder, Connections));
+        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() =>
+            ChooseAsync(engine, data.Folder, ServerKind.Containers)
+        );
 
         Assert.Contains(reason, error.Message, StringComparison.Ordinal);
         Assert.EndsWith("Or set Servers to native or external.", error.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_unknown_source_is_reported_with_the_valid_ones()
-    {
-        var builder = PartialAppHost.Create("--Servers=cloud");
-
-        var error = await Assert.ThrowsAsync<DistributedApplicationException>(() => ServerSource.ChooseAsync(builder, Connections));
-
-        Assert.Contains("native", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -153,6 +130,20 @@ public sealed class ServerSourceTests
         var error = Assert.Throws<DistributedApplicationException>(() => ServerPrograms.Find("/nowhere", [own.Folder]));
 
         Assert.Contains("SERVER_PROGRAMS is '/nowhere'", error.Message, StringComparison.Ordinal);
+    }
+
+    private static IConfiguration Configure(params string[] arguments) => new ConfigurationBuilder().AddCommandLine(arguments).Build();
+
+    private static async Task<ContainerEngine?> ChooseAsync(
+        string engine,
+        string folder,
+        ServerKind? configured = null,
+        bool hasPrograms = true
+    )
+    {
+        using var orchestrator = new FakeOrchestrator(engine);
+        var configuration = Configure($"--DcpPublisher:CliPath={orchestrator.Path}");
+        return await ServerSource.ChooseEngineAsync(configuration, configured, Installation.Read(folder), hasPrograms);
     }
 
     /// <summary>A folder with executable files.</summary>

@@ -1,6 +1,7 @@
 using Aspire.Hosting;
 using Microsoft.Extensions.Configuration;
 using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 
 namespace ProductPlatform.Tests.AppHost;
 
@@ -32,19 +33,21 @@ public sealed class SettingsCheckTests
     public void Other_passwords_are_accepted(string key, string value) => SettingsCheck.CheckPasswords(Configuration((key, value)));
 
     [Theory]
-    [InlineData("external", "DataDirectory Parameters:mysql-password Ports:MySql")]
-    [InlineData("containers", "ConnectionStrings:maindb DataDirectory")]
-    [InlineData("native", "ConnectionStrings:maindb")]
+    [InlineData("External", "Parameters:mysql-password Ports:MySql SQL_HOST Volumes")]
+    [InlineData("Containers", "ConnectionStrings:maindb SQL_HOST")]
+    [InlineData("Native", "ConnectionStrings:maindb SQL_HOST Volumes")]
     public void Settings_without_an_effect_are_reported(string source, string expected)
     {
         var configuration = Configuration(
             ("DataDirectory", "/data"),
             ("Parameters:mysql-password", "p"),
             ("Ports:MySql", "3306"),
+            ("SQL_HOST", "other"),
+            ("Volumes", "new"),
             ("ConnectionStrings:maindb", "Server=s")
         );
 
-        var lines = SettingsCheck.FindIgnored(configuration, source, Connections);
+        var lines = SettingsCheck.FindIgnored(configuration, Enum.Parse<ServerKind>(source), Connections);
 
         Assert.Equal(expected, string.Join(' ', lines.Select(line => line.Split(' ')[0]).Order(StringComparer.Ordinal)));
     }

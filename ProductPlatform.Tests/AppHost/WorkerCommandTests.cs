@@ -21,11 +21,14 @@ public sealed class WorkerCommandTests : IDisposable
     {
         var admin = new Uri($"http://localhost:{LoopbackPort.Find()}");
         await using var platform = PlatformProcess.Start(
-            "--production",
-            $"--DataDirectory={_data}",
-            $"--Ports:AdminApi={admin.Port}",
-            $"--Ports:MainApi={LoopbackPort.Find()}",
-            $"--Ports:Dashboard={LoopbackPort.Find()}"
+            OtherDatabase(""),
+            [
+                "--production",
+                $"--DataDirectory={_data}",
+                $"--Ports:AdminApi={admin.Port}",
+                $"--Ports:MainApi={LoopbackPort.Find()}",
+                $"--Ports:Dashboard={LoopbackPort.Find()}",
+            ]
         );
         await platform.WaitUntilReadyAsync();
 
@@ -49,6 +52,19 @@ public sealed class WorkerCommandTests : IDisposable
         Assert.Equal(1, result.ExitCode);
     }
 
+    /// <summary>Variables of the user's shell that name a database for another program. No server listens at this address.</summary>
+    private static Dictionary<string, string?> OtherDatabase(string prefix) =>
+        new()
+        {
+            [$"{prefix}SQL_HOST"] = "127.0.0.1",
+            [$"{prefix}SQL_PORT"] = "9",
+            [$"{prefix}SQL_USER"] = "other",
+            [$"{prefix}SQL_PASSWORD"] = "other",
+            [$"{prefix}SQL_DATABASE"] = "other",
+        };
+
     private Command Create(string command) =>
-        Cli.Wrap(Path.Combine(Repository.Root, "run")).WithArguments(["--production", $"--DataDirectory={_data}", .. command.Split(' ')]);
+        Cli.Wrap(Path.Combine(Repository.Root, "run"))
+            .WithArguments(["--production", $"--DataDirectory={_data}", .. command.Split(' ')])
+            .WithEnvironmentVariables(OtherDatabase("").Concat(OtherDatabase("DOTNET_")).ToDictionary());
 }

@@ -21,11 +21,12 @@ internal sealed class BucketServer : IAsyncDisposable
 
     internal string Address => _app.Urls.Single();
 
-    internal static async Task<BucketServer> StartAsync()
+    /// <param name="address">The address on which it listens, instead of the loopback address.</param>
+    internal static async Task<BucketServer> StartAsync(IPAddress? address = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(address ?? IPAddress.Loopback, 0));
         var server = new BucketServer(builder.Build());
         server._app.Run(server.HandleAsync);
         await server._app.StartAsync();

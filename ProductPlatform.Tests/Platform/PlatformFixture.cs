@@ -5,16 +5,18 @@ using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Platform;
 
-/// <summary>Starts the whole platform of AppHost.cs on free ports in a temporary directory, once for all tests of the collection.</summary>
+/// <summary>
+/// Starts the whole platform of AppHost.cs on free ports in a temporary directory, once for all tests of the collection. Where the native
+/// servers are missing, they run in containers with temporary volumes.
+/// </summary>
 public sealed class PlatformFixture : IAsyncLifetime
 {
     public static readonly string[] Services = ["admin-api", "admin-worker", "main-api", "main-worker"];
-    private static readonly TimeSpan ReadyWithin = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan ReadyWithin = ServerContainers.AreUsed ? ServerContainers.StartTimeout : TimeSpan.FromMinutes(4);
 
     private readonly string _data = Directory.CreateTempSubdirectory("productplatform-").FullName;
     private DistributedApplication? _app;
@@ -40,11 +42,10 @@ public sealed class PlatformFixture : IAsyncLifetime
     /// <summary>Starts the platform with more environment variables for its services and more settings for the AppHost.</summary>
     internal async Task StartAsync(Dictionary<string, string> environment, params string[] arguments)
     {
-        Requires.NativeServers();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.ProductPlatform_AppHost>(
             new DistributedApplicationTestingBuilderOptions { EnableDashboard = true },
             [
-                "--Servers=native",
+                $"--Servers={(ServerContainers.AreUsed ? "containers" : "native")}",
                 $"--DataDirectory={_data}",
                 $"--Parameters:mysql-password={RandomNumberGenerator.GetHexString(20)}",
                 $"--Parameters:messaging-password={RandomNumberGenerator.GetHexString(20)}",
@@ -76,6 +77,8 @@ public sealed class PlatformFixture : IAsyncLifetime
             await _app.StopAsync();
             await _app.DisposeAsync();
         }
+
+        await TemporaryData.DeleteVolumesAsync(_data);
         Directory.Delete(_data, recursive: true);
     }
 

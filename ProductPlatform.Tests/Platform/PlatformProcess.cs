@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using ProductPlatform.Testing;
+using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Platform;
 
@@ -18,12 +19,13 @@ internal sealed class PlatformProcess : IAsyncDisposable
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Process _process;
 
-    private PlatformProcess(Dictionary<string, string?> environment, string[] arguments)
+    private PlatformProcess(Dictionary<string, string?> environment, string[] arguments, string[] command)
     {
-        Requires.NativeServers();
-        var start = new ProcessStartInfo(Path.Combine(Repository.Root, "run"))
+        if (!ServerContainers.AreRequested)
+            Requires.NativeServers();
+        var servers = ServerContainers.AreRequested ? "containers" : "native";
+        var start = new ProcessStartInfo(command[0], [.. command[1..], $"--Servers={servers}", $"--DataDirectory={_data}"])
         {
-            ArgumentList = { "--no-build", "--Servers=native", $"--DataDirectory={_data}" },
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             // Collect coverage only for the test process.
@@ -52,6 +54,9 @@ internal sealed class PlatformProcess : IAsyncDisposable
         _process.Exited += (_, _) => _ready.TrySetException(new InvalidOperationException($"The platform has exited:\n{Output}"));
     }
 
+    /// <summary>The command that starts the existing build.</summary>
+    public static string[] Command => [Path.Combine(Repository.Root, "run"), "--no-build"];
+
     /// <summary>The secrets by parameter name.</summary>
     public IReadOnlyDictionary<string, string> Secrets { get; } =
         new[] { "mysql-password", "messaging-password", "admin-password", "internal-secret" }.ToDictionary(
@@ -78,9 +83,10 @@ internal sealed class PlatformProcess : IAsyncDisposable
     public static PlatformProcess Start(params string[] arguments) => Start([], arguments);
 
     /// <param name="environment">More environment variables. Null removes a variable.</param>
-    public static PlatformProcess Start(Dictionary<string, string?> environment, string[] arguments)
+    /// <param name="command">Replaces <see cref="Command"/>.</param>
+    public static PlatformProcess Start(Dictionary<string, string?> environment, string[] arguments, string[]? command = null)
     {
-        var platform = new PlatformProcess(environment, arguments);
+        var platform = new PlatformProcess(environment, arguments, command ?? Command);
         platform._process.Start();
         platform._process.BeginOutputReadLine();
         platform._process.BeginErrorReadLine();
@@ -88,6 +94,14 @@ internal sealed class PlatformProcess : IAsyncDisposable
     }
 
     public Task WaitUntilReadyAsync() => _ready.Task.WaitAsync(Timeout);
+
+    /// <summary>Waits until the console shows a text.</summary>
+    public Task WaitForOutputAsync(string text) =>
+        Eventually.IsTrueAsync(
+            () => Task.FromResult(Output.Contains(text, StringComparison.Ordinal)),
+            $"the console shows '{text}'",
+            Timeout
+        );
 
     /// <summary>Sends a signal to <c>./run</c> and returns its exit code.</summary>
     public async Task<int> StopAsync(ProcessSignal signal)
@@ -136,7 +150,9 @@ internal sealed class PlatformProcess : IAsyncDisposable
         if (line is null)
             return;
         _lines.Enqueue(line);
-        if (line.StartsWith("The platform is ready", StringComparison.Ordinal))
+        if (line.Contains("The platform is ready", StringComparison.Ordinal))
             _ready.TrySetResult();
+        if (line.Contains("The platform is not ready", StringComparison.Ordinal))
+            _ready.TrySetException(new InvalidOperationException(Output));
     }
 }

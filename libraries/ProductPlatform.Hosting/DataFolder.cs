@@ -1,6 +1,6 @@
 namespace ProductPlatform.Hosting;
 
-/// <summary>The data directory of the native servers. Only one run can use it at a time.</summary>
+/// <summary>A data directory. Only one run can use it at a time. The lock ends when it is disposed or its process ends.</summary>
 internal sealed class DataFolder : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -12,29 +12,6 @@ internal sealed class DataFolder : IDisposable
 
     public string Path { get; }
 
-    /// <summary>
-    /// Locks the configured <c>DataDirectory</c>. Without this setting, it locks .data in the repository or, if another run uses that, the
-    /// first free numbered folder in it. The lock ends when the application is disposed or its process ends.
-    /// </summary>
-    public static DataFolder Acquire(IDistributedApplicationBuilder builder)
-    {
-        var folder = IsConfigured(builder) ? Acquire(Find(builder)) : AcquireDefault(Find(builder));
-        // The service provider disposes objects that a factory has created. This happens after the servers have stopped.
-        builder.Services.AddSingleton(_ => folder);
-        return folder;
-    }
-
-    /// <summary>Returns the path of the configured folder or the default one.</summary>
-    public static string Find(IDistributedApplicationBuilder builder) =>
-        System.IO.Path.GetFullPath(
-            IsConfigured(builder)
-                ? builder.Configuration["DataDirectory"]!
-                : System.IO.Path.Combine(builder.AppHostDirectory, "..", ".data")
-        );
-
-    private static bool IsConfigured(IDistributedApplicationBuilder builder) =>
-        !string.IsNullOrEmpty(builder.Configuration["DataDirectory"]);
-
     /// <summary>Locks a directory, which is created if it doesn't exist.</summary>
     /// <exception cref="DistributedApplicationException">Another run uses the directory.</exception>
     public static DataFolder Acquire(string path) =>
@@ -43,7 +20,9 @@ internal sealed class DataFolder : IDisposable
             $"The data directory {path} is in use by another run. Stop that run, or set DataDirectory to another folder."
         );
 
-    private static DataFolder AcquireDefault(string path) =>
+    /// <summary>Locks a directory or, if another run uses that, the first free numbered folder in it.</summary>
+    /// <exception cref="DistributedApplicationException">Other runs use all of them.</exception>
+    public static DataFolder AcquireFirstFree(string path) =>
         Enumerable
             .Range(1, MaxConcurrentRuns)
             .Select(number => TryAcquire(number == 1 ? path : System.IO.Path.Combine(path, $"{number}")))

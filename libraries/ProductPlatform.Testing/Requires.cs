@@ -35,6 +35,12 @@ internal static class Requires
         return ServerPrograms.AreAvailable() ? ServerPrograms.Find() : throw NotInstalled("MariaDB and RabbitMQ as programs");
     }
 
+    /// <summary>Returns the value of a variable that another form of <c>./test</c> sets, after it has prepared what the test needs.</summary>
+    internal static string Preparation(string variable, string form) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } value
+            ? value
+            : throw new MissingRequirementException($"the preparations of './test {form}'");
+
     internal static MissingRequirementException NotInstalled(string program) =>
         new($"{program}, which 'eng/install-servers tests' installs");
 }

@@ -54,23 +54,30 @@ internal sealed partial class MySqlFiles(MySqlProgram program, string directory)
         await PrivateFile.WriteAsync(InitFile, CreateStatements(password, databases), cancellationToken);
     }
 
-    // The file must have one statement per line. The statements run at every start, so that changed passwords and new databases are
-    // applied.
-    private static string CreateStatements(string password, IEnumerable<string> databases)
+    /// <summary>Returns the statements that give root a password and let it connect from a host.</summary>
+    public static string[] CreateRootStatements(string host, string password)
     {
         var quoted = $"'{password.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal)}'";
-        return string.Join(
+        return
+        [
+            $"CREATE USER IF NOT EXISTS 'root'@'{host}' IDENTIFIED BY {quoted};",
+            $"ALTER USER 'root'@'{host}' IDENTIFIED BY {quoted};",
+            $"GRANT ALL PRIVILEGES ON *.* TO 'root'@'{host}' WITH GRANT OPTION;",
+            $"ALTER USER 'root'@'localhost' IDENTIFIED BY {quoted};",
+        ];
+    }
+
+    // The file must have one statement per line. The statements run at every start, so that changed passwords and new databases are
+    // applied.
+    private static string CreateStatements(string password, IEnumerable<string> databases) =>
+        string.Join(
             '\n',
             [
-                $"CREATE USER IF NOT EXISTS 'root'@'127.0.0.1' IDENTIFIED BY {quoted};",
-                $"ALTER USER 'root'@'127.0.0.1' IDENTIFIED BY {quoted};",
-                "GRANT ALL PRIVILEGES ON *.* TO 'root'@'127.0.0.1' WITH GRANT OPTION;",
-                $"ALTER USER 'root'@'localhost' IDENTIFIED BY {quoted};",
+                .. CreateRootStatements("127.0.0.1", password),
                 .. databases.Select(database => $"CREATE DATABASE IF NOT EXISTS `{database}`;"),
                 "",
             ]
         );
-    }
 
     private async Task InitializeAsync(ILogger logger, CancellationToken cancellationToken)
     {

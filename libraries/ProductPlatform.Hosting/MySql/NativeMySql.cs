@@ -12,12 +12,7 @@ internal static class NativeMySql
         int port
     )
     {
-        var resource = new NativeMySqlResource(
-            name,
-            program,
-            data.CreateSubfolder(program.IsMariaDb ? $"{name}-mariadb" : $"{name}-mysql"),
-            password.Resource
-        );
+        var resource = new NativeMySqlResource(name, program, data.CreateSubfolder(GetFolderName(name, program)), password.Resource);
         var server = builder
             .AddResource(resource)
             .WithEndpoint(port: port, scheme: "tcp", name: NativeMySqlResource.EndpointName, isProxied: false)
@@ -38,6 +33,9 @@ internal static class NativeMySql
             .ExcludeFromManifest();
         return server.WithHealthCheck(token => ServerHealthChecks.ConnectToMySqlAsync(resource, token));
     }
+
+    /// <summary>Returns the server's subfolder of the data directory.</summary>
+    public static string GetFolderName(string name, MySqlProgram program) => program.IsMariaDb ? $"{name}-mariadb" : $"{name}-mysql";
 
     public static IResourceBuilder<NativeMySqlDatabaseResource> AddDatabase(this IResourceBuilder<NativeMySqlResource> server, string name)
     {

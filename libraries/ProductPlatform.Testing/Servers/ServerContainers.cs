@@ -3,6 +3,7 @@ using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using CliWrap;
 using ProductPlatform.AppHost.Servers;
+using ProductPlatform.Hosting;
 using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.Testing.Servers;
@@ -10,6 +11,9 @@ namespace ProductPlatform.Testing.Servers;
 /// <summary>MySQL and RabbitMQ in temporary containers, with the images of the AppHost and the limits of the native servers.</summary>
 internal sealed class ServerContainers : IBrokerTool
 {
+    /// <summary>The first start downloads the images.</summary>
+    internal static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(15);
+
     private readonly string _engine;
     private readonly string _brokerContainer = $"productplatform-tests-{RandomNumberGenerator.GetHexString(12, lowercase: true)}";
 
@@ -31,6 +35,12 @@ internal sealed class ServerContainers : IBrokerTool
             .WithEnvironment("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-rabbit max_message_size 1048576")
             .Resource;
     }
+
+    /// <summary>Whether the variable <c>TEST_SERVERS</c> asks for containers, as <c>./test containers</c> does.</summary>
+    internal static bool AreRequested => Environment.GetEnvironmentVariable("TEST_SERVERS") == "containers";
+
+    /// <summary>Whether the servers of the tests run in containers, because they are requested or the native servers are missing.</summary>
+    internal static bool AreUsed => AreRequested || !OperatingSystem.IsLinux() || !ServerPrograms.AreAvailable();
 
     internal IResource MySql { get; }
 

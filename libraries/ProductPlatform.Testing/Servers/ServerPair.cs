@@ -26,8 +26,6 @@ public sealed class ServerPair : IAsyncDisposable
     internal const string BrokerName = "messaging";
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
 
-    // The first start downloads the images.
-    private static readonly TimeSpan ContainerStartTimeout = TimeSpan.FromMinutes(15);
     private static readonly Lazy<Task<ServerPair>> Shared = new(StartSharedAsync);
     private static int _numbers;
 
@@ -91,10 +89,9 @@ public sealed class ServerPair : IAsyncDisposable
 
     private static async Task<ServerPair> StartSharedAsync()
     {
-        var pair =
-            OperatingSystem.IsLinux() && ServerPrograms.AreAvailable()
-                ? await StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { })
-                : await StartContainersAsync();
+        var pair = ServerContainers.AreUsed
+            ? await StartContainersAsync()
+            : await StartNativeAsync(ServerPrograms.Find(), directory: null, DisableFlushing, _ => { });
         pair._virtualHosts.WorksInBackground = true;
         return pair;
     }
@@ -103,7 +100,7 @@ public sealed class ServerPair : IAsyncDisposable
     {
         var engine = ContainerEngine.GetName(new ConfigurationBuilder().AddEnvironmentVariables().Build());
         var builder = PartialAppHost.Create($"--DcpPublisher:ContainerRuntime={engine}", $"--ASPIRE_CONTAINER_RUNTIME={engine}");
-        if (await ContainerEngine.FindProblemAsync(builder) is { } problem)
+        if (await ContainerEngine.FindAsync(builder.Configuration) is { Problem: { } problem })
         {
             throw new InvalidOperationException(
                 $"The tests need servers, and {problem} Or, on Debian or Ubuntu, run ./test, which installs them."
@@ -113,7 +110,7 @@ public sealed class ServerPair : IAsyncDisposable
         var containers = new ServerContainers(builder, engine);
         var data = DataFolder.Acquire(Directory.CreateTempSubdirectory("productplatform-").FullName);
         var pair = new ServerPair(builder.Build(), data, containers.MySql, containers.Broker, containers);
-        await pair.StartServersAsync(ContainerStartTimeout);
+        await pair.StartServersAsync(ServerContainers.StartTimeout);
         return pair;
     }
 
