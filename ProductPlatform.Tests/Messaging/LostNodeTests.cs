@@ -24,6 +24,9 @@ public sealed class LostNodeTests : IAsyncLifetime
 {
     private static readonly IConfiguration NoSettings = new ConfigurationBuilder().Build();
 
+    /// <summary>On RabbitMQ 4.3, a worker would wait a minute for the messages of the abandoned consumer.</summary>
+    private static readonly (string, string) NoHoldTime = ("Messaging:ConsumerDisconnectedTimeout", "00:00:00");
+
     private Scenario _scenario = null!;
     private IChannel _channel = null!;
 
@@ -42,7 +45,7 @@ public sealed class LostNodeTests : IAsyncLifetime
         await AbandonAsync("main", "main.consumer");
         await _channel.SendAsync("main", "product_deleted", "1");
 
-        await _scenario.StartMainWorkerAsync();
+        await _scenario.StartMainWorkerAsync(NoHoldTime);
 
         await _scenario.WaitForMessageCountAsync("main", 1);
     }
@@ -83,7 +86,7 @@ public sealed class LostNodeTests : IAsyncLifetime
         await AbandonAsync("main", "main.consumer");
         await _channel.SendAsync("main", "product_deleted", "1");
         var atOnce = ("Messaging:NoConsumerLimit", "00:00:00");
-        IHost[] hosts = [await _scenario.StartMainWorkerAsync(atOnce), await _scenario.StartAdminApiAsync(atOnce)];
+        IHost[] hosts = [await _scenario.StartMainWorkerAsync(atOnce, NoHoldTime), await _scenario.StartAdminApiAsync(atOnce)];
 
         foreach (var host in hosts)
         {

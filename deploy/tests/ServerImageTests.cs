@@ -22,21 +22,18 @@ public sealed class ServerImageTests
     public async Task The_broker_of_Kubernetes_starts_and_returns_messages_of_a_lost_node_when_the_workers_expect_them()
     {
         var folder = Path.Combine(Docker.Setting("DEPLOY"), "kubernetes", "base");
-        var configuration = File.ReadLines(Path.Combine(folder, "messaging.yaml"))
-            .SkipWhile(line => line.Trim() != "additionalConfig: |")
-            .Skip(1)
-            .TakeWhile(line => line.StartsWith("      ", StringComparison.Ordinal))
-            .Select(line => line.Trim());
         var expected = File.ReadLines(Path.Combine(folder, "settings.env"))
             .Select(line => line.Split('='))
             .Single(setting => setting[0] == "Messaging__ConsumerDisconnectedTimeout")[1];
         const string Start = """
             mkdir /run/platform && echo '{}' >/run/platform/definitions.json
             echo "$1" >/etc/rabbitmq/conf.d/90-platform.conf
+            echo "$2" >/etc/rabbitmq/advanced.config
             exec docker-entrypoint.sh rabbitmq-server
             """;
 
-        var container = await Docker.RunAsync("run", "--detach", RabbitMq, "sh", "-c", Start, "sh", string.Join('\n', configuration));
+        string[] files = [ReadBlock("additionalConfig"), ReadBlock("advancedConfig")];
+        var container = await Docker.RunAsync(["run", "--detach", RabbitMq, "sh", "-c", Start, "sh", .. files]);
         try
         {
             string[] control = ["exec", "--user=rabbitmq", container, "rabbitmqctl"];
@@ -56,5 +53,15 @@ public sealed class ServerImageTests
         {
             await Docker.RunAsync("rm", "--force", "--volumes", container);
         }
+
+        string ReadBlock(string key) =>
+            string.Join(
+                '\n',
+                File.ReadLines(Path.Combine(folder, "messaging.yaml"))
+                    .SkipWhile(line => line.Trim() != $"{key}: |")
+                    .Skip(1)
+                    .TakeWhile(line => line.StartsWith("      ", StringComparison.Ordinal))
+                    .Select(line => line.Trim())
+            );
     }
 }

@@ -17,12 +17,13 @@ spec:
       definitions.skip_if_unchanged = true
       disk_free_limit.absolute = 2GB
       max_message_size = 1048576
-      # Returns the unacknowledged messages of a lost node after 3 s instead of 60 s. Messaging__ConsumerDisconnectedTimeout in settings.env must
-      # not be shorter. RabbitMQ before 4.3 doesn't start with this line.
-      consumer_disconnected_timeout = 3000
       # The first node can declare the queues before the other nodes have joined.
       quorum_queue.continuous_membership_reconciliation.enabled = true
       quorum_queue.continuous_membership_reconciliation.target_group_size = 3
+    # Returns the unacknowledged messages of a lost node after 3 s instead of 60 s. Messaging__ConsumerDisconnectedTimeout in settings.env must not
+    # be shorter. In additionalConfig, this setting would keep an image before 4.3 from starting.
+    advancedConfig: |
+      [{rabbit, [{consumer_disconnected_timeout, 3000}]}].
   affinity:
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
