@@ -105,7 +105,9 @@ internal static class HostSettings
                 || unusable.Contains(key, StringComparer.OrdinalIgnoreCase)
             select (variable, key)
         ).ToList();
-        configuration.AddInMemoryCollection(secrets.Select(secret => KeyValuePair.Create(secret.key, configuration[secret.key])).ToList());
+        // Several variables can set one key.
+        var keys = secrets.Select(secret => secret.key).Distinct(StringComparer.OrdinalIgnoreCase);
+        configuration.AddInMemoryCollection(keys.Select(key => KeyValuePair.Create(key, configuration[key])).ToList());
         secrets.ForEach(secret => Environment.SetEnvironmentVariable(secret.variable, null));
     }
 }
