@@ -106,6 +106,8 @@ public sealed class ContainerRunTests : IAsyncLifetime, IDisposable
             await using var refused = Start(Data, password);
             await refused.WaitForOutputAsync("Ctrl-C stops");
             Assert.Matches($"not ready: {server} refuses the password.*\n.*--ResetPasswords=true", refused.Output);
+            await refused.StopAsync(ProcessSignal.Interrupt);
+            Assert.DoesNotContain("Exception", refused.Output, StringComparison.Ordinal);
         }
 
         await using (var reset = Start(Data, NewMySql, NewBroker, "--ResetPasswords=true"))
