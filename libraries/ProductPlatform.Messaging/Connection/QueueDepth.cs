@@ -113,7 +113,7 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
             : await new QueueLock(connector, state.QueueName).HasLiveConsumerAsync(state.ConsumerCount, cancellationToken);
         return hasConsumer
             ? !Topology.IsDeadQueue(state.QueueName)
-            : state.MessageCount > 0 || await IsEmptyAsync(channel, state.QueueName, cancellationToken);
+            : state.MessageCount > 0 || await IsEmptyAsync(channel, state, cancellationToken);
     }
 
     /// <summary>
@@ -122,12 +122,17 @@ public sealed class QueueDepth(BrokerConnector connector, TimeProvider time)
     /// busy. The broker would append the message to those that were returned earlier, which changes the order of dead letters.
     /// If the account has no permission to read the queue, the reported count is used.
     /// </summary>
-    private static async Task<bool> IsEmptyAsync(IChannel channel, string queue, CancellationToken cancellationToken)
+    private static async Task<bool> IsEmptyAsync(IChannel channel, QueueDeclareOk state, CancellationToken cancellationToken)
     {
         try
         {
             // When the channel closes, the broker returns the message to the queue.
-            return await channel.BasicGetAsync(queue, autoAck: false, cancellationToken) is null;
+            if (await channel.BasicGetAsync(state.QueueName, autoAck: false, cancellationToken) is not null)
+                return false;
+
+            // The same check of another process may have taken the only message. It counts as a consumer until it returns the message.
+            var after = await channel.QueueDeclarePassiveAsync(state.QueueName, cancellationToken);
+            return after.MessageCount == 0 && after.ConsumerCount <= state.ConsumerCount;
         }
         catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.AccessRefused)
         {
