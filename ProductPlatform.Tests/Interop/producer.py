@@ -12,14 +12,21 @@ import pika
 
 connection = pika.BlockingConnection(pika.URLParameters(sys.argv[1]))
 channel = connection.channel()
+# The Python services don't wait for confirms. Without them, a new quorum queue can drop a message while it elects its leader.
+channel.confirm_delivery()
 for line in sys.stdin:
     message = json.loads(line)
     if "declare" in sys.argv[2:]:
         channel.queue_declare(queue=message["queue"])
-    channel.basic_publish(
-        exchange="",
-        routing_key=message["queue"],
-        body=json.dumps(message["body"]),
-        properties=pika.BasicProperties(message["event"]),
-    )
+    while True:
+        try:
+            channel.basic_publish(
+                exchange="",
+                routing_key=message["queue"],
+                body=json.dumps(message["body"]),
+                properties=pika.BasicProperties(message["event"]),
+            )
+            break
+        except pika.exceptions.NackError:
+            continue
 connection.close()
