@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Access;
 using Admin.Api.Dashboard.Audit;
+using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.DeadLetters;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Editing;
@@ -33,6 +34,8 @@ internal static class DashboardExtensions
         builder.Services.AddSingleton<DeadLetterLists>();
         builder.Services.AddScoped<Replays>();
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
+        builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
+        builder.Services.AddSingleton<BackupStatusFile>();
         builder.AddMail();
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Access;
 using Admin.Api.Dashboard.Audit;
+using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Rest.Products;
 using Admin.Data.Seeding;
@@ -17,7 +18,8 @@ internal sealed class IndexModel(
     HealthCheckService checks,
     QueueDepth depth,
     SampleRemoval samples,
-    AccessWarnings warnings
+    AccessWarnings warnings,
+    BackupStatusFile backups
 ) : PageModel
 {
     private const int RecentCount = 10;
@@ -37,6 +39,9 @@ internal sealed class IndexModel(
     internal bool OffersSampleRemoval { get; private set; }
 
     internal IReadOnlyList<string> Warnings { get; private set; } = [];
+
+    /// <summary>Null unless the user is an administrator and the server records its backups.</summary>
+    internal BackupStatus? Backup { get; private set; }
 
     /// <summary>Null without permission for dead letters.</summary>
     internal HealthReport? Health { get; private set; }
@@ -76,6 +81,8 @@ internal sealed class IndexModel(
         if (User.Can(Permissions.DeleteProducts) && User.Can(Permissions.DeleteUsers))
             OffersSampleRemoval = !(await samples.FindAsync(cancellationToken)).IsEmpty;
         Warnings = await warnings.FindAsync(User, cancellationToken);
+        if (User.Can(Permissions.ChangeGroups))
+            Backup = await backups.ReadAsync(cancellationToken);
         if (SeesSystem)
         {
             Health = await checks.CheckHealthAsync(cancellationToken);
