@@ -27,7 +27,8 @@ public static class UsersExtensions
         services
             .AddIdentityCore<User>(identity => identity.User.AllowedUserNameCharacters = UserNameCharacters)
             .AddErrorDescriber<UserErrors>()
-            .AddEntityFrameworkStores<AdminDbContext>();
+            .AddUserStore<SecondFactorStore>()
+            .AddTokenProvider<AuthenticatorTokenProvider<User>>(TokenOptions.DefaultAuthenticatorProvider);
         services.AddScoped<AuditLog>();
         services.AddScoped<DemoData>();
         services.AddScoped<SampleRemoval>();
@@ -35,6 +36,8 @@ public static class UsersExtensions
         services.AddScoped<PasswordVerifier>();
         services.AddScoped<Sessions>();
         services.AddScoped<SignInFailures>();
+        services.AddScoped<SecondFactors>();
+        services.AddScoped<PendingSignIns>();
         services.AddScoped<ApiTokens>();
         services.AddScoped<AccountLinks>();
         services.AddScoped<SavedFilters>();

@@ -34,6 +34,7 @@ internal sealed class AdminWorker : IWorker
             DemoDataCommand.Create(),
             AccountCommands.CreateSuperuser(),
             AccountCommands.ChangePassword(),
+            RemoveSecondFactorCommand.Create(),
             ResyncCommand.Create(),
             ReconcileCommand.Create(),
             ImportCommand.Create()

@@ -3,11 +3,13 @@ using Admin.Api.Dashboard.Access;
 namespace Admin.Api.Dashboard;
 
 /// <summary>The account of the signed-in user, who needs no permission for it.</summary>
-internal sealed class AccountModel(AdminDbContext db, Sessions sessions, ProviderLogins logins, AuditLog audit) : PageModel
+internal sealed class AccountModel(AdminDbContext db, UserManager<User> users, Sessions sessions, ProviderLogins logins, AuditLog audit)
+    : PageModel
 {
     internal User Account { get; private set; } = null!;
     internal IReadOnlyList<UserSession> Open { get; private set; } = [];
     internal IReadOnlyList<IdentityUserLogin<int>> Logins { get; private set; } = [];
+    internal int RecoveryCodes { get; private set; }
 
     /// <summary>Returns what a user can do, in one sentence; null for a user without these permissions.</summary>
     internal static string? DescribeRights(ClaimsPrincipal user) =>
@@ -22,6 +24,7 @@ internal sealed class AccountModel(AdminDbContext db, Sessions sessions, Provide
         Account = await db.Users.AsNoTracking().Include(user => user.Groups).SingleAsync(user => user.Id == User.Id(), cancellationToken);
         Open = await sessions.ListAsync(Account, cancellationToken);
         Logins = await logins.ListAsync(Account.Id, cancellationToken);
+        RecoveryCodes = await users.CountRecoveryCodesAsync(Account);
     }
 
     /// <summary>Ends one session of the user; without an ID, all sessions except this one.</summary>

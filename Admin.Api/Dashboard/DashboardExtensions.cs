@@ -58,6 +58,7 @@ internal static class DashboardExtensions
                     [
                         SessionCookie.Name,
                         DeviceCookie.Name,
+                        CodePrompt.Cookie,
                         ProviderPrompt.Cookie,
                         OwnCookies.Antiforgery,
                         FlashCookie,

@@ -7,6 +7,7 @@ namespace Admin.Api.Dashboard;
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class LoginModel(
     PasswordSignIn signIn,
+    CodePrompt codePrompt,
     ProviderSignIn providerSignIn,
     IOptions<ProviderOptions> provider,
     IOptions<SignInLimits> limits
@@ -30,7 +31,7 @@ internal sealed class LoginModel(
 
     internal PendingLogin? PendingLogin => Provider is null ? null : providerSignIn.FindPending(HttpContext);
 
-    private string Destination => Addresses.IsDashboardUrl(Next) ? Addresses.Encoded(Next!) : Addresses.Root;
+    private string Destination => Addresses.OrRoot(Next);
 
     public IActionResult OnGet(bool ended)
     {
@@ -44,7 +45,7 @@ internal sealed class LoginModel(
             ? new EmptyResult()
             : RedirectToPage("/Login", new { next = Next });
 
-    public async Task<IActionResult> OnPostAsync()
+    public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         // The message is the same for every mistake, also for an empty field.
         ModelState.Clear();
@@ -52,9 +53,13 @@ internal sealed class LoginModel(
         if (
             name.Length is > 0 and <= Admin.Data.Users.User.EmailLength
             && Password is { Length: > 0 and <= NewPassword.MaxLength }
-            && await signIn.TryAsync(HttpContext, name, Password)
+            && await signIn.CheckAsync(HttpContext, name, Password) is { } user
         )
         {
+            if (user.HasSecondFactor)
+                return LocalRedirect(await codePrompt.StartAsync(HttpContext, user, Destination, Connect));
+
+            await signIn.StartAsync(HttpContext, user, SignInProof.Password, cancellationToken);
             if (Provider is not null)
                 await providerSignIn.ConnectAsync(HttpContext, Connect);
             return LocalRedirect(Destination);
@@ -62,12 +67,7 @@ internal sealed class LoginModel(
 
         ModelState.AddModelError("", T("Wrong user name or password."));
         // The message is the same for every failure, so it reveals nothing about the account.
-        ModelState.AddModelError("", Pause(limits.Value.Failures, limits.Value.Window));
+        ModelState.AddModelError("", CredentialCheck.DescribePause(limits.Value));
         return Page();
     }
-
-    private static string Pause(int failures, TimeSpan time) =>
-        time.TotalMinutes < 2 ? T("After {0} failed attempts, wait {1} seconds.", failures, Times.Count(time.TotalSeconds))
-        : time.TotalHours < 2 ? T("After {0} failed attempts, wait {1} minutes.", failures, Times.Count(time.TotalMinutes))
-        : T("After {0} failed attempts, wait {1} hours.", failures, Times.Count(time.TotalHours));
 }

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace Admin.Api.Dashboard;
 
 /// <summary>Signs out with a form only, so that a link or picture of another site can't do it.</summary>
+[AllowWithoutSecondFactor]
 internal sealed class LogoutModel(AdminDbContext db, Sessions sessions, AuditLog audit, IOptions<ProviderOptions> provider) : PageModel
 {
     public StatusCodeResult OnGet() => StatusCode(StatusCodes.Status405MethodNotAllowed);

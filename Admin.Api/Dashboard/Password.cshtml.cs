@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Access;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard;
@@ -5,12 +6,9 @@ namespace Admin.Api.Dashboard;
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class PasswordModel(
     AdminDbContext db,
-    UserManager<User> users,
     Accounts accounts,
     PasswordHashing passwords,
-    PasswordVerifier verifier,
-    SignInFailures failures,
-    DeviceCookie devices,
+    CredentialCheck credentials,
     Sessions sessions,
     AuditLog audit
 ) : PageModel
@@ -30,8 +28,9 @@ internal sealed class PasswordModel(
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         await OnGetAsync(cancellationToken);
-        if (AsksForCurrent && !await IsCurrentPasswordAsync(cancellationToken))
-            ModelState.AddModelError("current", T("Your current password was entered incorrectly. Please enter it again."));
+        var account = await db.Users.AsNoTracking().SingleAsync(user => user.Id == User.Id(), cancellationToken);
+        if (AsksForCurrent && await credentials.FindPasswordErrorAsync(HttpContext, account, Current) is { } error)
+            ModelState.AddModelError("current", error);
         if (!New.Check(ModelState) || !ModelState.IsValid)
             return Page();
 
@@ -53,25 +52,5 @@ internal sealed class PasswordModel(
 
         TempData.Add(Flash.Done(T("Your password was changed. Your other sessions have ended.")));
         return RedirectToPage("/Index");
-    }
-
-    /// <summary>Checks the current password, with the same limits for failures as the sign-in.</summary>
-    private async Task<bool> IsCurrentPasswordAsync(CancellationToken cancellationToken)
-    {
-        var user = await db.Users.SingleAsync(found => found.Id == User.Id(), cancellationToken);
-        var account = users.NormalizeName(user.Label)!;
-        var (address, device) = (ClientAddress.From(HttpContext), devices.Find(HttpContext, user.Id));
-        var admitted = await failures.TryAddAttemptAsync(account, address, device, cancellationToken);
-        if (
-            Current is not { Length: > 0 and <= NewPassword.MaxLength }
-            || await verifier.VerifyAsync(user, Current, cancellationToken) == PasswordVerificationResult.Failed
-            || !admitted
-        )
-        {
-            return false;
-        }
-
-        await failures.ResetAsync(account, address, device, cancellationToken);
-        return true;
     }
 }

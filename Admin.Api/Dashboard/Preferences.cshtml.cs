@@ -16,6 +16,6 @@ internal sealed class PreferencesModel : PageModel
             Preference.Store(Response, Preference.ViewCookie, view);
         if (closePasswordNotice)
             Preference.Store(Response, Preference.PasswordNoticeCookie, "closed");
-        return LocalRedirect(Addresses.IsDashboardUrl(back) ? Addresses.Encoded(back!) : Addresses.Root);
+        return LocalRedirect(Addresses.OrRoot(back));
     }
 }

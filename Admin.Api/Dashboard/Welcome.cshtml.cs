@@ -3,7 +3,10 @@ using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard;
 
-/// <summary>Opens a link that works once: the user chooses a password, or is signed in by the link on the AppHost's console.</summary>
+/// <summary>
+/// Opens a link that works once: the user chooses a password, or is signed in by the link on the AppHost's console. A link replaces only
+/// the password, so a user with a second factor also enters a code.
+/// </summary>
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class WelcomeModel(
@@ -13,6 +16,8 @@ internal sealed class WelcomeModel(
     Sessions sessions,
     PasswordHashing passwords,
     PasswordSignIn signIn,
+    CodePrompt codePrompt,
+    CredentialCheck credentials,
     AuditLog audit
 ) : PageModel
 {
@@ -21,6 +26,9 @@ internal sealed class WelcomeModel(
 
     [BindProperty]
     public NewPassword New { get; set; } = new();
+
+    [BindProperty]
+    public string? Code { get; set; }
 
     internal AccountLink? Link { get; private set; }
 
@@ -40,7 +48,10 @@ internal sealed class WelcomeModel(
             return Page();
         }
 
-        await signIn.StartAsync(HttpContext, Link.User!, cancellationToken);
+        if (Link.User!.HasSecondFactor)
+            return LocalRedirect(await codePrompt.StartAsync(HttpContext, Link.User, Addresses.Root));
+
+        await signIn.StartAsync(HttpContext, Link.User, SignInProof.Password, cancellationToken);
         return LocalRedirect(Addresses.Root);
     }
 
@@ -51,34 +62,41 @@ internal sealed class WelcomeModel(
             return Page();
 
         var hash = await passwords.HashAsync(New.Password!, cancellationToken);
-        User user = null!;
-        var result = await accounts.ApplyAsync(
-            async () =>
-            {
-                // If the password is refused, the rollback restores the link.
-                if (!await links.UseAsync(Link, cancellationToken))
-                    return IdentityResult.Failed();
-
-                user = await db.Users.SingleAsync(found => found.Id == Link.UserId, cancellationToken);
-                audit.Add(
-                    AuditKind.PasswordChanged,
-                    user.Label,
-                    ClientAddress.From(HttpContext),
-                    AuditText.FromUser(user.Label),
-                    AuditPhrase.WithLink
-                );
-                await sessions.EndAllAsync(user.Id, cancellationToken);
-                return await accounts.SetPasswordAsync(user, New.Password!, hash);
-            },
-            cancellationToken
-        );
+        var link = Link;
+        var (changed, proof) = (link.User!, SignInProof.Password);
+        var result = changed.HasSecondFactor
+            ? await credentials.ApplyWithCodeAsync(HttpContext, changed, Code, SaveAsync)
+            : await accounts.ApplyAsync(SaveWithoutCodeAsync, cancellationToken);
         if (!ModelState.Accept(result))
         {
             Link = result.Errors.Any() ? Link : null;
             return Page();
         }
 
-        await signIn.StartAsync(HttpContext, user, cancellationToken);
+        await signIn.StartAsync(HttpContext, changed, proof, cancellationToken);
         return LocalRedirect(Addresses.Root);
+
+        async Task<IdentityResult> SaveWithoutCodeAsync() =>
+            await db.Users.SingleOrDefaultAsync(found => found.Id == link.UserId, cancellationToken) is { HasSecondFactor: false } user
+                ? await SaveAsync(user, SignInProof.Password)
+                : IdentityResult.Failed();
+
+        async Task<IdentityResult> SaveAsync(User user, SignInProof kind)
+        {
+            // If the password is refused, the rollback restores the link and the code.
+            if (!await links.UseAsync(link, cancellationToken))
+                return IdentityResult.Failed();
+
+            (changed, proof) = (user, kind);
+            audit.Add(
+                AuditKind.PasswordChanged,
+                user.Label,
+                ClientAddress.From(HttpContext),
+                AuditText.FromUser(user.Label),
+                AuditPhrase.WithLink
+            );
+            await sessions.EndAllAsync(user.Id, cancellationToken);
+            return await accounts.SetPasswordAsync(user, New.Password!, hash);
+        }
     }
 }

@@ -23,6 +23,7 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase TooManyFailures = Define("too-many-failures", "too many failures");
     public static readonly AuditPhrase NoSuchAccount = Define("no-such-account", "no such account");
     public static readonly AuditPhrase WrongPassword = Define("wrong-password", "wrong password");
+    public static readonly AuditPhrase WrongCode = Define("wrong-code", "wrong code");
     public static readonly AuditPhrase NotActive = Define("not-active", "not active");
     public static readonly AuditPhrase NotStaff = Define("not-staff", "not staff");
     public static readonly AuditPhrase UsesProvider = Define("uses-provider", "signs in with a provider");
@@ -48,6 +49,14 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase Language = Define("language", "language");
     public static readonly AuditPhrase TimeZone = Define("time-zone", "time zone");
     public static readonly AuditPhrase BrowserDefault = Define("browser-default", "as the browser has it");
+
+    // Second factors
+    public static readonly AuditPhrase SecondFactorAdded = Define("second-factor-added", "two-factor authentication turned on");
+    public static readonly AuditPhrase SecondFactorReplaced = Define("second-factor-replaced", "authenticator app replaced");
+    public static readonly AuditPhrase SecondFactorRemoved = Define("second-factor-removed", "two-factor authentication turned off");
+    public static readonly AuditPhrase RecoveryCodesRenewed = Define("recovery-codes-renewed", "recovery codes renewed");
+    public static readonly AuditPhrase WithAppCode = Define("with-app-code", "with a code from the app");
+    public static readonly AuditPhrase WithRecoveryCode = Define("with-recovery-code", "with a recovery code");
 
     // Rights
     public static readonly AuditPhrase AsRole = Define("as-role", "as {0}");

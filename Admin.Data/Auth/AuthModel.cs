@@ -15,6 +15,8 @@ internal sealed class AuthModel
         session.ToTable("sessions");
         session.Property(s => s.Id).HasMaxLength(64).UseCollation("ascii_bin").HasCharSet("ascii");
         session.Property(s => s.Stamp).HasMaxLength(64);
+        session.Property(s => s.Proof).HasConversion<string>().HasMaxLength(20);
+        session.Property(s => s.OfferedKey).HasMaxLength(User.AuthenticatorKeyLength);
         session.Property(s => s.Address).HasMaxLength(AddressLength);
         session.Property(s => s.Browser).HasMaxLength(BrowserLength);
         session.HasIndex(s => s.StartedAt).HasDatabaseName("ix_sessions_started_at");

@@ -50,7 +50,7 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
     }
 
     /// <summary>Starts a session and returns its key for the cookie.</summary>
-    public async Task<string> StartAsync(User user, string address, string browser, CancellationToken cancellationToken)
+    public async Task<string> StartAsync(User user, SignInProof proof, string address, string browser, CancellationToken cancellationToken)
     {
         var now = Now;
         var key = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(32));
@@ -60,6 +60,7 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
                 Id = GetId(key),
                 UserId = user.Id,
                 Stamp = user.SecurityStamp ?? "",
+                Proof = proof,
                 StartedAt = now,
                 LastSeenAt = now,
                 Address = address,
@@ -72,7 +73,7 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
 
     /// <summary>Finds the session of a cookie's key and its user; null when it has ended or the user can't sign in anymore.</summary>
     /// <param name="isUse">Whether this request counts as a use of the session, which postpones its end.</param>
-    public async Task<(string Id, User User)?> FindAsync(string key, bool isUse, CancellationToken cancellationToken)
+    public async Task<(UserSession Session, User User)?> FindAsync(string key, bool isUse, CancellationToken cancellationToken)
     {
         var now = Now;
         var id = GetId(key);
@@ -83,7 +84,7 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
             .Join(db.Users.AsNoTracking(), session => session.UserId, user => user.Id, (session, user) => new { session, user })
             .Where(pair => pair.session.Stamp == pair.user.SecurityStamp && pair.user.IsActive && pair.user.IsStaff)
             .SingleOrDefaultAsync(cancellationToken);
-        if (found is null)
+        if (found is null || !HasEnoughProof(found.session, found.user))
             return null;
 
         if (isUse && now - found.session.LastSeenAt > LastSeenInterval)
@@ -96,17 +97,50 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
             );
         }
 
-        return (id, found.user);
+        return (found.session, found.user);
     }
 
     /// <summary>Lists the open sessions of a user, most recently used first.</summary>
-    public Task<List<UserSession>> ListAsync(User user, CancellationToken cancellationToken) =>
-        db
+    public async Task<List<UserSession>> ListAsync(User user, CancellationToken cancellationToken)
+    {
+        var open = await db
             .Sessions.AsNoTracking()
             .Where(IsOpen)
             .Where(session => session.UserId == user.Id && session.Stamp == user.SecurityStamp)
             .OrderByDescending(session => session.LastSeenAt)
             .ToListAsync(cancellationToken);
+        return open.FindAll(session => HasEnoughProof(session, user));
+    }
+
+    /// <summary>
+    /// Stores the key that a session offers for an authenticator app, unless it has one, and returns the stored key. A phone can reload the
+    /// page while the user is in the app.
+    /// </summary>
+    public async Task<string> KeepOfferedKeyAsync(string id, string key, CancellationToken cancellationToken)
+    {
+        await db
+            .Sessions.Where(session => session.Id == id && session.OfferedKey == null)
+            .ExecuteUpdateAsync(change => change.SetProperty(session => session.OfferedKey, key), cancellationToken);
+        return await FindOfferedKeyAsync(id, cancellationToken) ?? key;
+    }
+
+    public Task<string?> FindOfferedKeyAsync(string id, CancellationToken cancellationToken) =>
+        db.Sessions.Where(session => session.Id == id).Select(session => session.OfferedKey).SingleOrDefaultAsync(cancellationToken);
+
+    /// <summary>Records that the user of a session has entered a code of the offered key.</summary>
+    public async Task ConfirmOfferedKeyAsync(string id, CancellationToken cancellationToken)
+    {
+        var row = db.Sessions.Where(session => session.Id == id);
+        await row.ExecuteUpdateAsync(change => change.SetProperty(session => session.OfferedKey, (string?)null), cancellationToken);
+        await row.Where(session => session.Proof != SignInProof.Provider)
+            .ExecuteUpdateAsync(change => change.SetProperty(session => session.Proof, SignInProof.AppCode), cancellationToken);
+    }
+
+    /// <summary>Records that a session has replaced the recovery codes, so that the code of its sign-in proves nothing more.</summary>
+    public Task EndRecoveryAsync(string id, CancellationToken cancellationToken) =>
+        db
+            .Sessions.Where(session => session.Id == id && session.Proof == SignInProof.RecoveryCode)
+            .ExecuteUpdateAsync(change => change.SetProperty(session => session.Proof, SignInProof.AppCode), cancellationToken);
 
     /// <summary>Keeps one session open under the user's new security stamp and ends all other sessions of the user.</summary>
     public async Task EndOthersAsync(string id, User user, CancellationToken cancellationToken)
@@ -122,6 +156,10 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
 
     public Task<int> EndAllAsync(int userId, CancellationToken cancellationToken) =>
         db.Sessions.Where(session => session.UserId == userId).ExecuteDeleteAsync(cancellationToken);
+
+    /// <summary>An earlier version asks for no code, so its sessions don't count for a user with a second factor.</summary>
+    private static bool HasEnoughProof(UserSession session, User user) =>
+        !user.HasSecondFactor || session.Proof is not (null or SignInProof.Password);
 
     /// <summary>The key is random, so a slow password hash isn't needed.</summary>
     private static string GetId(string key) => Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes(key)));

@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Admin.Data.Auth;
 
-/// <summary>The number of failed sign-in attempts after which sign-in is locked.</summary>
+/// <summary>What a sign-in requires, and the number of failed attempts after which it is locked.</summary>
 public sealed class SignInLimits
 {
     public const string SectionName = "SignIn";
@@ -29,6 +29,9 @@ public sealed class SignInLimits
     [Range(1, 100_000)]
     public int FailuresPerAccount { get; set; } = 25;
 
+    /// <summary>Whether users who sign in with a password must set up a second factor.</summary>
+    public bool RequireSecondFactor { get; set; }
+
     /// <summary>The time after which failed attempts are deleted.</summary>
     internal TimeSpan RetentionPeriod => Window > OneDay ? Window : OneDay;
 }
@@ -52,20 +55,30 @@ public sealed class SignInFailure
 public sealed record SignInState(int Failures, bool IsLocked);
 
 /// <summary>
-/// Limits password guessing. An account is locked for the address that the failed attempts came from. Higher limits apply to each address
-/// and to each account as a whole, so an attacker gains little by using many addresses. A browser that the account has signed in with has
-/// its own count: attempts from elsewhere don't lock it.
+/// Limits the guessing of passwords and codes. An account is locked for the address that the failed attempts came from. Higher limits
+/// apply to each address and to each account as a whole, so an attacker gains little by using many addresses. A browser that the account
+/// has signed in with has its own count: attempts from elsewhere don't lock it.
 /// </summary>
 public sealed class SignInFailures(AdminDbContext db, IOptions<SignInLimits> options, TimeProvider time)
 {
     // No IP address begins with this prefix.
     private const string BrowserPrefix = "browser ";
 
-    /// <summary>Counts an attempt before the password is checked, so that parallel attempts can't exceed the limit.</summary>
+    /// <summary>Counts an attempt before the password or code is checked, so that parallel attempts can't exceed the limit.</summary>
     /// <param name="account">The normalized user name.</param>
     /// <param name="device">The ID of the browser if this account has signed in with it; otherwise null.</param>
-    /// <returns>False if too many recent attempts have failed.</returns>
-    public async Task<bool> TryAddAttemptAsync(string account, string address, string? device, CancellationToken cancellationToken)
+    /// <param name="hasSecondFactor">
+    /// Whether the account's browsers also have a limit together. Somebody who knew the password before the account got a second factor
+    /// could have signed in with any number of browsers.
+    /// </param>
+    /// <returns>The attempt; null if too many recent attempts have failed.</returns>
+    public async Task<SignInFailure?> TryAddAttemptAsync(
+        string account,
+        string address,
+        string? device,
+        bool hasSecondFactor,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow().UtcDateTime;
         var since = now - options.Value.Window;
@@ -80,35 +93,46 @@ public sealed class SignInFailures(AdminDbContext db, IOptions<SignInLimits> opt
         await db.SaveChangesAsync(cancellationToken);
 
         var recent = db.SignInFailures.AsNoTracking().Where(failure => failure.At > since);
-        var admitted =
-            await recent.CountAsync(failure => failure.Account == account && failure.Address == source, cancellationToken)
-                <= options.Value.Failures
-            && (
-                device is not null
-                || (
-                    await recent.CountAsync(failure => failure.Address == source, cancellationToken) <= options.Value.FailuresPerAddress
-                    && await recent.CountAsync(
-                        failure => failure.Account == account && !failure.Address.StartsWith(BrowserPrefix),
-                        cancellationToken
-                    ) <= options.Value.FailuresPerAccount
-                )
-            );
+        var ofAccount = recent.Where(failure => failure.Account == account);
+        var admitted = await IsWithinAsync(ofAccount.Where(failure => failure.Address == source), options.Value.Failures);
+        if (device is null)
+        {
+            var ofUnknownBrowsers = ofAccount.Where(failure => !failure.Address.StartsWith(BrowserPrefix));
+            admitted =
+                admitted
+                && await IsWithinAsync(recent.Where(failure => failure.Address == source), options.Value.FailuresPerAddress)
+                && await IsWithinAsync(ofUnknownBrowsers, options.Value.FailuresPerAccount);
+        }
+        else if (hasSecondFactor)
+        {
+            var ofKnownBrowsers = ofAccount.Where(failure => failure.Address.StartsWith(BrowserPrefix));
+            admitted = admitted && await IsWithinAsync(ofKnownBrowsers, options.Value.FailuresPerAccount);
+        }
+
         // Attempts during a lockout don't extend it.
         if (!admitted)
-            await db.SignInFailures.Where(failure => failure.Id == attempt.Id).ExecuteDeleteAsync(cancellationToken);
+            await WithdrawAsync(attempt, cancellationToken);
 
         db.Entry(attempt).State = EntityState.Detached;
-        return admitted;
+        return admitted ? attempt : null;
+
+        async Task<bool> IsWithinAsync(IQueryable<SignInFailure> failures, int limit) =>
+            await failures.CountAsync(cancellationToken) <= limit;
     }
 
-    /// <summary>Deletes the failed attempts from this address or browser after a successful sign-in.</summary>
-    public async Task ResetAsync(string account, string address, string? device, CancellationToken cancellationToken)
-    {
-        (account, var source) = GetKey(account, address, device);
-        await db
-            .SignInFailures.Where(failure => failure.Account == account && failure.Address == source)
+    /// <summary>Ends an attempt with the right password. With a second factor, earlier failures stay: they can be wrong codes.</summary>
+    public Task AcceptPasswordAsync(SignInFailure attempt, User user, CancellationToken cancellationToken) =>
+        user.HasSecondFactor ? WithdrawAsync(attempt, cancellationToken) : ResetAsync(attempt, cancellationToken);
+
+    /// <summary>Deletes an attempt that hasn't failed. Earlier failures stay.</summary>
+    public Task WithdrawAsync(SignInFailure attempt, CancellationToken cancellationToken) =>
+        db.SignInFailures.Where(failure => failure.Id == attempt.Id).ExecuteDeleteAsync(cancellationToken);
+
+    /// <summary>Deletes a successful attempt and the failed ones from its address or browser.</summary>
+    public Task ResetAsync(SignInFailure attempt, CancellationToken cancellationToken) =>
+        db
+            .SignInFailures.Where(failure => failure.Account == attempt.Account && failure.Address == attempt.Address)
             .ExecuteDeleteAsync(cancellationToken);
-    }
 
     /// <summary>Returns the recent failed attempts of an account, and whether the account is locked for any address or browser.</summary>
     public async Task<SignInState> GetStateAsync(string account, CancellationToken cancellationToken)

@@ -196,6 +196,55 @@ namespace Admin.Data.Migrations
                     b.ToTable("api_tokens", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Auth.PendingSignIn", b =>
+                {
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("binary(32)")
+                        .HasColumnName("hash");
+
+                    b.Property<bool>("ConnectsProvider")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("connects_provider");
+
+                    b.Property<DateTime>("ExpiresAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("expires_at");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("stamp");
+
+                    b.Property<int>("UserId")
+                        .HasColumnType("int")
+                        .HasColumnName("user_id");
+
+                    b.HasKey("Hash");
+
+                    b.HasIndex("ExpiresAt")
+                        .HasDatabaseName("ix_pending_sign_ins_expires_at");
+
+                    b.HasIndex("UserId");
+
+                    b.ToTable("pending_sign_ins", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Auth.RecoveryCode", b =>
+                {
+                    b.Property<int>("UserId")
+                        .HasColumnType("int")
+                        .HasColumnName("user_id");
+
+                    b.Property<byte[]>("Hash")
+                        .HasColumnType("binary(32)")
+                        .HasColumnName("hash");
+
+                    b.HasKey("UserId", "Hash");
+
+                    b.ToTable("recovery_codes", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Auth.SignInFailure", b =>
                 {
                     b.Property<long>("Id")
@@ -235,6 +284,25 @@ namespace Admin.Data.Migrations
                     b.ToTable("sign_in_failures", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Auth.UsedCode", b =>
+                {
+                    b.Property<int>("UserId")
+                        .HasColumnType("int")
+                        .HasColumnName("user_id");
+
+                    b.Property<int>("Code")
+                        .HasColumnType("int")
+                        .HasColumnName("code");
+
+                    b.Property<DateTime>("ExpiresAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("expires_at");
+
+                    b.HasKey("UserId", "Code");
+
+                    b.ToTable("used_codes", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Auth.UserSession", b =>
                 {
                     b.Property<string>("Id")
@@ -260,6 +328,16 @@ namespace Admin.Data.Migrations
                     b.Property<DateTime>("LastSeenAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("last_seen_at");
+
+                    b.Property<string>("OfferedKey")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("offered_key");
+
+                    b.Property<string>("Proof")
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("proof");
 
                     b.Property<string>("Stamp")
                         .IsRequired()
@@ -806,6 +884,11 @@ namespace Admin.Data.Migrations
 
                     MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<int>("Id"));
 
+                    b.Property<string>("AuthenticatorKey")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("authenticator_key");
+
                     b.Property<string>("ConcurrencyStamp")
                         .IsConcurrencyToken()
                         .HasMaxLength(64)
@@ -1169,6 +1252,38 @@ namespace Admin.Data.Migrations
                         .HasConstraintName("fk_api_tokens_owner");
 
                     b.Navigation("Owner");
+                });
+
+            modelBuilder.Entity("Admin.Data.Auth.PendingSignIn", b =>
+                {
+                    b.HasOne("Admin.Data.Users.User", "User")
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_pending_sign_ins_user");
+
+                    b.Navigation("User");
+                });
+
+            modelBuilder.Entity("Admin.Data.Auth.RecoveryCode", b =>
+                {
+                    b.HasOne("Admin.Data.Users.User", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_recovery_codes_user");
+                });
+
+            modelBuilder.Entity("Admin.Data.Auth.UsedCode", b =>
+                {
+                    b.HasOne("Admin.Data.Users.User", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_used_codes_user");
                 });
 
             modelBuilder.Entity("Admin.Data.Auth.UserSession", b =>

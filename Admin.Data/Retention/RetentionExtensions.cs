@@ -46,6 +46,7 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("account_links", "expires_at < {0}", _ => TimeSpan.Zero),
+            RetentionRule.Create<AdminDbContext>("pending_sign_ins", "expires_at < {0}", _ => TimeSpan.Zero),
             RetentionRule.Create<AdminDbContext>("upload_parts", "expires_at < {0}", _ => TimeSpan.Zero),
             // Admin.Api has its own session limits, so keep sessions for the longest lifetime that can be configured.
             RetentionRule.Create<AdminDbContext>("sessions", "started_at < {0}", _ => SessionLimits.MaxLifetime),

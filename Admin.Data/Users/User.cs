@@ -5,6 +5,7 @@ public sealed class User : IdentityUser<int>
 {
     public const int NameLength = 150;
     public const int EmailLength = 254;
+    internal const int AuthenticatorKeyLength = 64;
 
     /// <summary>The domain of the addresses for imported users without one. Mail to it can't be delivered (RFC 2606).</summary>
     internal const string PlaceholderDomain = "import.invalid";
@@ -20,6 +21,9 @@ public sealed class User : IdentityUser<int>
 
     /// <summary>The hash of the setting <c>admin-password</c> when it was last applied to this account; null for other accounts.</summary>
     public string? InitialPasswordHash { get; set; }
+
+    /// <summary>The key of the user's authenticator app in Base32; null without a second factor.</summary>
+    public string? AuthenticatorKey { get; set; }
     public DateTime? LastLogin { get; set; }
     public DateTime DateJoined { get; set; }
     public ICollection<Group> Groups { get; } = [];
@@ -29,6 +33,8 @@ public sealed class User : IdentityUser<int>
 
     /// <summary>The user name or, if the user has none, the email address.</summary>
     public string Label => UserName ?? Email ?? Name;
+
+    public bool HasSecondFactor => AuthenticatorKey is not null;
 
     public bool CanReceiveMail => Email?.EndsWith($"@{PlaceholderDomain}", StringComparison.OrdinalIgnoreCase) == false;
 

@@ -15,6 +15,7 @@ internal sealed class UserModel : IEntityTypeConfiguration<User>
         user.HasIndex(u => u.NormalizedUserName).IsUnique().HasDatabaseName("ux_users_username");
         user.Property(u => u.PasswordHash).HasMaxLength(256);
         user.Property(u => u.InitialPasswordHash).HasMaxLength(256);
+        user.Property(u => u.AuthenticatorKey).HasMaxLength(User.AuthenticatorKeyLength);
         user.Property(u => u.SecurityStamp).HasMaxLength(64);
         user.Property(u => u.ConcurrencyStamp).HasMaxLength(64).IsConcurrencyToken();
 

@@ -134,7 +134,7 @@ internal static class AccountCommands
         return Report(result, $"Password changed for {username}.") ? 0 : 1;
     }
 
-    private static bool Report(IdentityResult result, string success)
+    internal static bool Report(IdentityResult result, string success)
     {
         if (result.Succeeded)
             Console.WriteLine(success);

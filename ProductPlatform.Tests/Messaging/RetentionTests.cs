@@ -154,6 +154,9 @@ public sealed class RetentionTests : IAsyncLifetime
                 // At most fifty for each user, and at most one for each user and list.
                 "saved_filters",
                 "list_columns",
+                // Ten for each user, and a user's expired codes are deleted with the next one.
+                "recovery_codes",
+                "used_codes",
                 // Confirmed events are deleted, only the last hundred replays are kept, and two tables have a fixed size.
                 "outbox",
                 "dead_letter_replay",

@@ -15,6 +15,7 @@ public sealed class RouteTests(DashboardFixture dashboard)
     private static readonly string[] PublicPages =
     [
         "/admin/login",
+        "/admin/login/code",
         "/admin/error/404",
         "/admin/forgotten",
         "/admin/preferences",
@@ -24,6 +25,9 @@ public sealed class RouteTests(DashboardFixture dashboard)
     [
         "/admin",
         "/admin/account",
+        "/admin/account/second-factor",
+        "/admin/account/second-factor/recovery-codes",
+        "/admin/account/second-factor/turn-off",
         "/admin/lists",
         "/admin/logout",
         "/admin/password",

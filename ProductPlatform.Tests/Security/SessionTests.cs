@@ -149,7 +149,13 @@ public sealed class SessionTests(DashboardFixture dashboard)
         var sessions = replica.ServiceProvider.GetRequiredService<Sessions>();
 
         Assert.Null(await sessions.FindAsync(id, isUse: true, CancellationToken.None));
-        var key = await sessions.StartAsync(await dashboard.ReadAsync(visitor.User!.Id), "", "", CancellationToken.None);
+        var key = await sessions.StartAsync(
+            await dashboard.ReadAsync(visitor.User!.Id),
+            SignInProof.Password,
+            "",
+            "",
+            CancellationToken.None
+        );
         Assert.Equal(visitor.User.Id, (await sessions.FindAsync(key, isUse: true, CancellationToken.None))?.User.Id);
         Assert.False(await dashboard.QueryAsync(db => db.Sessions.AnyAsync(session => session.Id == key)));
     }

@@ -18,6 +18,8 @@ internal static class DashboardAccess
         // PostConfigure, because the setup of Razor Pages replaces the list of conventions.
         builder.Services.PostConfigure<RazorPagesOptions>(pages => pages.Conventions.AuthorizeFolder("/", Staff));
         builder.Services.AddScoped<PasswordSignIn>();
+        builder.Services.AddScoped<CredentialCheck>();
+        builder.Services.AddScoped<CodePrompt>();
         builder.Services.AddScoped<AccessWarnings>();
         builder.AddPasswordLinks();
         builder.Services.AddSingleton<SignInMetrics>();
@@ -40,5 +42,9 @@ internal static class DashboardAccess
     }
 
     private static AuthorizationPolicy ForStaff(Func<ClaimsPrincipal, bool> isAllowed) =>
-        new AuthorizationPolicyBuilder(Scheme).RequireAuthenticatedUser().RequireAssertion(context => isAllowed(context.User)).Build();
+        new AuthorizationPolicyBuilder(Scheme)
+            .RequireAuthenticatedUser()
+            .RequireAssertion(SecondFactorRequirement.Allows)
+            .RequireAssertion(context => isAllowed(context.User))
+            .Build();
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Microsoft.AspNetCore.Mvc.ViewFeatures;
 
 namespace Admin.Api.Dashboard.Access;
 
@@ -15,10 +16,12 @@ internal sealed class PasswordSignIn(
     Sessions sessions,
     AuditLog audit,
     SignInMetrics metrics,
+    ITempDataDictionaryFactory data,
     TimeProvider time
 )
 {
-    internal async Task<bool> TryAsync(HttpContext context, string name, string password)
+    /// <summary>Checks a password, and returns its user; null if the sign-in is refused. The user may still have to enter a code.</summary>
+    internal async Task<User?> CheckAsync(HttpContext context, string name, string password)
     {
         var cancellationToken = context.RequestAborted;
         var address = ClientAddress.From(context);
@@ -26,10 +29,10 @@ internal sealed class PasswordSignIn(
         // The attempts with the user name and with the email address have the same count.
         var account = user?.NormalizedUserName ?? users.NormalizeName(user?.Email ?? name)!;
         var device = user is null ? null : devices.Find(context, user.Id);
-        var admitted = await failures.TryAddAttemptAsync(account, address, device, cancellationToken);
+        var attempt = await failures.TryAddAttemptAsync(account, address, device, user is { HasSecondFactor: true }, cancellationToken);
         var result = await passwords.VerifyAsync(user, password, cancellationToken);
         var reason =
-            !admitted ? AuditPhrase.TooManyFailures
+            attempt is null ? AuditPhrase.TooManyFailures
             : user is null ? AuditPhrase.NoSuchAccount
             : result == PasswordVerificationResult.Failed ? AuditPhrase.WrongPassword
             : !user.IsActive ? AuditPhrase.NotActive
@@ -37,17 +40,16 @@ internal sealed class PasswordSignIn(
             : null;
         if (reason is not null || user is null)
         {
-            metrics.Refused(reason!.Code.Replace('-', ' '));
+            metrics.Refused(reason!);
             await audit.WriteAsync(AuditKind.SignInRefused, name, address, AuditText.FromUser(name), reason, CancellationToken.None);
-            return false;
+            return null;
         }
 
-        await failures.ResetAsync(account, address, device, cancellationToken);
+        await failures.AcceptPasswordAsync(attempt!, user, cancellationToken);
         // Replace the hash only after a successful sign-in, so that a rejected sign-in takes the same time with a correct password.
         if (result == PasswordVerificationResult.SuccessRehashNeeded)
             await passwords.ReplaceHashAsync(user, password, cancellationToken);
-        await StartAsync(context, user, cancellationToken);
-        return true;
+        return user;
     }
 
     /// <summary>Finds an account by its user name, or an active account by its email address.</summary>
@@ -61,8 +63,15 @@ internal sealed class PasswordSignIn(
     }
 
     /// <summary>Starts a session for a user who has proved the identity.</summary>
+    /// <param name="proof">For a user with a second factor, a session with only a password gives no access.</param>
     /// <param name="issuer">The OpenID Connect provider that has identified the user; null if the dashboard did.</param>
-    internal async Task StartAsync(HttpContext context, User user, CancellationToken cancellationToken, string? issuer = null)
+    internal async Task StartAsync(
+        HttpContext context,
+        User user,
+        SignInProof proof,
+        CancellationToken cancellationToken,
+        string? issuer = null
+    )
     {
         var address = ClientAddress.From(context);
         var session = await db.InTransactionAsync(
@@ -84,14 +93,8 @@ internal sealed class PasswordSignIn(
                     .Users.Where(found => found.Id == user.Id)
                     .Select(found => found.SecurityStamp)
                     .SingleAsync(token);
-                audit.Add(
-                    AuditKind.SignedIn,
-                    user.Label,
-                    address,
-                    AuditText.FromUser(user.Label),
-                    issuer is null ? null : AuditPhrase.WithProvider.With(issuer)
-                );
-                return await sessions.StartAsync(user, address, context.Request.Headers.UserAgent.ToString(), token);
+                audit.Add(AuditKind.SignedIn, user.Label, address, AuditText.FromUser(user.Label), Describe(proof, issuer));
+                return await sessions.StartAsync(user, proof, address, context.Request.Headers.UserAgent.ToString(), token);
             },
             cancellationToken
         );
@@ -99,6 +102,25 @@ internal sealed class PasswordSignIn(
         // After a redirect from another site, the request lacks the browser's device cookie, so don't replace it.
         if (issuer is null)
             devices.Add(context, user.Id);
+        if (proof == SignInProof.RecoveryCode)
+            await WarnAboutRecoveryAsync(context, user);
+    }
+
+    private static AuditText? Describe(SignInProof proof, string? issuer) =>
+        proof switch
+        {
+            SignInProof.Provider => AuditPhrase.WithProvider.With(issuer!),
+            SignInProof.AppCode => AuditPhrase.WithAppCode.With(),
+            SignInProof.RecoveryCode => AuditPhrase.WithRecoveryCode.With(),
+            _ => null,
+        };
+
+    private async Task WarnAboutRecoveryAsync(HttpContext context, User user)
+    {
+        var left = await users.CountRecoveryCodesAsync(user);
+        var count = Counted(left, "You have {0} recovery code left.", "You have {0} recovery codes left.");
+        var advice = T("If you have lost your authenticator app, replace it now in {0}.");
+        data.GetTempData(context).Add(Flash.Warn(count + " " + advice, T("My account")) with { Url = Addresses.Root + "/account" });
     }
 }
 
@@ -108,6 +130,8 @@ internal sealed class SignInMetrics(IMeterFactory meters)
     private readonly Counter<long> _refused = meters
         .Create("ProductPlatform.SignIn")
         .CreateCounter<long>("signin.refused", "{try}", "Refused tries to sign in, by reason.");
+
+    internal void Refused(AuditPhrase reason) => Refused(reason.Code.Replace('-', ' '));
 
     internal void Refused(string reason) => _refused.Add(1, new KeyValuePair<string, object?>("reason", reason));
 }

@@ -91,7 +91,9 @@ internal sealed partial class ProviderAccounts(
         if (await logins.HasAsync(user.Id, identity.Issuer, cancellationToken))
             return ProviderRefusal.OtherPerson;
         // The database also finds addresses with other accents, which can belong to somebody else.
-        if (identity.IsEmailVerified && identity.Email!.Equals(user.Email, StringComparison.OrdinalIgnoreCase))
+        var ownsAddress = identity.IsEmailVerified && identity.Email!.Equals(user.Email, StringComparison.OrdinalIgnoreCase);
+        // Access to the mailbox must not replace a second factor.
+        if (ownsAddress && !user.HasSecondFactor)
             return null;
 
         return user.PasswordHash is null ? ProviderRefusal.NoPassword : ProviderRefusal.NotConnected;

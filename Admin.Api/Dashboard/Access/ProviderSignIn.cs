@@ -62,7 +62,7 @@ internal sealed partial class ProviderSignIn(
         var (user, refusal) = await accounts.FindOrAddAsync(identity, address, http.RequestAborted);
         if (refusal is null)
         {
-            await signIn.StartAsync(http, user!, http.RequestAborted, identity.Issuer);
+            await signIn.StartAsync(http, user!, SignInProof.Provider, http.RequestAborted, identity.Issuer);
             ProviderPrompt.Clear(http);
             http.Response.Redirect(context.ReturnUri ?? Addresses.Root);
             return;

@@ -66,12 +66,19 @@ internal static class SessionCookie
             return;
         }
 
-        var rights = await UserRights.ReadAsync(services.GetRequiredService<AdminDbContext>(), user, cancellationToken);
-        var identity = Identity(user, session);
+        var identity = Identity(user, session.Id);
+        if (SecondFactorRequirement.IsUnmet(services.GetRequiredService<IOptions<SignInLimits>>().Value, session, user))
+            identity.AddClaim(new Claim(SecondFactorRequirement.ClaimType, "true"));
+        else
+            AddRights(identity, await UserRights.ReadAsync(services.GetRequiredService<AdminDbContext>(), user, cancellationToken));
+        context.ReplacePrincipal(new ClaimsPrincipal(identity));
+    }
+
+    private static void AddRights(ClaimsIdentity identity, UserRights rights)
+    {
         identity.AddClaims(rights.Permissions.Select(permission => new Claim(Permissions.ClaimType, permission)));
         if (rights.IsSuperuser)
             identity.AddClaim(new Claim(Permissions.SuperuserClaimType, "true"));
-        context.ReplacePrincipal(new ClaimsPrincipal(identity));
     }
 
     /// <summary>Redirects to the sign-in page, which returns to the requested page or to that with the submitted form.</summary>
@@ -89,6 +96,12 @@ internal static class SessionCookie
     private static async Task RefuseAsync(RedirectContext<CookieAuthenticationOptions> context)
     {
         var http = context.HttpContext;
+        if (http.User.NeedsSecondFactor())
+        {
+            SecondFactorRequirement.RedirectToSetup(http);
+            return;
+        }
+
         await http
             .RequestServices.GetRequiredService<AuditLog>()
             .WriteAsync(http, AuditKind.AccessRefused, $"{http.Request.Method} {http.Request.Path}");

@@ -44,6 +44,9 @@ internal static class Addresses
         && !address.Contains('\\')
         && FitsHeader(address);
 
+    /// <summary>Returns a requested URL for a redirect; the overview unless it is a path of the dashboard.</summary>
+    internal static string OrRoot(string? address) => IsDashboardUrl(address) ? Encoded(address!) : Root;
+
     /// <summary>Whether a text can be a part of a Location header after encoding.</summary>
     internal static bool FitsHeader(string text) => !text.Any(char.IsControl) && Encoded(text).Length <= MaxLength;
 }

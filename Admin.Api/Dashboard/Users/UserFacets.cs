@@ -20,6 +20,7 @@ internal sealed record UserFacets(IReadOnlyDictionary<string, int> Kinds, IReadO
                 Superusers = users.Count(user => user.IsSuperuser),
                 Active = users.Count(user => user.IsActive),
                 Never = users.Count(user => user.LastLogin == null),
+                PasswordOnly = users.Count(user => user.IsStaff && user.PasswordHash != null && user.AuthenticatorKey == null),
             })
             .SingleOrDefaultAsync(cancellationToken);
         if (kinds?.Rows > MaxRows)
@@ -32,8 +33,8 @@ internal sealed record UserFacets(IReadOnlyDictionary<string, int> Kinds, IReadO
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, cancellationToken);
         int[] counts = kinds is null
-            ? [0, 0, 0, 0, 0]
-            : [kinds.Staff, kinds.Superusers, kinds.Active, kinds.Rows - kinds.Active, kinds.Never];
+            ? [0, 0, 0, 0, 0, 0]
+            : [kinds.Staff, kinds.Superusers, kinds.Active, kinds.Rows - kinds.Active, kinds.Never, kinds.PasswordOnly];
         return new UserFacets(UserFilter.Kinds.Zip(counts).ToDictionary(pair => pair.First.Value, pair => pair.Second), groups);
     }
 }

@@ -23,6 +23,11 @@ internal sealed class UserFilter(HttpContext context, IQueryCollection query)
         ("active", Translatable("Active users"), user => user.IsActive),
         ("inactive", Translatable("Inactive users"), user => !user.IsActive),
         ("never", Translatable("Never signed in"), user => user.LastLogin == null),
+        (
+            "password-only",
+            Translatable("Staff without a second factor"),
+            user => user.IsStaff && user.PasswordHash != null && user.AuthenticatorKey == null
+        ),
     ];
 
     internal string Kind { get; } = query.Choice("kind", Kinds.Select(kind => kind.Value));
