@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using ProductPlatform.Mail;
 
 namespace Admin.Api.Mail;
 

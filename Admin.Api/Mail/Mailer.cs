@@ -1,5 +1,6 @@
 using MailKit.Net.Smtp;
 using MimeKit;
+using ProductPlatform.Mail;
 
 namespace Admin.Api.Mail;
 
@@ -11,7 +12,7 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
 
     private volatile MailFailure? _serverFailure;
 
-    internal bool IsConfigured => options.Value.IsConfigured;
+    internal bool IsConfigured => options.Value.IsConfigured();
 
     /// <summary>The outcome of the last mail or check; null if the server works.</summary>
     internal MailFailure? ServerFailure => _serverFailure;
@@ -32,7 +33,7 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
 
         async Task SendAsync(SmtpClient client)
         {
-            using var message = CreateMessage(user, subject, text);
+            using var message = options.Value.CreateMessage(new MailboxAddress(user.Name, user.Email!), subject, text);
             await client.SendAsync(message, timeout.Token);
         }
     }
@@ -51,23 +52,12 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
         Interlocked.CompareExchange(ref _serverFailure, failure, previous);
     }
 
-    private MimeMessage CreateMessage(User user, string subject, string text) =>
-        new()
-        {
-            From = { MailboxAddress.Parse(options.Value.From!) },
-            To = { new MailboxAddress(user.Name, user.Email!) },
-            Subject = subject,
-            Body = new TextPart { Text = text },
-            // Asks out-of-office assistants not to reply (RFC 3834).
-            Headers = { { HeaderId.AutoSubmitted, "auto-generated" } },
-        };
-
     private async Task<MailFailure?> TryAsync(Func<SmtpClient, Task> use, string recipient, CancellationToken deadline)
     {
         using var client = new SmtpClient();
         try
         {
-            await ConnectAsync(client, deadline);
+            await client.ConnectAsync(options.Value, deadline);
             await use(client);
             await client.DisconnectAsync(quit: true, deadline);
             return null;
@@ -84,21 +74,6 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
             Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, message);
             return failure;
         }
-    }
-
-    private async Task ConnectAsync(SmtpClient client, CancellationToken cancellationToken)
-    {
-        var server = options.Value;
-        // Like HttpClient, don't ask the CA whether it has revoked the certificate. Many networks don't allow it.
-        client.CheckCertificateRevocation = false;
-        client.ServerCertificateValidationCallback = new ServerTrust(
-            $"{SmtpOptions.SectionName}:{nameof(SmtpOptions.CaFile)}",
-            string.IsNullOrWhiteSpace(server.CaFile) ? null : server.CaFile,
-            recordsExpiry: false
-        ).Verify;
-        await client.ConnectAsync(server.Host!, server.Port, server.Security, cancellationToken);
-        if (!string.IsNullOrEmpty(server.User))
-            await client.AuthenticateAsync(server.User, server.Password ?? "", cancellationToken);
     }
 
     private static partial class Log

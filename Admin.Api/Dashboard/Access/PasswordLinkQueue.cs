@@ -1,6 +1,7 @@
 using System.Net;
 using System.Threading.Channels;
 using Admin.Api.Mail;
+using ProductPlatform.Mail;
 
 namespace Admin.Api.Dashboard.Access;
 

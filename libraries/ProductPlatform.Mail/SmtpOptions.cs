@@ -2,9 +2,9 @@ using System.ComponentModel.DataAnnotations;
 using MailKit.Security;
 using MimeKit;
 
-namespace Admin.Api.Mail;
+namespace ProductPlatform.Mail;
 
-internal enum SmtpTlsMode
+public enum SmtpTlsMode
 {
     /// <summary><see cref="Implicit"/> on the ports 465 and 2465, otherwise <see cref="StartTls"/>.</summary>
     Auto,
@@ -14,10 +14,10 @@ internal enum SmtpTlsMode
     Implicit,
 }
 
-/// <summary>The mail server. Without <see cref="Host"/>, the dashboard sends no mail.</summary>
-internal sealed class SmtpOptions : IValidatableObject
+/// <summary>The mail server. Without <see cref="Host"/>, no mail is sent.</summary>
+public sealed class SmtpOptions : IValidatableObject
 {
-    internal const string SectionName = "Smtp";
+    public const string SectionName = "Smtp";
 
     public string? Host { get; set; }
 
@@ -37,8 +37,6 @@ internal sealed class SmtpOptions : IValidatableObject
     /// <summary>The sender, such as <c>Shop &lt;shop@example.com&gt;</c>.</summary>
     public string? From { get; set; }
 
-    internal bool IsConfigured => !string.IsNullOrWhiteSpace(Host);
-
     internal SecureSocketOptions Security =>
         TlsMode switch
         {
@@ -48,9 +46,12 @@ internal sealed class SmtpOptions : IValidatableObject
             _ => Port is 465 or 2465 ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls,
         };
 
+    /// <summary>A method, because every public property is a setting.</summary>
+    public bool IsConfigured() => !string.IsNullOrWhiteSpace(Host);
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (IsConfigured && !MailboxAddress.TryParse(From, out _))
+        if (IsConfigured() && !MailboxAddress.TryParse(From, out _))
             yield return new ValidationResult($"{SectionName}:{nameof(From)} must be an email address such as shop@example.com.");
     }
 }
