@@ -31,7 +31,9 @@ internal sealed class AdminWorker : IWorker
                 builder => builder.AddUsers(),
                 SeedAsync
             ),
+            DatabaseCommand.Create<AdminWorker, AdminDbContext>(),
             DemoDataCommand.Create(),
+            InviteCommand.Create(),
             AccountCommands.CreateSuperuser(),
             AccountCommands.ChangePassword(),
             RemoveSecondFactorCommand.Create(),

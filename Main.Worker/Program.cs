@@ -25,6 +25,7 @@ internal sealed class MainWorker : IWorker
                 "Creates or updates the database, then exits.",
                 builder => builder.AddMainKeys()
             ),
+            DatabaseCommand.Create<MainWorker, MainDbContext>(),
             ImportCommand.Create()
         );
 

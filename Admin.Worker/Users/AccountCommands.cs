@@ -82,26 +82,32 @@ internal static class AccountCommands
         var result = await accounts.ApplyAsync(
             async () =>
             {
-                var user = new User
-                {
-                    Name = username,
-                    UserName = username,
-                    Email = email,
-                    IsStaff = true,
-                    IsSuperuser = true,
-                    DateJoined = services.GetRequiredService<TimeProvider>().GetUtcNow().UtcDateTime,
-                };
+                var user = PrepareSuperuser(services, username, email);
                 if (!checkPassword)
                     user.PasswordHash = services.GetRequiredService<IPasswordHasher<User>>().HashPassword(user, password);
 
-                services
-                    .GetRequiredService<AuditLog>()
-                    .Add(AuditKind.UserAdded, CommandTrail.Actor, null, AuditText.FromUser(username), AuditPhrase.Superuser);
                 return await accounts.CreateAsync(user, checkPassword ? password : null, cancellationToken);
             },
             cancellationToken
         );
         return Report(result, $"Superuser {username} created.");
+    }
+
+    /// <summary>Returns a new superuser, and adds the audit entry that is saved with it.</summary>
+    internal static User PrepareSuperuser(IServiceProvider services, string username, string email)
+    {
+        services
+            .GetRequiredService<AuditLog>()
+            .Add(AuditKind.UserAdded, CommandTrail.Actor, null, AuditText.FromUser(username), AuditPhrase.Superuser);
+        return new User
+        {
+            Name = username,
+            UserName = username,
+            Email = email,
+            IsStaff = true,
+            IsSuperuser = true,
+            DateJoined = services.GetRequiredService<TimeProvider>().GetUtcNow().UtcDateTime,
+        };
     }
 
     private static async Task<int> ChangePasswordAsync(IServiceProvider services, ParseResult parse, CancellationToken cancellationToken)

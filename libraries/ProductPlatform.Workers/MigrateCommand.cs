@@ -21,14 +21,17 @@ public static class MigrateCommand
         where TWorker : IWorker
         where TContext : DbContext
     {
-        var command = new Command("migrate", description);
+        var allowNewer = new Option<bool>("--allow-newer") { Description = "Accepts a database that a later version has migrated." };
+        var command = new Command("migrate", description) { allowNewer };
         command.SetAction(
-            async (_, cancellationToken) =>
+            async (parse, cancellationToken) =>
             {
                 var builder = WorkerHost.CreateBuilder<TWorker>();
                 addServices(builder);
                 await using var app = builder.Build();
-                await ActivatorUtilities.CreateInstance<Migrator<TContext>>(app.Services).MigrateAsync(cancellationToken);
+                var migrator = ActivatorUtilities.CreateInstance<Migrator<TContext>>(app.Services);
+                migrator.AllowsNewer = parse.GetValue(allowNewer);
+                await migrator.MigrateAsync(cancellationToken);
                 app.Services.PrepareKeys();
                 await using var scope = app.Services.CreateAsyncScope();
                 await scope.ServiceProvider.GetRequiredService<TContext>().InvalidateCopiesAsync(cancellationToken);

@@ -13,6 +13,9 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
     /// <summary>The server closes a connection that is idle for this long, and releases its lock.</summary>
     private static readonly TimeSpan LockIdleTimeout = TimeSpan.FromSeconds(60);
 
+    /// <summary>Whether the database may have all migrations of this version and later ones, as it does after a rollback.</summary>
+    public bool AllowsNewer { get; set; }
+
     /// <summary>
     /// Applies the pending migrations. It can be repeated after an interruption at any point. Concurrent migrations of the same database
     /// run one after another.
@@ -91,10 +94,11 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
         }
     }
 
-    private static void CheckKnown(TContext db, List<string> applied)
+    private void CheckKnown(TContext db, List<string> applied)
     {
         var unknown = applied.Except(db.Database.GetMigrations()).ToList();
-        if (unknown.Count > 0)
+        var isComplete = !db.Database.GetMigrations().Except(applied).Any();
+        if (unknown.Count > 0 && !(AllowsNewer && isComplete))
         {
             throw new ConfigurationException(
                 $"The database '{db.Database.GetDbConnection().Database}' was created by another version of this program, "

@@ -1,0 +1,101 @@
+using Dapper;
+using MySqlConnector;
+using ProductPlatform.Database.Dumps;
+using ProductPlatform.Database.Schema;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Database;
+
+/// <summary>Tests the dumps of backups. CI runs them on MariaDB and on MySQL.</summary>
+public sealed class DumpTests
+{
+    private const string Table = """
+        CREATE TABLE `odd; name` (
+            id int AUTO_INCREMENT PRIMARY KEY, text mediumtext CHARACTER SET utf8mb4, data mediumblob, flag tinyint(1), price decimal(15,4),
+            at datetime(6), code char(36) CHARACTER SET ascii COLLATE ascii_bin, doubled int AS (flag * 2) VIRTUAL)
+        """;
+
+    private static readonly string[] Texts =
+    [
+        "",
+        "NULL",
+        "a;\n-- b;\r\nDELIMITER $$\n",
+        "'\"\\\0\u001a`",
+        "🏺 ü @name ? /* c",
+        DatabaseCollation.MySql,
+    ];
+
+    [Fact]
+    public async Task Every_value_and_the_next_ID_survive_a_dump()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var source = await OpenAsync(await scenario.Servers.CreateDatabaseAsync());
+        await source.ExecuteAsync(Table);
+        var large = Enumerable.Repeat(new string('x', 400_000), 3);
+        await source.ExecuteAsync(
+            "INSERT INTO `odd; name` (text, data, flag, price, at, code) VALUES (@text, @data, 2, 12.3456, '2026-12-01 01:02:03.456789', 'NO-GUID')",
+            Texts.Concat(large).Select(text => new { text, data = System.Text.Encoding.Unicode.GetBytes(text) })
+        );
+        await source.ExecuteAsync("INSERT INTO `odd; name` (id) VALUES (50), (99); DELETE FROM `odd; name` WHERE id = 99");
+        await using var target = await OpenAsync(scenario.MainDatabase);
+
+        await LoadAsync(target, await DumpAsync(source));
+
+        const string rows =
+            "SELECT CONCAT_WS('|', id, CRC32(text), CRC32(data), flag, price, at, code, doubled) FROM `odd; name` ORDER BY id";
+        Assert.Equal(await source.QueryAsync<string>(rows), await target.QueryAsync<string>(rows));
+        Assert.Equal(["odd; name"], await DatabaseTables.ListAsync(target, CancellationToken.None));
+        Assert.Equal(100, await target.ExecuteScalarAsync<int>("INSERT INTO `odd; name` () VALUES (); SELECT LAST_INSERT_ID()"));
+    }
+
+    [Theory]
+    [InlineData(DatabaseCollation.MySql)]
+    [InlineData(DatabaseCollation.MariaDb)]
+    public async Task A_dump_of_either_server_is_loaded(string collation)
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var target = await OpenAsync(scenario.MainDatabase);
+
+        await LoadAsync(
+            target,
+            $"CREATE TABLE t (\n a text COLLATE {collation}\n) COLLATE={collation};\nINSERT INTO t VALUES ('É');\n-- Dump completed\n"
+        );
+
+        Assert.Equal(1, await target.ExecuteScalarAsync<int>("SELECT COUNT(*) FROM t WHERE a = 'e'"));
+    }
+
+    [Fact]
+    public async Task The_dumps_of_all_releases_are_loaded_and_a_cut_one_is_refused()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var target = await OpenAsync(scenario.MainDatabase);
+        foreach (var file in Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps"), "*main*.sql"))
+        {
+            await LoadAsync(target, await File.ReadAllTextAsync(file) + "\n-- Dump completed\n");
+            Assert.NotEqual(0, (await DatabaseTables.CountRowsAsync(target, CancellationToken.None))["product"]);
+        }
+
+        var dump = await DumpAsync(target);
+        await Assert.ThrowsAsync<InvalidDataException>(() =>
+            LoadAsync(target, dump[..dump.LastIndexOf("CREATE", StringComparison.Ordinal)])
+        );
+    }
+
+    private static async Task<MySqlConnection> OpenAsync(string database)
+    {
+        // The services use this option, which Pomelo requires.
+        var connection = new MySqlConnection($"{database};AllowUserVariables=true");
+        await connection.OpenAsync();
+        return connection;
+    }
+
+    private static async Task<string> DumpAsync(MySqlConnection connection)
+    {
+        await using var dump = new StringWriter();
+        await new DumpWriter(connection, dump).WriteAsync(CancellationToken.None);
+        return dump.ToString();
+    }
+
+    private static Task LoadAsync(MySqlConnection connection, string dump) =>
+        new DumpLoader(connection).ReplaceAsync(new StringReader(dump), CancellationToken.None);
+}

@@ -1,0 +1,68 @@
+using ProductPlatform.Database.Schema;
+
+namespace ProductPlatform.Database.Dumps;
+
+/// <summary>Reads the tables of a database from the server's catalog, so that it also works with the schema of another version.</summary>
+public static class DatabaseTables
+{
+    /// <summary>Returns the number of rows of each table.</summary>
+    public static async Task<Dictionary<string, long>> CountRowsAsync(DbConnection connection, CancellationToken cancellationToken)
+    {
+        Dictionary<string, long> rows = [];
+        foreach (var table in await ListAsync(connection, cancellationToken))
+        {
+            await using var count = connection.CreateCommand($"SELECT COUNT(*) FROM {DatabaseCollation.Quote(table)}");
+            rows[table] = (long)(await count.ExecuteScalarAsync(cancellationToken))!;
+        }
+
+        return rows;
+    }
+
+    public static Task<List<string>> ListAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        connection.ReadTextsAsync(
+            "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE' ORDER BY 1",
+            cancellationToken
+        );
+
+    /// <summary>Returns the names of views, triggers, routines and events. The platform creates none, and a dump omits them.</summary>
+    public static Task<List<string>> ListOtherObjectsAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        connection.ReadTextsAsync(
+            """
+            SELECT CONVERT(TABLE_NAME USING utf8mb4) FROM information_schema.VIEWS WHERE TABLE_SCHEMA = DATABASE();
+            SELECT CONVERT(TRIGGER_NAME USING utf8mb4) FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = DATABASE();
+            SELECT CONVERT(ROUTINE_NAME USING utf8mb4) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = DATABASE();
+            SELECT CONVERT(EVENT_NAME USING utf8mb4) FROM information_schema.EVENTS WHERE EVENT_SCHEMA = DATABASE()
+            """,
+            cancellationToken
+        );
+
+    /// <summary>Creates a command without a time limit, because a large table can take long.</summary>
+    internal static DbCommand CreateCommand(this DbConnection connection, string sql)
+    {
+        var command = connection.CreateCommand();
+        command.CommandText = sql;
+        command.CommandTimeout = 0;
+        return command;
+    }
+
+    internal static async Task ExecuteAsync(this DbConnection connection, string sql, CancellationToken cancellationToken)
+    {
+        await using var command = connection.CreateCommand(sql);
+        await command.ExecuteNonQueryAsync(cancellationToken);
+    }
+
+    /// <summary>Returns the last column of all rows of all results.</summary>
+    internal static async Task<List<string>> ReadTextsAsync(this DbConnection connection, string sql, CancellationToken cancellationToken)
+    {
+        await using var command = connection.CreateCommand(sql);
+        await using var reader = await command.ExecuteReaderAsync(cancellationToken);
+        List<string> texts = [];
+        do
+        {
+            while (await reader.ReadAsync(cancellationToken))
+                texts.Add(reader.GetString(reader.FieldCount - 1));
+        } while (await reader.NextResultAsync(cancellationToken));
+
+        return texts;
+    }
+}
