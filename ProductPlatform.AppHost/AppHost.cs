@@ -1,3 +1,4 @@
+using ProductPlatform.AppHost.Backups;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
@@ -10,11 +11,14 @@ try
 {
     if (WorkerCommand.Parse(args) is { } command)
         return await command.RunAsync();
+    if (BackupCommand.Parse(args) is { } backup)
+        return await backup.RunAsync();
 
     builder = HostSettings.CreateBuilder(args);
     ports = await Ports.ChooseAsync(builder);
     // Adds MySQL with maindb and admindb, and RabbitMQ, as containers, native programs or external servers (setting Servers).
     servers = await PlatformServers.AddAsync(builder, ports);
+    builder.RequireCompleteData();
 }
 catch (DistributedApplicationException exception)
 {

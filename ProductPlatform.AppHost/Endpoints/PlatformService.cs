@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.AppHost.Storage;
 
 // WithoutHttpsCertificate is an evaluation API in Aspire 13.6.
 #pragma warning disable ASPIRECERTIFICATES001
@@ -49,6 +50,17 @@ internal static class PlatformService
 
     public static string GetDataFolder(this IDistributedApplicationBuilder builder) =>
         builder.Configuration[FolderKey] ?? throw new InvalidOperationException("The servers must be added before the services.");
+
+    /// <exception cref="DistributedApplicationException">The databases have only a part of a backup.</exception>
+    public static void RequireCompleteData(this IDistributedApplicationBuilder builder)
+    {
+        if (builder.ExecutionContext.IsRunMode && File.Exists(Path.Combine(builder.GetDataFolder(), Installation.RestoreMarker)))
+        {
+            throw new DistributedApplicationException(
+                $"A restore into {builder.GetDataFolder()} was interrupted. Repeat it before you start."
+            );
+        }
+    }
 
     /// <summary>Adds a secret that is generated once and stored in the user secrets of the AppHost.</summary>
     public static IResourceBuilder<ParameterResource> AddSecret(this IDistributedApplicationBuilder builder, string name) =>

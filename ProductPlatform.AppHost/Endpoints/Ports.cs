@@ -44,6 +44,9 @@ internal sealed class Ports
         return ports;
     }
 
+    /// <summary>Selects no ports for the services and the dashboard, because only the servers start.</summary>
+    public static Ports ForServersOnly(IDistributedApplicationBuilder builder) => new(builder);
+
     /// <summary>Returns the configured port, the default port or, if that is in use, a free port.</summary>
     private async Task<int> SelectAsync(string key, int defaultPort, string service)
     {

@@ -14,12 +14,14 @@ internal static class HostSettings
 
     /// <summary>Creates the builder with the settings from appsettings.json.</summary>
     /// <exception cref="DistributedApplicationException">The user has no home directory, or the program was built elsewhere.</exception>
-    public static IDistributedApplicationBuilder CreateBuilder(string[] args)
+    public static IDistributedApplicationBuilder CreateBuilder(string[] args, bool hasDashboard = true)
     {
         BypassProxy();
         try
         {
-            var builder = DistributedApplication.CreateBuilder([.. args.Select(ExpandShortcut)]);
+            var builder = DistributedApplication.CreateBuilder(
+                new DistributedApplicationOptions { Args = [.. args.Select(ExpandShortcut)], DisableDashboard = !hasDashboard }
+            );
             CheckLocation(builder);
             builder.AddSettings();
             // The framework reads user secrets only in Development. Elsewhere, each start would replace the generated passwords.

@@ -23,6 +23,9 @@ internal sealed record Installation
 {
     public const string FileName = "installation.json";
 
+    /// <summary>The file that exists while the databases have only a part of a backup.</summary>
+    public const string RestoreMarker = "restore-unfinished";
+
     /// <summary>The entries by which a folder without a record shows that it was used with containers, or with any servers.</summary>
     private const string ContainerMarker = "containers";
     private static readonly string[] OtherTraces = ["pictures", "commands", "hidden-products-need-token"];

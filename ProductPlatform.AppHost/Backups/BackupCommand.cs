@@ -1,0 +1,105 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using ProductPlatform.AppHost.Commands;
+using ProductPlatform.AppHost.Lifecycle;
+using ProductPlatform.AppHost.Storage;
+using ProductPlatform.Backups;
+
+namespace ProductPlatform.AppHost.Backups;
+
+/// <summary>The commands <c>./run backup</c> and <c>./run restore</c>. Their backups have the format of those of a server.</summary>
+/// <param name="HostArguments">The arguments before the command. They select the data directory.</param>
+internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
+{
+    /// <summary>The folder in which the user has called <c>./run</c>, which changes to the checkout.</summary>
+    private const string CallerVariable = "PRODUCTPLATFORM_CALLER";
+
+    /// <summary>Returns null if the arguments have neither command.</summary>
+    public static BackupCommand? Parse(string[] args)
+    {
+        for (var index = 0; index < args.Length; index++)
+        {
+            var isValue =
+                index > 0 && args[index - 1] is ['-', '-', ..] key and not "--production" && !key.Contains('=', StringComparison.Ordinal);
+            if (!isValue && args[index] is "backup" or "restore")
+                return new BackupCommand(args[..index], args[index..]);
+        }
+
+        return null;
+    }
+
+    public async Task<int> RunAsync()
+    {
+        var folder = new Argument<string?>("folder") { Arity = ArgumentArity.ZeroOrOne };
+        folder.Description = "The folder for the new backup. The default is 'backups' in the data directory.";
+        var backup = new Command("backup", "Saves both databases and the pictures, whether or not the platform runs.") { folder };
+        backup.SetAction((parse, token) => BackUpAsync(parse.GetValue(folder), token));
+
+        var restore = RestoreOptions.CreateCommand("Restores a backup. Stop the platform first.");
+        restore.SetAction((parse, token) => RestoreAsync(RestoreOptions.From(parse), token));
+
+        var root = new Command("./run", "Put settings such as --production before the command.") { new HelpOption(), backup, restore };
+        var configuration = new InvocationConfiguration
+        {
+            EnableDefaultExceptionHandler = false,
+            // After Ctrl-C, the servers need this time to stop.
+            ProcessTerminationTimeout = TimeSpan.FromMinutes(1),
+        };
+        try
+        {
+            return await root.Parse(Arguments).InvokeAsync(configuration);
+        }
+        catch (Exception exception) when (exception is OperationException or IOException or UnauthorizedAccessException)
+        {
+            throw new DistributedApplicationException(exception.Message, exception);
+        }
+        catch (OperationCanceledException exception)
+        {
+            throw new DistributedApplicationException("The command was interrupted. You can repeat it.", exception);
+        }
+    }
+
+    private static string Resolve(string path) =>
+        Path.GetFullPath(path, Environment.GetEnvironmentVariable(CallerVariable) ?? Environment.CurrentDirectory);
+
+    private static Task<Backup> CreateAsync(LocalPlatform platform, string? folder, CancellationToken cancellationToken) =>
+        new BackupWriter(
+            platform,
+            folder is null ? Path.Combine(platform.Folder, "backups") : Resolve(folder),
+            Console.Error,
+            TimeProvider.System
+        ).CreateAsync(secrets: new Dictionary<string, byte[]>(), cancellationToken);
+
+    private async Task BackUpAsync(string? folder, CancellationToken cancellationToken)
+    {
+        var builder = HostSettings.CreateBuilder(HostArguments, hasDashboard: false);
+        var data = DataSet.Choose(builder).Folder;
+        if (Installation.Read(data).IsNew)
+        {
+            throw new OperationException(
+                $"{data} has no data. If you use --production, --DataSet or --DataDirectory, put it before 'backup'."
+            );
+        }
+
+        await using var platform =
+            await LocalPlatform.FindRunningAsync(data) ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
+        var backup = await CreateAsync(platform, folder, cancellationToken);
+        await Console.Out.WriteLineAsync(backup.Folder);
+        await PictureLoss.CheckAsync(platform, backup, cancellationToken);
+    }
+
+    private async Task RestoreAsync(RestoreOptions options, CancellationToken cancellationToken)
+    {
+        var backup = await Backup.OpenAsync(Resolve(options.Folder), cancellationToken);
+        var builder = HostSettings.CreateBuilder(HostArguments, hasDashboard: false);
+        var data = DataSet.Choose(builder).Folder;
+        if (await WorkerSettings.ReadAsync(data, Service.AdminWorker.Name) is not null)
+            throw new OperationException($"The platform runs with the data in {data}. Stop it with Ctrl-C, and repeat the command.");
+
+        await using var platform = await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
+        var restoration = new Restoration(platform, backup, Console.Out);
+        await restoration.PrepareAsync(options, () => CreateAsync(platform, folder: null, cancellationToken), cancellationToken);
+        await restoration.RunAsync(cancellationToken);
+        restoration.Complete();
+    }
+}

@@ -1,0 +1,133 @@
+using System.IO.Compression;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace ProductPlatform.Backups;
+
+/// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See "Backups" in docs/production.md.</summary>
+public sealed record Backup(string Folder)
+{
+    internal const string ChecksumFile = "SHA256SUMS";
+    internal const string PictureList = "pictures.txt";
+    internal const string Pictures = "pictures";
+    internal const string NameFormat = "yyyyMMdd'T'HHmmss'Z'";
+
+    private const int ChecksumLength = 64;
+
+    /// <summary>
+    /// Main is first. Its likes refer to products and users of Admin, so the later dump of Admin contains all of them. A restore corrects the
+    /// differences between the two dumps.
+    /// </summary>
+    internal static readonly IReadOnlyList<(string File, Service Worker)> Dumps =
+    [
+        ("main.sql.gz", Service.MainWorker),
+        ("admin.sql.gz", Service.AdminWorker),
+    ];
+
+    /// <summary>The time in the name; null for another name. Copies of a folder have another date of their own.</summary>
+    public DateTimeOffset? Time =>
+        DateTimeOffset.TryParseExact(
+            Path.GetFileName(Folder),
+            NameFormat,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var time
+        )
+            ? time
+            : null;
+
+    /// <summary>Returns the backups in a folder, the oldest first.</summary>
+    public static List<Backup> List(string folder) =>
+        Directory.Exists(folder)
+            ?
+            [
+                .. Directory
+                    .GetDirectories(folder)
+                    .Select(path => new Backup(path))
+                    .Where(backup => backup.Time is not null)
+                    .OrderBy(backup => backup.Time),
+            ]
+            : [];
+
+    /// <summary>Returns a backup whose files are all complete and unchanged.</summary>
+    /// <exception cref="OperationException">The folder is no backup, or it is damaged.</exception>
+    public static async Task<Backup> OpenAsync(string folder, CancellationToken cancellationToken)
+    {
+        var backup = new Backup(Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)));
+        if (!File.Exists(backup.GetPath(ChecksumFile)))
+        {
+            throw new OperationException(
+                List(backup.Folder) is [.., var latest]
+                    ? $"{backup.Folder} contains several backups. Name one, such as the latest: {latest.Folder}"
+                    : $"{backup.Folder} is not a backup. Name a folder that has the file {ChecksumFile}."
+            );
+        }
+
+        return await backup.FindDamageAsync(cancellationToken) is { } damage
+            ? throw new OperationException($"The backup {backup.Folder} is damaged: {damage}. Copy it again, or use another one.")
+            : backup;
+    }
+
+    public string GetPath(string file) => Path.Combine(Folder, file);
+
+    /// <summary>Returns the checksum of each file, by its path in the backup.</summary>
+    internal Dictionary<string, string> ReadChecksums()
+    {
+        Dictionary<string, string> checksums = [];
+        foreach (var line in File.ReadLines(GetPath(ChecksumFile)).Where(line => line.Length > ChecksumLength + 2))
+            checksums[line[(ChecksumLength + 2)..]] = line[..ChecksumLength];
+        return checksums;
+    }
+
+    internal FileInfo[] ListPictures() => Directory.Exists(GetPath(Pictures)) ? new DirectoryInfo(GetPath(Pictures)).GetFiles() : [];
+
+    /// <summary>Returns the lines of <see cref="PictureList"/>. In backups without checksums of pictures, they show missing files.</summary>
+    internal IEnumerable<string> DescribePictures() =>
+        ListPictures().Select(file => $"{file.Length} {file.Name}").Order(StringComparer.Ordinal);
+
+    internal static async Task<string> HashAsync(string file, CancellationToken cancellationToken)
+    {
+        await using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        return Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellationToken));
+    }
+
+    private async Task<string?> FindDamageAsync(CancellationToken cancellationToken)
+    {
+        var checksums = ReadChecksums();
+        foreach (var file in Dumps.Select(dump => dump.File).Union(checksums.Keys))
+        {
+            if (!File.Exists(GetPath(file)))
+                return $"{file} is missing";
+            if (await HashAsync(GetPath(file), cancellationToken) != checksums.GetValueOrDefault(file))
+                return $"the checksum of {file} differs";
+        }
+
+        foreach (var (file, _) in Dumps)
+        {
+            if (!await IsCompleteAsync(GetPath(file), cancellationToken))
+                return $"the end of {file} is missing";
+        }
+
+        var listed = File.Exists(GetPath(PictureList)) ? await File.ReadAllLinesAsync(GetPath(PictureList), cancellationToken) : [];
+        return listed.Except(DescribePictures()).FirstOrDefault() is { } line
+            ? $"the picture {line.Split(' ')[^1]} is missing or cut off"
+            : null;
+    }
+
+    private static async Task<bool> IsCompleteAsync(string dump, CancellationToken cancellationToken)
+    {
+        using var reader = new StreamReader(new GZipStream(File.OpenRead(dump), CompressionMode.Decompress), Encoding.Latin1);
+        var last = "";
+        try
+        {
+            while (await reader.ReadLineAsync(cancellationToken) is { } line)
+                last = line;
+        }
+        catch (InvalidDataException)
+        {
+            return false;
+        }
+
+        return last.StartsWith("-- Dump completed", StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,178 @@
+using System.IO.Compression;
+using System.Text;
+
+namespace ProductPlatform.Backups;
+
+/// <summary>Creates a backup while the services run. It gets its name only after it was read again and verified.</summary>
+/// <param name="folder">The folder that has all backups.</param>
+/// <param name="output">Receives warnings.</param>
+public sealed class BackupWriter(IPlatform platform, string folder, TextWriter output, TimeProvider time)
+{
+    private const string UnfinishedPrefix = ".unfinished-";
+
+    /// <summary>The space that a backup leaves to the database and the broker, which stop when the disk is full.</summary>
+    private const long ReservedBytes = 200 * Disk.Mebibyte;
+
+    /// <param name="secrets">Further files, by their paths in the backup.</param>
+    /// <exception cref="OperationException">There is no new backup. The earlier ones are unchanged.</exception>
+    public async Task<Backup> CreateAsync(IReadOnlyDictionary<string, byte[]> secrets, CancellationToken cancellationToken)
+    {
+        if (File.Exists(platform.RestoreMarker))
+            throw new OperationException("A restore was interrupted, so the data is incomplete. Repeat the restore.");
+
+        var draft = new Backup(Path.Combine(folder, $"{UnfinishedPrefix}{Guid.NewGuid():n}"));
+        try
+        {
+            Disk.CreatePrivateFolder(folder);
+            DeleteAbandoned();
+            RequireSpace(0);
+            Disk.CreatePrivateFolder(draft.Folder);
+            await WriteAsync(draft, secrets, cancellationToken);
+            await Backup.OpenAsync(draft.Folder, cancellationToken);
+            return await NameAsync(draft, cancellationToken);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new OperationException($"The backup cannot be written to {folder}: {exception.Message}", exception);
+        }
+        finally
+        {
+            Disk.DeleteFolder(draft.Folder);
+        }
+    }
+
+    private async Task WriteAsync(Backup draft, IReadOnlyDictionary<string, byte[]> secrets, CancellationToken cancellationToken)
+    {
+        var latest = Backup.List(folder).LastOrDefault(backup => File.Exists(backup.GetPath(Backup.ChecksumFile)));
+        Dictionary<string, string> checksums = [];
+        foreach (var (file, worker) in Backup.Dumps)
+        {
+            RequireSpace(latest is not null && new FileInfo(latest.GetPath(file)) is { Exists: true } earlier ? earlier.Length : 0);
+            await Disk.WriteAsync(draft.GetPath(file), stream => DumpAsync(worker, stream, cancellationToken));
+            checksums[file] = await Backup.HashAsync(draft.GetPath(file), cancellationToken);
+        }
+
+        // Copy the pictures last, so that the backup has those of all products in it.
+        var recorded = latest?.ReadChecksums() ?? [];
+        foreach (var picture in FindPictures())
+        {
+            var file = $"{Backup.Pictures}/{picture.Name}";
+            Directory.CreateDirectory(draft.GetPath(Backup.Pictures));
+            if (await CopyPictureAsync(picture, draft.GetPath(file), latest?.GetPath(file), cancellationToken) is not { } checksum)
+                continue;
+
+            checksums[file] = checksum;
+            if (picture.Length == 0 || recorded.GetValueOrDefault(file, checksum) != checksum)
+            {
+                await output.WriteLineAsync(
+                    $"The picture {picture.Name} is empty or has changed. If it is damaged, copy it from an earlier backup."
+                );
+            }
+        }
+
+        foreach (var (file, content) in secrets)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(draft.GetPath(file))!);
+            await Disk.WriteAsync(draft.GetPath(file), stream => stream.WriteAsync(content, cancellationToken).AsTask());
+            checksums[file] = await Backup.HashAsync(draft.GetPath(file), cancellationToken);
+        }
+
+        if (draft.ListPictures() is [_, ..])
+            await WriteLinesAsync(draft.GetPath(Backup.PictureList), draft.DescribePictures());
+        await WriteLinesAsync(draft.GetPath(Backup.ChecksumFile), checksums.Select(file => $"{file.Value}  {file.Key}"));
+    }
+
+    private async Task DumpAsync(Service worker, Stream file, CancellationToken cancellationToken)
+    {
+        await using var compressed = new GZipStream(file, CompressionLevel.Optimal, leaveOpen: true);
+        await platform
+            .GetProgram(worker)
+            .WithArguments(["database", "dump"])
+            .WithStandardOutputPipe(PipeTarget.ToStream(compressed, autoFlush: false))
+            .RunAsync(cancellationToken, warnings: output);
+    }
+
+    private IEnumerable<FileInfo> FindPictures()
+    {
+        if (platform.PictureFolder is not { } pictures)
+        {
+            output.WriteLine("The backup has no pictures, because they are in a bucket. Turn on its versioning, or copy it.");
+            return [];
+        }
+
+        // The folder is missing before the first upload. Unfinished uploads begin with a dot. A link could lead to a file that only the
+        // user of the backup may read.
+        return Directory.Exists(pictures)
+            ? new DirectoryInfo(pictures).GetFiles().Where(file => !file.Name.StartsWith('.') && file.LinkTarget is null)
+            : [];
+    }
+
+    /// <summary>Links an intact copy in the latest backup, which needs no space, or copies the picture.</summary>
+    /// <returns>The checksum; null if the worker has just deleted the picture as unused.</returns>
+    private async Task<string?> CopyPictureAsync(FileInfo picture, string target, string? earlier, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (File.Exists(earlier))
+            {
+                var checksum = await Backup.HashAsync(picture.FullName, cancellationToken);
+                if (checksum == await Backup.HashAsync(earlier, cancellationToken) && Disk.TryLink(earlier, target))
+                    return checksum;
+            }
+
+            RequireSpace(picture.Length);
+            await Disk.CopyAsync(picture.FullName, target, cancellationToken);
+            return await Backup.HashAsync(target, cancellationToken);
+        }
+        catch (FileNotFoundException) when (!File.Exists(picture.FullName))
+        {
+            return null;
+        }
+    }
+
+    private void RequireSpace(long bytes)
+    {
+        var free = Disk.Find(folder).AvailableFreeSpace;
+        if (free < bytes + ReservedBytes)
+        {
+            throw new OperationException(
+                $"The disk of {folder} is too full for a backup: {free / Disk.Mebibyte} MiB are free. Make room on it."
+            );
+        }
+    }
+
+    private async Task<Backup> NameAsync(Backup draft, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var name = Path.Combine(folder, time.GetUtcNow().ToString(Backup.NameFormat, CultureInfo.InvariantCulture));
+            if (!Path.Exists(name))
+            {
+                Directory.Move(draft.Folder, name);
+                return new Backup(name);
+            }
+
+            // Another backup has ended in the same second.
+            await Task.Delay(TimeSpan.FromSeconds(1), time, cancellationToken);
+        }
+    }
+
+    /// <summary>Deletes what killed runs have left. A recent folder can belong to a backup that still runs.</summary>
+    private void DeleteAbandoned()
+    {
+        var oldest = time.GetUtcNow().AddHours(-12);
+        foreach (
+            var draft in new DirectoryInfo(folder).GetDirectories($"{UnfinishedPrefix}*").Where(draft => draft.LastWriteTimeUtc < oldest)
+        )
+        {
+            draft.Delete(recursive: true);
+        }
+    }
+
+    /// <summary>Writes Unix line ends on all systems, for sha256sum.</summary>
+    private static Task WriteLinesAsync(string path, IEnumerable<string> lines) =>
+        Disk.WriteAsync(
+            path,
+            stream => stream.WriteAsync(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line + '\n')))).AsTask()
+        );
+}

@@ -1,0 +1,35 @@
+namespace ProductPlatform.Backups;
+
+/// <summary>One of the four processes.</summary>
+/// <param name="Name">The name in commands and in the names of units.</param>
+/// <param name="Program">The name of the project and of its program.</param>
+public sealed record Service(string Name, string Program)
+{
+    public static readonly Service AdminApi = new("admin-api", "Admin.Api");
+    public static readonly Service AdminWorker = new("admin-worker", "Admin.Worker");
+    public static readonly Service MainApi = new("main-api", "Main.Api");
+    public static readonly Service MainWorker = new("main-worker", "Main.Worker");
+
+    public static readonly IReadOnlyList<Service> All = [AdminApi, AdminWorker, MainApi, MainWorker];
+}
+
+/// <summary>The installation that is backed up or restored: a server with systemd, or a data directory of the AppHost.</summary>
+public interface IPlatform
+{
+    /// <summary>The folder with the uploaded pictures; null if they are in a bucket.</summary>
+    string? PictureFolder { get; }
+
+    /// <summary>The file that exists while the databases have only a part of a backup. The APIs must not start then.</summary>
+    string RestoreMarker { get; }
+
+    /// <summary>Returns the program of a service with all its settings.</summary>
+    Command GetProgram(Service service);
+
+    /// <summary>Starts those of the services that don't run, and waits until they reach their databases.</summary>
+    Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken);
+
+    Task StopAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>A command can't do its work. The message says what to do, and is shown without a stack trace.</summary>
+public sealed class OperationException(string message, Exception? cause = null) : Exception(message, cause);

@@ -1,0 +1,24 @@
+using System.CommandLine;
+
+namespace ProductPlatform.Backups;
+
+/// <summary>The arguments of <c>restore</c>, which are the same on a server and with <c>./run</c>.</summary>
+/// <param name="MayReplace">Whether the operator allows to replace data.</param>
+/// <param name="SkipsBackup">Whether that data isn't saved first.</param>
+public sealed record RestoreOptions(string Folder, bool MayReplace, bool SkipsBackup)
+{
+    private static readonly Argument<string> Source = new("backup") { Description = "The folder of one backup." };
+    private static readonly Option<bool> Replace = new("--replace")
+    {
+        Description = "Replaces existing data, after saving it as another backup.",
+    };
+    private static readonly Option<bool> NoBackup = new("--no-backup")
+    {
+        Description = "With --replace, doesn't save the existing data, for example because it is damaged.",
+    };
+
+    public static System.CommandLine.Command CreateCommand(string description) => new("restore", description) { Source, Replace, NoBackup };
+
+    public static RestoreOptions From(ParseResult parse) =>
+        new(parse.GetRequiredValue(Source), parse.GetValue(Replace), parse.GetValue(NoBackup));
+}
