@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.Server;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Unit.Architecture;
 
@@ -27,6 +28,12 @@ internal static partial class ProgramNames
 
         return names;
     }
+
+    /// <summary>Returns the commands of <c>productplatform</c> with their options. Earlier versions also call its hidden ones.</summary>
+    internal static IEnumerable<string> ReadServerCommands() =>
+        from command in ServerCommands.Create().Subcommands
+        from option in command.Options.Select(option => option.Name).Prepend("")
+        select $"command productplatform {command.Name} {option}".TrimEnd();
 
     /// <summary>Returns the properties of options classes, and the keys that the code reads directly.</summary>
     internal static IEnumerable<string> ReadSettings()

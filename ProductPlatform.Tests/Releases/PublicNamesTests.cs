@@ -24,6 +24,7 @@ public sealed class PublicNamesTests
             .. RouteNames.ReadFilters(),
             .. await ProgramNames.ReadCommandsAsync("Admin.Worker"),
             .. await ProgramNames.ReadCommandsAsync("Main.Worker"),
+            .. ProgramNames.ReadServerCommands(),
             .. ProgramNames.ReadSettings(),
             .. ProgramNames.ReadMetrics(),
             .. DeploymentNames.Read(),

@@ -1,0 +1,74 @@
+using ProductPlatform.Server.Platform;
+
+namespace ProductPlatform.Server.Backups;
+
+/// <summary>The command <c>backup</c>, which a timer runs every night.</summary>
+internal static class ServerBackup
+{
+    private static readonly TimeSpan CopyTimeout = TimeSpan.FromHours(6);
+
+    /// <summary>Creates a backup, deletes expired ones, runs the owner's copy command, and records the outcome.</summary>
+    public static async Task RunAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var options = platform.Options;
+            var backup = await CreateAsync(platform, cancellationToken);
+            Console.WriteLine(backup.Folder);
+            try
+            {
+                await PictureLoss.CheckAsync(platform, backup, cancellationToken);
+                var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
+                foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => earlier.Time < oldest))
+                    Disk.DeleteFolder(expired.Folder);
+            }
+            finally
+            {
+                // A backup with missing pictures still has the latest databases.
+                if (options.CopyCommand is { Length: > 0 } command)
+                    await CopyAsync(command, backup, cancellationToken);
+            }
+
+            new BackupStatus(backup.Time, Problem: null).Save();
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException)
+        {
+            // Catch everything: the owner must learn of every failure.
+            (BackupStatus.Read() with { Problem = exception.Message }).Save();
+            throw;
+        }
+    }
+
+    /// <summary>Only creates a backup. It deletes none, because a restore may be about to read an expired one.</summary>
+    public static async Task<Backup> CreateAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        platform.RefuseLinkedPictures();
+        var writer = new BackupWriter(platform, platform.Options.BackupFolder, Console.Error, TimeProvider.System);
+        var backup = await writer.CreateAsync(BackupSecrets.Collect(platform.Settings), cancellationToken);
+        (BackupStatus.Read() with { LastGood = backup.Time }).Save();
+        return backup;
+    }
+
+    private static async Task CopyAsync(string command, Backup backup, CancellationToken cancellationToken)
+    {
+        const string failure = "The backup was made, but Server__CopyCommand has not copied it.";
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(CopyTimeout);
+        try
+        {
+            // The command is in a variable, because it can contain a password, and an error message shows arguments.
+            await Cli.Wrap("/bin/sh")
+                .WithArguments(["-c", "eval \"$COPY_COMMAND\"", "sh", backup.Folder])
+                .WithEnvironmentVariables(variables => variables.Set("COPY_COMMAND", command))
+                .RunAsync(timeout.Token);
+        }
+        catch (OperationException exception)
+        {
+            throw new OperationException($"{failure}\n{exception.Message}", exception);
+        }
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new OperationException($"{failure} It was stopped after {CopyTimeout.TotalHours} hours.", exception);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Platform;
+
+namespace ProductPlatform.Server.Installing;
+
+/// <summary>The command <c>restore</c>. On a new server, it also installs the site of the backup.</summary>
+internal static class ServerRestore
+{
+    public static async Task RunAsync(RestoreOptions options, CancellationToken cancellationToken)
+    {
+        Console.WriteLine("Verifying the backup");
+        var backup = await Backup.OpenAsync(options.Folder, cancellationToken);
+        var isInstalled = Release.Current is not null;
+        // The data can be restored while the names still lead to the old server.
+        var platform = isInstalled
+            ? InstalledPlatform.Open()
+            : await Installer.PrepareAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
+
+        var restoration = new Restoration(platform, backup, Console.Out);
+        await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
+        await BackupSecrets.RestoreAsync(backup, platform.Settings, InstalledPlatform.User, cancellationToken);
+        if (!isInstalled)
+        {
+            await Units.WriteAsync(platform, cancellationToken);
+            await Installer.RegisterAsync(platform);
+        }
+
+        try
+        {
+            await restoration.RunAsync(cancellationToken);
+        }
+        catch (OperationException exception) when (File.Exists(platform.RestoreMarker))
+        {
+            throw new OperationException(
+                $"{exception.Message}\nThe shop stays offline until a restore succeeds. Repeat the command.",
+                exception
+            );
+        }
+
+        // An interrupted attempt on a new server can have installed the services without publishing them.
+        if (
+            !await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken)
+            || !await Installer.IsPublishedAsync(platform.Site, cancellationToken)
+        )
+        {
+            await Installer.PublishAsync(platform, cancellationToken);
+        }
+
+        restoration.Complete();
+    }
+
+    private static Site ReadSite(Backup backup)
+    {
+        const string advice = "First run: sudo ./productplatform install <host> --email <address>";
+        if (InitialSettings.IsInUse(SettingsFile.Read()))
+            throw new OperationException($"{Paths.Settings} belongs to an installation of './productplatform --production'. {advice}");
+
+        var saved =
+            BackupSecrets.FindSite(backup) ?? throw new OperationException($"This backup doesn't name the hosts of a server. {advice}");
+        var site = new SiteRequest(saved.Host, saved.Email) { AdminHost = saved.AdminHost, AcmeDirectory = saved.AcmeDirectory }.Apply(
+            earlier: null
+        );
+        // A new server may not have the web server of the old one.
+        return Listeners.IsUsed(80) ? site with { WebServer = saved.WebServer } : site;
+    }
+}

@@ -1,0 +1,37 @@
+namespace ProductPlatform.Server.Machine;
+
+/// <summary>The places of an installation. Later versions must find their data there.</summary>
+internal static class Paths
+{
+    /// <summary>The variables of the services.</summary>
+    public const string Settings = "/etc/productplatform.env";
+
+    public const string Configuration = "/etc/productplatform";
+    public const string Site = $"{Configuration}/server.json";
+
+    public const string Programs = "/usr/local/lib/productplatform";
+    public const string Versions = $"{Programs}/versions";
+
+    /// <summary>A link to the version that has last passed its check. The platform is installed if it exists.</summary>
+    public const string Current = $"{Programs}/current";
+
+    public const string Command = "/usr/local/bin/productplatform";
+
+    /// <summary>The only folder to which the services can write.</summary>
+    public const string Home = "/var/lib/productplatform";
+
+    /// <summary>Root doesn't write to <see cref="Home"/>, where a service could have replaced a file with a link.</summary>
+    public const string State = "/var/lib/productplatform-server";
+    public const string BackupStatus = $"{State}/backup.json";
+    public const string RestoreMarker = $"{State}/restore-unfinished";
+
+    /// <summary>Exists while the units may run another version than <see cref="Current"/>.</summary>
+    public const string UpgradeMarker = $"{State}/upgrade-unfinished";
+
+    public const string Backups = "/var/backups/productplatform";
+
+    /// <summary>This folder is in memory, so it is writable while the disk is full.</summary>
+    public const string Runtime = "/run/productplatform";
+
+    public const string Units = "/etc/systemd/system";
+}

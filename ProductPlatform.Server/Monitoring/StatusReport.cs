@@ -1,0 +1,170 @@
+using ProductPlatform.Mail;
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Servers;
+
+namespace ProductPlatform.Server.Monitoring;
+
+/// <summary>The command <c>status</c>. The alerts have the same lines.</summary>
+internal static class StatusReport
+{
+    private const long Gibibyte = 1024 * Disk.Mebibyte;
+
+    private static readonly TimeSpan MaxBackupAge = TimeSpan.FromHours(36);
+
+    public static async Task<int> PrintAsync(CancellationToken cancellationToken)
+    {
+        var findings = await CollectAsync(InstalledPlatform.Open(), cancellationToken);
+        var problems = findings.Count(finding => finding.Alert is not null);
+        findings.ForEach(Console.WriteLine);
+        Console.WriteLine(
+            problems == 0 ? "All is well." : "Something needs your attention. Logs: sudo journalctl --unit 'productplatform-*'"
+        );
+        return problems == 0 ? 0 : 1;
+    }
+
+    public static async Task<List<Finding>> CollectAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var (options, mistake) = ReadOptions(platform);
+        string[] folders = ["/var/lib/mysql", LocalBroker.Data, platform.PictureFolder ?? Paths.Home, options.BackupFolder];
+        var disks = folders
+            .Select(Disk.Find)
+            .OrderBy(disk => disk.AvailableFreeSpace)
+            .Select(disk => DescribeDisk(disk.Name, disk.AvailableFreeSpace, disk.TotalSize))
+            .ToList();
+        var backup = BackupStatus.Read();
+        var hasTimer = await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken);
+        return
+        [
+            DescribeVersion(platform.Release),
+            new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
+            DescribeServices(await platform.FindFailuresAsync(cancellationToken)),
+            await DescribeServersAsync(platform, cancellationToken),
+            await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
+            DescribePorts(platform),
+            hasTimer
+                ? DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
+                : new("Backup", $"Start the timer: sudo systemctl enable --now {Units.BackupTimer}", Alert.Backup),
+            disks.Find(disk => disk.Alert is not null) ?? disks[0],
+            DescribeAlerts(platform),
+        ];
+    }
+
+    /// <summary>Invalid settings stop the backups, so they must not also stop the alert about that.</summary>
+    public static (ServerOptions Options, string? Mistake) ReadOptions(InstalledPlatform platform)
+    {
+        try
+        {
+            return (platform.Options, null);
+        }
+        catch (OperationException exception)
+        {
+            return (new ServerOptions(), exception.Message);
+        }
+    }
+
+    /// <summary>A disk is nearly full below 1 GiB, and below a tenth of its size unless that is more than 10 GiB.</summary>
+    internal static Finding DescribeDisk(string folder, long free, long size)
+    {
+        var text = $"{(double)free / Gibibyte:0.0} of {(double)size / Gibibyte:0.0} GiB free";
+        return free < Math.Clamp(size / 10, Gibibyte, 10 * Gibibyte)
+            ? new("Disk", $"The disk of {folder} is nearly full: {text}. Make room on it.", Alert.Disk)
+            : new("Disk", text);
+    }
+
+    internal static Finding DescribeBackup(BackupStatus status, ServerOptions options, DateTimeOffset now)
+    {
+        const string subject = "Backup";
+        var last = status.LastGood is { } time ? $"{DescribeAge(now - time)} in {options.BackupFolder}" : "none";
+        if (status.Problem is not null || !(now - status.LastGood < MaxBackupAge))
+        {
+            return new(
+                subject,
+                $"{status.Problem ?? "No recent backup."} Last good one: {last}. Run: sudo productplatform backup",
+                Alert.Backup
+            );
+        }
+
+        return new(subject, string.IsNullOrEmpty(options.CopyCommand) ? $"{last}; only on this server (Server__CopyCommand)" : last);
+    }
+
+    private static string DescribeAge(TimeSpan age) =>
+        age switch
+        {
+            { TotalHours: < 2 } => $"{(int)age.TotalMinutes} min ago",
+            { TotalDays: < 2 } => $"{(int)age.TotalHours} hours ago",
+            _ => $"{(int)age.TotalDays} days ago",
+        };
+
+    private static Finding DescribeVersion(Release release)
+    {
+        var unfinished =
+            File.Exists(Paths.RestoreMarker) ? "restore"
+            : File.Exists(Paths.UpgradeMarker) ? "upgrade"
+            : null;
+        return unfinished is null ? new("Version", release.Version)
+            : OperationLock.IsHeld() ? new("Version", $"{release.Version}; '{unfinished}' is running")
+            : new("Version", $"{release.Version}; '{unfinished}' was interrupted. Repeat it.", Alert.Outage);
+    }
+
+    private static Finding DescribeServices(List<HealthFailure> failures) =>
+        failures.Count == 0
+            ? new("Services", "all four are healthy")
+            : new(
+                "Services",
+                string.Join("; ", failures.DistinctBy(failure => failure.Service)),
+                failures.Exists(failure => failure.IsOutage) ? Alert.Outage : Alert.Degraded
+            );
+
+    private static async Task<Finding> DescribeServersAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        var units = await ServerUnits.ListAsync(platform.Site, platform.Settings, cancellationToken);
+        var stopped = await units
+            .ToAsyncEnumerable()
+            .Where(async (unit, token) => !await Systemd.IsActiveAsync(unit, token))
+            .ToListAsync(cancellationToken);
+        return stopped.Count > 0
+            ? new("Servers", $"Not running. See: sudo systemctl status {string.Join(' ', stopped)}", Alert.Outage)
+            : new(
+                "Servers",
+                units.Count > 0 ? $"running: {string.Join(", ", units.Select(Path.GetFileNameWithoutExtension))}" : "on other machines"
+            );
+    }
+
+    private static async Task<Finding> DescribeCertificatesAsync(Site site, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        const string subject = "Certificates";
+        List<DateTimeOffset> ends = [];
+        foreach (var host in (string[])[site.Host, site.AdminHost])
+        {
+            if (await Certificates.FindAsync(host, cancellationToken) is not { } validity)
+                return new(subject, $"The web server of this machine has none for {host}. See its log.", Alert.Certificate);
+            if (validity.IsOverdue(now))
+            {
+                return new(
+                    subject,
+                    $"That of {host} isn't renewed, and ends on {validity.End:yyyy-MM-dd}. See the web server's log.",
+                    Alert.Certificate
+                );
+            }
+
+            ends.Add(validity.End);
+        }
+
+        return new(subject, $"valid until {ends.Min():yyyy-MM-dd}");
+    }
+
+    /// <summary>An open port is no problem for the exit code, because the owner may need it or have a firewall.</summary>
+    private static Finding DescribePorts(InstalledPlatform platform) =>
+        ServerUnits.FindPublicPorts(platform.Site, platform.Settings) is [_, ..] open
+            ? new("Ports", $"{string.Join(", ", open)} listen on public addresses; close them in a firewall")
+            : new("Ports", "only the web server is public");
+
+    private static Finding DescribeAlerts(InstalledPlatform platform) =>
+        !platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName).IsConfigured()
+            ? new("Alerts", $"off; set Smtp__Host in {Paths.Settings}")
+        : AlertState.Read().Failure is { } failure
+            ? new("Alerts", $"The mail to {platform.Site.Email} has failed: {failure.Reason}", Alert.Degraded)
+        : new("Alerts", $"by mail to {platform.Site.Email}");
+}

@@ -1,0 +1,109 @@
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using System.Text.Json;
+
+namespace ProductPlatform.Server.Platform;
+
+/// <param name="Check">The name of a health check, or the path that fails.</param>
+/// <param name="IsOutage">Whether the service can't do its work, and isn't only degraded.</param>
+internal sealed record HealthFailure(Service Service, string Check, string Description, bool IsOutage)
+{
+    public override string ToString() => $"{Service.Name}: {Check} {Description}";
+}
+
+/// <summary>Asks the services of this machine for their health, and both APIs for a page.</summary>
+internal sealed class Health(Site site, SettingsFile settings) : IDisposable
+{
+    private const string HealthPath = "/health";
+    private const string Healthy = "healthy";
+
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>After this many restarts by systemd, waiting longer doesn't help.</summary>
+    private const int MaxRestarts = 3;
+
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    {
+        Timeout = TimeSpan.FromSeconds(15),
+    };
+
+    public async Task<List<HealthFailure>> FindFailuresAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken) =>
+        [.. (await Task.WhenAll(services.Select(service => AskAsync(service, cancellationToken)))).SelectMany(failures => failures)];
+
+    /// <exception cref="OperationException">A failure that counts has remained.</exception>
+    public async Task WaitAsync(IReadOnlyList<Service> services, Func<HealthFailure, bool> counts, CancellationToken cancellationToken)
+    {
+        List<HealthFailure> failures = [];
+        if (await Waiting.UntilSolvedAsync(FindProblemAsync, StartTimeout, cancellationToken) is not null)
+            throw await ExplainAsync(failures.MaxBy(failure => failure.IsOutage)!, cancellationToken);
+
+        async Task<string?> FindProblemAsync()
+        {
+            failures = [.. (await FindFailuresAsync(services, cancellationToken)).Where(counts)];
+            foreach (var failure in failures.Where(failure => failure.IsOutage))
+            {
+                var restarts = await Systemd.ShowAsync(Units.GetName(failure.Service), "NRestarts", cancellationToken);
+                if (int.TryParse(restarts, CultureInfo.InvariantCulture, out var count) && count >= MaxRestarts)
+                    throw await ExplainAsync(failure, cancellationToken);
+            }
+
+            return failures.FirstOrDefault()?.ToString();
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
+    {
+        var unit = Units.GetName(failure.Service);
+        return new($"{failure}. The end of 'journalctl --unit {unit}':\n{await Systemd.ReadLogAsync(unit, cancellationToken)}");
+    }
+
+    private async Task<List<HealthFailure>> AskAsync(Service service, CancellationToken cancellationToken)
+    {
+        var path = HealthPath;
+        try
+        {
+            using var response = await GetAsync(service, path, cancellationToken);
+            var report = await response.Content.ReadFromJsonAsync<Report>(cancellationToken);
+            var checks = report?.Checks ?? new() { [path] = new Report(report?.Status, null, null) };
+            List<HealthFailure> failures =
+            [
+                .. from check in checks
+                where check.Value.Status != Healthy
+                let description = check.Value.Description is { } text ? $"is {check.Value.Status} ({text})" : $"is {check.Value.Status}"
+                select new HealthFailure(service, check.Key, description, !response.IsSuccessStatusCode),
+            ];
+            if (!response.IsSuccessStatusCode || FindPage(service) is not { } pagePath)
+                return failures;
+
+            using var page = await GetAsync(service, path = pagePath, cancellationToken);
+            return page.IsSuccessStatusCode ? failures : [new(service, path, $"has status {(int)page.StatusCode}", IsOutage: true)];
+        }
+        catch (Exception exception)
+            when (exception is HttpRequestException or JsonException or OperationCanceledException
+                && !cancellationToken.IsCancellationRequested
+            )
+        {
+            return [new(service, path, "does not answer", IsOutage: true)];
+        }
+    }
+
+    private static string? FindPage(Service service) =>
+        service == Service.MainApi ? "/"
+        : service == Service.AdminApi ? "/admin/login"
+        : null;
+
+    private async Task<HttpResponseMessage> GetAsync(Service service, string path, CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, site.GetLocalAddress(service) + path);
+        // The setting AllowedHosts also applies to these requests.
+        request.Headers.Host = service == Service.AdminApi ? site.AdminHost : site.Host;
+        if (path == HealthPath && settings["Management__Key"] is { } key)
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
+        return await _http.SendAsync(request, cancellationToken);
+    }
+
+    /// <summary>The answer of a service, or one of its checks. The checks are missing if <c>Management:Port</c> hides them.</summary>
+    private sealed record Report(string? Status, string? Description, Dictionary<string, Report>? Checks);
+}

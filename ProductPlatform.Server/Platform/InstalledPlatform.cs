@@ -1,0 +1,133 @@
+namespace ProductPlatform.Server.Platform;
+
+/// <summary>The services of a release with the settings of this server.</summary>
+internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFile Settings) : IPlatform
+{
+    public const string User = "productplatform";
+
+    public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
+
+    public string RestoreMarker => Paths.RestoreMarker;
+
+    public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
+
+    /// <summary>The variables of all services. The settings file can replace them.</summary>
+    public IReadOnlyDictionary<string, string> Defaults =>
+        new Dictionary<string, string>
+        {
+            ["DOTNET_ROOT"] = Release.Runtime,
+            ["services__admin_api__http__0"] = Site.GetLocalAddress(Service.AdminApi),
+            ["services__main_worker__http__0"] = Site.GetLocalAddress(Service.MainWorker),
+        };
+
+    /// <exception cref="OperationException">The platform isn't installed.</exception>
+    public static InstalledPlatform Open() =>
+        Release.Current is { } release && Site.Find() is { } site
+            ? new InstalledPlatform(release, site, SettingsFile.Read())
+            : throw new OperationException(
+                "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>"
+            );
+
+    /// <summary>Returns the program with the user and the variables of its unit, and without the variables of the operator's shell.</summary>
+    public Command GetProgram(Service service) =>
+        Cli.Wrap(Release.GetProgram(service))
+            .WithWorkingDirectory(Path.GetDirectoryName(Release.GetProgram(service))!)
+            .WithCredentials(credentials => credentials.SetUserName(User))
+            .WithEnvironmentVariables(variables =>
+            {
+                foreach (var name in Environment.GetEnvironmentVariables().Keys.Cast<string>().Except(["PATH", "TERM"]))
+                    variables.Set(name, null);
+                variables.Set("HOME", Paths.Home);
+                foreach (
+                    var (name, value) in Defaults
+                        .Concat(Settings.Variables)
+                        .ExceptBy([ServerOptions.CopyVariable], variable => variable.Key)
+                )
+                {
+                    variables.Set(name, value);
+                }
+
+            });
+
+    public async Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken)
+    {
+        await PrepareFoldersAsync(cancellationToken);
+        await RunUnitsAsync("start", services, cancellationToken);
+        using var health = new Health(Site, Settings);
+        await health.WaitAsync(services, failure => failure.IsOutage, cancellationToken);
+    }
+
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await Systemd.RunAsync(["stop", .. Service.All.Select(Units.GetName)], cancellationToken);
+        // Root is about to write the pictures, and no service can change their folder anymore.
+        RefuseLinkedPictures();
+    }
+
+    /// <summary>The services own their home, so a link in it could make root read or write any folder.</summary>
+    public void RefuseLinkedPictures()
+    {
+        for (
+            var path = PictureFolder?.TrimEnd('/');
+            path?.StartsWith($"{Paths.Home}/", StringComparison.Ordinal) == true;
+            path = Path.GetDirectoryName(path)
+        )
+        {
+            if (new FileInfo(path).LinkTarget is not null)
+            {
+                throw new OperationException(
+                    $"{path} is a link. To keep the pictures elsewhere, set Pictures__Folder and repeat 'install'."
+                );
+            }
+        }
+    }
+
+    /// <summary>Creates the user of the services, and gives it its folders and the pictures that root has restored.</summary>
+    public async Task PrepareFoldersAsync(CancellationToken cancellationToken)
+    {
+        if (await Tool.TryRunAsync("id", [User], cancellationToken) is null)
+        {
+            await Tool.RunAsync(
+                "useradd",
+                ["--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User],
+                cancellationToken
+            );
+        }
+
+        Directory.CreateDirectory(Paths.State);
+        Directory.CreateDirectory(Paths.Home);
+        if (PictureFolder is { } pictures)
+            Directory.CreateDirectory(pictures);
+        // chown follows no links here. A folder that the owner has chosen elsewhere only gets its new files changed.
+        await Tool.RunAsync("chown", ["--recursive", "--no-dereference", $"{User}:", Paths.Home], cancellationToken);
+        if (PictureFolder is { } other && !other.StartsWith($"{Paths.Home}/", StringComparison.Ordinal))
+            await Tool.RunAsync("chown", ["--recursive", "--no-dereference", "--from=root", $"{User}:", other], cancellationToken);
+    }
+
+    /// <summary>Restarts all services, and waits until they serve pages and have no other failures than the known ones.</summary>
+    /// <exception cref="OperationException">A service doesn't work. The message has the end of its log.</exception>
+    public async Task RestartAsync(IReadOnlyList<HealthFailure> known, CancellationToken cancellationToken)
+    {
+        await RunUnitsAsync("restart", Service.All, cancellationToken);
+        using var health = new Health(Site, Settings);
+        await health.WaitAsync(Service.All, IsNew, cancellationToken);
+
+        // The mail server is no part of this machine.
+        bool IsNew(HealthFailure failure) =>
+            failure.IsOutage
+            || (failure.Check != "mail" && !known.Any(old => (old.Service, old.Check) == (failure.Service, failure.Check)));
+    }
+
+    public async Task<List<HealthFailure>> FindFailuresAsync(CancellationToken cancellationToken)
+    {
+        using var health = new Health(Site, Settings);
+        return await health.FindFailuresAsync(Service.All, cancellationToken);
+    }
+
+    private static async Task RunUnitsAsync(string action, IReadOnlyList<Service> services, CancellationToken cancellationToken)
+    {
+        // This resets the number of automatic restarts, by which Health recognizes a service that keeps crashing.
+        await Tool.TryRunAsync("systemctl", ["reset-failed", .. services.Select(Units.GetName)], cancellationToken);
+        await Systemd.RunAsync([action, .. services.Select(Units.GetName)], cancellationToken);
+    }
+}

@@ -1,0 +1,43 @@
+using System.Runtime.InteropServices;
+
+namespace ProductPlatform.Server;
+
+/// <summary>Installs and operates the platform on one server with systemd. See docs/production.md.</summary>
+internal static class ServerProgram
+{
+    public static async Task<int> Main(string[] args)
+    {
+        using var interruption = new CancellationTokenSource();
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Interrupt);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Interrupt);
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Interrupt);
+        try
+        {
+            return await ServerCommands.RunAsync(args, interruption.Token);
+        }
+        catch (OperationCanceledException) when (interruption.IsCancellationRequested)
+        {
+            await Console.Error.WriteLineAsync("The command was interrupted. You can repeat it.");
+            return 130;
+        }
+        catch (Exception exception) when (exception is OperationException or IOException or UnauthorizedAccessException)
+        {
+            await Console.Error.WriteLineAsync(exception.Message);
+            return 1;
+        }
+
+        // The process continues, so that an upgrade can return to the previous version.
+        void Interrupt(PosixSignalContext context)
+        {
+            context.Cancel = true;
+            if (context.Signal == PosixSignal.SIGHUP)
+            {
+                // The SSH connection is gone, and writing to its terminal would fail.
+                Console.SetOut(TextWriter.Null);
+                Console.SetError(TextWriter.Null);
+            }
+
+            interruption.Cancel();
+        }
+    }
+}

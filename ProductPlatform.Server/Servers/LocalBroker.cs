@@ -1,0 +1,154 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace ProductPlatform.Server.Servers;
+
+/// <summary>
+/// The RabbitMQ of this machine. The platform adds a virtual host and an account. It configures the broker itself only if nobody else uses
+/// it, because the packages listen on all addresses.
+/// </summary>
+internal static class LocalBroker
+{
+    public const string Package = "rabbitmq-server";
+    public const string Unit = "rabbitmq-server.service";
+    public const string Data = "/var/lib/rabbitmq/mnesia";
+
+    /// <summary>The name of the virtual host and of the account.</summary>
+    public const string Name = "productplatform";
+
+    /// <summary>AMQP, the name server of Erlang, and the port of the command-line tools.</summary>
+    public static readonly int[] Ports = [5672, 4369, 25672];
+
+    private const string Setting = "ConnectionStrings__messaging";
+    private const string Folder = "/etc/rabbitmq";
+    private const string OwnConfiguration = $"{Folder}/conf.d/50-productplatform.conf";
+
+    /// <summary>Whether <c>install</c> provides the broker, because the settings name no other.</summary>
+    public static bool IsManaged(SettingsFile settings) =>
+        settings[Setting] is { } url ? url.EndsWith($"@127.0.0.1/{Name}", StringComparison.Ordinal) : settings["RABBIT_MQ_URL"] is null;
+
+    /// <summary>Whether the services use a broker on this machine.</summary>
+    public static bool IsUsed(SettingsFile settings) =>
+        IsManaged(settings)
+        || (Uri.TryCreate(settings[Setting] ?? settings["RABBIT_MQ_URL"], UriKind.Absolute, out var url) && url.IsLoopback);
+
+    /// <summary>Whether <c>install</c> has found the broker new or unused, and has configured it.</summary>
+    public static bool IsOwn(SettingsFile settings) => IsManaged(settings) && File.Exists(OwnConfiguration);
+
+    public static async Task<bool> HasDownQueuesAsync(CancellationToken cancellationToken) =>
+        await Tool.TryRunAsync("rabbitmqctl", ["list_queues", "state", "--vhost", Name, "--silent"], cancellationToken) is { } states
+        && states.Split('\n').Any(state => state is "down" or "noproc" or "crashed");
+
+    public static async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
+        !await Systemd.ExistsAsync(Unit, cancellationToken) && await Listeners.FindProgramAsync(Ports[0], cancellationToken) is { } program
+            ? $"RabbitMQ needs port {Ports[0]}, which {program} uses. Stop it, or set {Setting} in {Paths.Settings}."
+            : null;
+
+    /// <summary>Restricts a new or unused broker to this machine. It runs before the package is installed, which starts the broker.</summary>
+    public static async Task RestrictAsync(CancellationToken cancellationToken)
+    {
+        if (!File.Exists(OwnConfiguration) && !await IsUnusedAsync(cancellationToken))
+            return;
+
+        if (Listeners.FindPublic(Ports).Count > 0 && await Systemd.ExistsAsync(Unit, cancellationToken))
+            await Systemd.RunAsync(["stop", Unit, "epmd.socket", "epmd.service"], cancellationToken);
+
+        // This file is first, because it tells a repeated installation that the other changes are its own.
+        Files.Write(
+            OwnConfiguration,
+            """
+            # ProductPlatform: only this machine can connect, and the broker fits into a small server.
+            listeners.tcp.1 = 127.0.0.1:5672
+            distribution.listener.interface = 127.0.0.1
+            vm_memory_high_watermark.absolute = 512MB
+            raft.wal_max_size_bytes = 33554432
+
+            """
+        );
+        // The queues belong to the node name, which must not change with the host name.
+        Files.AppendLine($"{Folder}/rabbitmq-env.conf", "NODENAME=rabbit@localhost");
+        // Busy waiting would take processor time from the services.
+        Files.AppendLine($"{Folder}/rabbitmq-env.conf", "SERVER_ADDITIONAL_ERL_ARGS=\"+sbwt none +sbwtdcpu none +sbwtdio none\"");
+        // rabbitmqctl also opens a port while it runs.
+        Files.AppendLine($"{Folder}/rabbitmq-env.conf", "CTL_ERL_ARGS=\"-kernel inet_dist_use_interface {127,0,0,1}\"");
+        Files.Write($"{Paths.Units}/epmd.socket.d/loopback.conf", "[Socket]\nListenStream=\nListenStream=127.0.0.1:4369\n");
+        await Systemd.ReloadAsync(cancellationToken);
+    }
+
+    /// <summary>Creates the virtual host and the account, with the password of the settings.</summary>
+    public static async Task PrepareAsync(SettingsFile settings, CancellationToken cancellationToken)
+    {
+        await Systemd.RunAsync(["enable", "--now", Unit], cancellationToken);
+        settings.SetDefault(Setting, $"amqp://{Name}:{InitialSettings.CreateSecret()}@127.0.0.1/{Name}");
+        settings.Set("Messaging__DeliveryLimitPolicy", "true");
+        settings.Save();
+
+        var password = Uri.UnescapeDataString(new UriBuilder(settings[Setting]!).Password);
+        // rabbitmqctl 4.0 waits forever for definitions on standard input. It runs as the broker's user.
+        var folder = Directory.CreateDirectory($"/run/productplatform-{Guid.NewGuid():n}", Files.Private | UnixFileMode.UserExecute);
+        try
+        {
+            var file = Path.Combine(folder.FullName, "definitions.json");
+            Files.Write(file, CreateDefinitions(password), Files.Private);
+            await Tool.RunAsync("chown", ["rabbitmq", file, folder.FullName], cancellationToken);
+            await Tool.RunAsync("rabbitmqctl", ["import_definitions", file], cancellationToken);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    /// <summary>An import only adds to the existing definitions. Unlike <c>add_user</c>, it shows no password in the list of processes.</summary>
+    private static string CreateDefinitions(string password)
+    {
+        var policies = JsonNode.Parse(Files.ReadResource("policies"))!["policies"]!.AsArray();
+        foreach (var policy in policies)
+            policy!["vhost"] = Name;
+
+        var salt = RandomNumberGenerator.GetBytes(4);
+        var user = new
+        {
+            name = Name,
+            password_hash = Convert.ToBase64String([.. salt, .. SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(password)])]),
+            hashing_algorithm = "rabbit_password_hashing_sha256",
+            tags = "",
+        };
+        var permission = new
+        {
+            user = Name,
+            vhost = Name,
+            configure = ".*",
+            write = ".*",
+            read = ".*",
+        };
+        return JsonSerializer.Serialize(
+            new
+            {
+                vhosts = new[] { new { name = Name } },
+                users = new[] { user },
+                permissions = new[] { permission },
+                policies,
+            }
+        );
+    }
+
+    /// <summary>Whether the broker has no configuration, and nothing but its default account and virtual host.</summary>
+    private static async Task<bool> IsUnusedAsync(CancellationToken cancellationToken)
+    {
+        var hasVariables = Files.Read($"{Folder}/rabbitmq-env.conf").Split('\n').Any(line => line.Trim() is [not '#', ..]);
+        if (hasVariables || (Directory.Exists(Folder) && Directory.GetFiles(Folder, "*.conf*", SearchOption.AllDirectories).Length > 1))
+            return false;
+        if (!Directory.Exists(Data) || Directory.GetFileSystemEntries(Data).Length == 0)
+            return true;
+
+        // A broker that has data but doesn't run can't show that it is unused.
+        return await ListAsync("list_vhosts") == "/"
+            && await ListAsync("list_queues") == ""
+            && await ListAsync("list_users") == "guest\t[administrator]";
+
+        Task<string?> ListAsync(string command) => Tool.TryRunAsync("rabbitmqctl", [command, "--silent"], cancellationToken);
+    }
+}

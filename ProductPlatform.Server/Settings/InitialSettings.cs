@@ -1,0 +1,59 @@
+using System.Security.Cryptography;
+
+namespace ProductPlatform.Server.Settings;
+
+/// <summary>The settings that <c>install</c> writes, apart from those of the database and the broker.</summary>
+internal static class InitialSettings
+{
+    private const string Template = """
+        # The settings of ProductPlatform. See docs/settings.md and docs/production.md.
+        # After a change, run: sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'
+
+        # A mail server, for alerts and forgotten passwords:
+        #Smtp__Host=smtp.example.com
+        #Smtp__User=shop@example.com
+        #Smtp__Password=
+        #Smtp__From=shop@example.com
+
+        # A command that copies each backup to another place. $1 is its folder:
+        #Server__CopyCommand=rsync --archive --hard-links /var/backups/productplatform/ backups@other.example.com:shop/
+
+        # Every user of the dashboard must have an authenticator app:
+        #SignIn__RequireSecondFactor=true
+
+        Api__HiddenProductsNeedToken=true
+        SECRET_NAME=
+
+        """;
+
+    /// <summary>Returns the existing settings with the public addresses. Existing secrets and access rules are kept.</summary>
+    public static SettingsFile Apply(SettingsFile existing, Site site)
+    {
+        // The owner can have written connection strings to a new file, and later lines take precedence.
+        var settings = new SettingsFile(IsInUse(existing) ? existing.Text : Template + existing.Text);
+        settings.CorrectServiceNames();
+        settings.SetDefault("ASPNETCORE_ENVIRONMENT", "Production");
+        settings.SetDefault("Internal__Secret", CreateSecret());
+        settings.Set("Storefront__Address", site.Shop);
+        settings.Set("Proxy__PublicAddress", site.Dashboard);
+        var proxies = settings["Proxy__KnownProxies"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
+        settings.Set("Proxy__KnownProxies", string.Join(',', proxies.Union(["127.0.0.1"])));
+        settings.Set("Backups__StatusFile", Paths.BackupStatus);
+        if (settings["Pictures__Bucket"] is null)
+        {
+            // Without the setting, the services of an existing installation use the second folder.
+            var folder = Directory.Exists($"{Paths.Home}/.local/share/ProductPlatform/pictures")
+                ? ".local/share/ProductPlatform/pictures"
+                : "pictures";
+            settings.SetDefault("Pictures__Folder", $"{Paths.Home}/{folder}");
+        }
+
+        return settings;
+    }
+
+    /// <summary>Whether an installation has written the file.</summary>
+    public static bool IsInUse(SettingsFile settings) => settings["Internal__Secret"] is not null;
+
+    /// <summary>Returns a secret without characters that connection strings, URLs or SQL would have to escape.</summary>
+    public static string CreateSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
+}

@@ -1,0 +1,26 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace ProductPlatform.Server.Settings;
+
+/// <summary>The settings of backups and alerts.</summary>
+internal sealed class ServerOptions
+{
+    internal const string SectionName = "Server";
+
+    /// <summary>The services don't get this variable, because it can contain the credentials for the copies of all backups.</summary>
+    internal const string CopyVariable = $"{SectionName}__{nameof(CopyCommand)}";
+
+    [Required]
+    [RegularExpression("/.+", ErrorMessage = "BackupFolder must be an absolute path.")]
+    public string BackupFolder { get; set; } = Paths.Backups;
+
+    [Range(1, 36500)]
+    public int KeepDays { get; set; } = 14;
+
+    /// <summary>A shell command that copies a new backup to another place. <c>$1</c> is the folder of the backup.</summary>
+    public string? CopyCommand { get; set; }
+
+    /// <summary>How long health must be bad before a mail is sent.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
+    public TimeSpan AlertAfter { get; set; } = TimeSpan.FromMinutes(5);
+}

@@ -1,0 +1,100 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
+
+namespace ProductPlatform.Server.Settings;
+
+/// <summary>
+/// The variables of the services, in the syntax of systemd's <c>EnvironmentFile</c>. Changes keep all other lines, because the owner edits
+/// the file too.
+/// </summary>
+internal sealed partial class SettingsFile(string text)
+{
+    private const RegexOptions Lines = RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture;
+
+    public string Text { get; private set; } = text;
+
+    /// <summary>The last assignment of a name applies. Like the services, it ignores the case of names.</summary>
+    public IReadOnlyDictionary<string, string> Variables
+    {
+        get
+        {
+            Dictionary<string, string> variables = new(StringComparer.OrdinalIgnoreCase);
+            foreach (Match assignment in Assignment().Matches(Text))
+                variables[assignment.Groups["name"].Value] = ReadValue(assignment);
+            return variables;
+        }
+    }
+
+    /// <summary>Returns null if the variable is missing or empty.</summary>
+    public string? this[string name] => Variables.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
+
+    public static SettingsFile Read() => new(Files.Read(Paths.Settings));
+
+    public void Save() => Files.Write(Paths.Settings, Text, Files.Private);
+
+    public void Set(string name, string value)
+    {
+        var line = $"{name}={Quote(value)}";
+        Text = Variables.ContainsKey(name)
+            ? Assignment()
+                .Replace(Text, found => name.Equals(found.Groups["name"].Value, StringComparison.OrdinalIgnoreCase) ? line : found.Value)
+            : $"{Text}{(Text is "" or [.., '\n'] ? "" : "\n")}{line}\n";
+    }
+
+    /// <summary>Sets a variable that is missing or empty.</summary>
+    public void SetDefault(string name, string value) => Set(name, this[name] ?? value);
+
+    /// <summary>Replaces hyphens in the names of services, because systemd ignores such lines.</summary>
+    public void CorrectServiceNames() => Text = HyphenatedService().Replace(Text, "${start}_${end}");
+
+    /// <summary>Binds a section, as the services do.</summary>
+    /// <exception cref="OperationException">A value is invalid.</exception>
+    public T Bind<T>(string section)
+        where T : new()
+    {
+        var values = Variables.Select(variable =>
+            KeyValuePair.Create(variable.Key.Replace("__", ":", StringComparison.Ordinal), (string?)variable.Value)
+        );
+        try
+        {
+            var options = new ConfigurationBuilder().AddInMemoryCollection(values).Build().GetSection(section).Get<T>() ?? new T();
+            Validator.ValidateObject(options, new ValidationContext(options), validateAllProperties: true);
+            return options;
+        }
+        catch (Exception exception) when (exception is InvalidOperationException or ValidationException)
+        {
+            throw new OperationException($"Correct the settings {section}__… in {Paths.Settings}: {exception.Message}", exception);
+        }
+    }
+
+    private static string ReadValue(Match assignment)
+    {
+        var quoted = assignment
+            .Groups["quoted"]
+            .Captures.Select(part => part.Value[0] == '\'' ? part.Value[1..^1] : QuotedEscape().Replace(part.Value[1..^1], "${kept}"));
+        return string.Concat(quoted) + Escape().Replace(assignment.Groups["rest"].Value.TrimEnd(), "${kept}");
+    }
+
+    private static string Quote(string value) =>
+        value.Trim() == value && value.IndexOfAny(['"', '\'', '\\', '\n', '\r']) < 0
+            ? value
+            : $"\"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+
+    /// <summary>A value has any number of quoted parts, and a rest in which quotation marks are ordinary characters.</summary>
+    [GeneratedRegex(
+        """^[ \t]*(?<name>[A-Za-z_][A-Za-z0-9_]*)[ \t]*=[ \t]*((?<quoted>'[^']*'|"([^"\\]|\\.)*")[ \t]*)*(?<rest>([^\\\n]|\\.)*)""",
+        Lines,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex Assignment();
+
+    [GeneratedRegex(@"\\(\n|(?<kept>.))", Lines, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Escape();
+
+    [GeneratedRegex("""\\(\n|(?<kept>["\\`$]))""", Lines, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex QuotedEscape();
+
+    [GeneratedRegex(@"^(?<start>[ \t]*services__[a-z]+)-(?<end>[a-z]+__)", Lines, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex HyphenatedService();
+}

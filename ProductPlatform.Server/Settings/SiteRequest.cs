@@ -1,0 +1,64 @@
+using System.Text.RegularExpressions;
+
+namespace ProductPlatform.Server.Settings;
+
+/// <summary>The arguments of <c>install</c>. They are written to configuration files, so only harmless characters pass.</summary>
+internal sealed partial record SiteRequest(string Host, string Email)
+{
+    public string? AdminHost { get; init; }
+
+    public WebServer? WebServer { get; init; }
+
+    public string? AcmeDirectory { get; init; }
+
+    /// <summary>Returns the site. An option that isn't given keeps its value of the earlier installation.</summary>
+    /// <exception cref="OperationException">An argument is invalid.</exception>
+    public Site Apply(Site? earlier)
+    {
+        var host = ReadHost(Host);
+        var adminHost = ReadHost(AdminHost ?? (earlier?.Host == host ? earlier.AdminHost : $"admin.{host}"));
+        if (adminHost == host)
+            throw new OperationException($"The dashboard needs a host name of its own, such as --admin-host admin.{host}.");
+        if (!EmailAddress().IsMatch(Email))
+            throw new OperationException($"'{Email}' is not an email address. Set --email to one such as you@example.com.");
+        if (AcmeDirectory is { Length: > 0 } && !HttpsUrl().IsMatch(AcmeDirectory))
+            throw new OperationException($"'{AcmeDirectory}' is not a URL. Set --acme-directory to one that begins with https://.");
+
+        return new Site(host, adminHost, Email, WebServer ?? earlier?.WebServer ?? Settings.WebServer.Caddy)
+        {
+            AcmeDirectory = (AcmeDirectory ?? earlier?.AcmeDirectory) is { Length: > 0 } directory ? directory : null,
+            Ports = earlier?.Ports ?? new Dictionary<string, int>(),
+            PictureAddress = earlier?.PictureAddress,
+        };
+    }
+
+    /// <summary>Also accepts an address that was copied from a browser, and names with letters outside ASCII.</summary>
+    private static string ReadHost(string text)
+    {
+        var isAddress = Uri.TryCreate(
+            text.Contains("://", StringComparison.Ordinal) ? text : $"https://{text}",
+            UriKind.Absolute,
+            out var address
+        );
+        return
+            isAddress
+            && address is { HostNameType: UriHostNameType.Dns, IsDefaultPort: true, PathAndQuery: "/", UserInfo: "", Fragment: "" }
+            && address.IdnHost.TrimEnd('.') is var host
+            && HostName().IsMatch(host)
+            ? host
+            : throw new OperationException($"'{text}' is not a host name. Use one such as shop.example.com, without a port or a path.");
+    }
+
+    [GeneratedRegex(
+        @"\A(?=.{1,253}\z)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]{1,62}\z",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex HostName();
+
+    [GeneratedRegex(@"\A[A-Za-z0-9._+'=-]+@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex EmailAddress();
+
+    [GeneratedRegex(@"\Ahttps://[A-Za-z0-9._:/~-]+\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex HttpsUrl();
+}
