@@ -20,6 +20,15 @@ internal static class TestPictures
         return photo.JpegsaveBuffer(q: 90);
     }
 
+    /// <summary>A progressive photo with noise. It is as large as that of a camera, and must be decoded as a whole.</summary>
+    internal static byte[] CameraJpeg(int width, int height)
+    {
+        using var colors = RedAndBlue(width, height);
+        using var noise = Image.Gaussnoise(width, height, sigma: 6, mean: 0, seed: 1);
+        using var sum = colors + noise;
+        return sum.JpegsaveBuffer(q: 92, interlace: true);
+    }
+
     /// <summary>A photo with this file size. Like the video of a motion photo, most of it follows the end of the picture.</summary>
     internal static byte[] JpegOfMegabytes(int megabytes)
     {

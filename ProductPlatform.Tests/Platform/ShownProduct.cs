@@ -8,7 +8,7 @@ namespace ProductPlatform.Tests.Platform;
 /// <summary>A product with a photo that staff has added to a whole platform, and that the test looks for later.</summary>
 internal sealed record ShownProduct(int Id, string Image, byte[] Photo)
 {
-    private const string Title = "Vase";
+    internal const string Title = "Vase";
 
     /// <summary>Adds the product in the dashboard, and waits until the shop shows it.</summary>
     public static async Task<ShownProduct> AddAsync(Visitor staff, Uri shop)
@@ -21,7 +21,12 @@ internal sealed record ShownProduct(int Id, string Image, byte[] Photo)
         };
         using var added = await staff.Http.PostAsync("/admin/products/add", form);
         Assert.Equal(HttpStatusCode.Redirect, added.StatusCode);
+        return await FindAsync(staff, shop);
+    }
 
+    /// <summary>Waits until the shop shows the product that was added with <see cref="Title"/>.</summary>
+    public static async Task<ShownProduct> FindAsync(Visitor staff, Uri shop)
+    {
         var listed = (await staff.Http.GetFromJsonAsync<Listed[]>("/api/products"))!.Single(product => product.Title == Title);
         using var shopper = new Visitor(shop);
         using var photo = await shopper.GetAsync(listed.Image);

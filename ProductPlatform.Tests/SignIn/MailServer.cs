@@ -21,15 +21,18 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
 
     private readonly ConcurrentBag<MimeMessage> _received = [];
     private readonly CancellationTokenSource _stop = new();
+    private readonly IPAddress _address;
     private readonly Task _run;
 
     /// <param name="certificate">The certificate for STARTTLS; null for a server without TLS.</param>
-    internal MailServer(X509Certificate2? certificate = null, bool isImplicitTls = false)
+    /// <param name="address">The address in a test network; null for loopback.</param>
+    internal MailServer(X509Certificate2? certificate = null, bool isImplicitTls = false, IPAddress? address = null)
     {
+        _address = address ?? IPAddress.Loopback;
         var options = new SmtpServerOptionsBuilder()
             .Endpoint(endpoint =>
             {
-                endpoint.Endpoint(new IPEndPoint(IPAddress.Loopback, 0)).AllowUnsecureAuthentication(certificate is null);
+                endpoint.Endpoint(new IPEndPoint(_address, 0)).AllowUnsecureAuthentication(certificate is null);
                 if (certificate is not null)
                     endpoint.Certificate(certificate).IsSecure(isImplicitTls);
             })
@@ -52,7 +55,7 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     /// <summary>The settings with which the dashboard uses this server.</summary>
     internal (string Key, string Value)[] Settings =>
         [
-            ("Smtp:Host", "127.0.0.1"),
+            ("Smtp:Host", _address.ToString()),
             ("Smtp:Port", Port.ToString(CultureInfo.InvariantCulture)),
             ("Smtp:Tls", "false"),
             ("Smtp:User", User),
