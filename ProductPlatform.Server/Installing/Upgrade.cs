@@ -52,7 +52,8 @@ internal static class Upgrade
         catch (Exception exception)
         {
             // Catch everything, also Ctrl-C: a version that hasn't passed its check must not stay.
-            await Console.Error.WriteLineAsync($"{exception.Message}\nReturning to version {previous.Release.Version}");
+            var reason = cancellationToken.IsCancellationRequested ? "The upgrade was interrupted." : exception.Message;
+            await Console.Error.WriteLineAsync($"{reason}\nReturning to version {previous.Release.Version}");
             await ActivateAsync(previous, known, CancellationToken.None);
             throw new OperationException(
                 $"The upgrade has failed. Version {previous.Release.Version} runs again, with all data.",

@@ -21,7 +21,9 @@ internal static class Systemd
 
     /// <summary>Returns the end of a unit's log, for an error message.</summary>
     public static async Task<string> ReadLogAsync(string unit, CancellationToken cancellationToken) =>
-        await Tool.TryRunAsync("journalctl", ["--unit", unit, "--lines=12", "--output=cat", "--no-pager"], cancellationToken) ?? "";
+        Programs.GetEnd(
+            await Tool.TryRunAsync("journalctl", ["--unit", unit, "--lines=200", "--output=cat", "--no-pager"], cancellationToken) ?? ""
+        );
 
     /// <summary>Adds settings to a unit of a package.</summary>
     public static void WriteDropIn(string unit, string text) => Files.Write($"{Paths.Units}/{unit}.d/{DropIn}", text);

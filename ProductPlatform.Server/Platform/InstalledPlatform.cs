@@ -46,7 +46,6 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
                 {
                     variables.Set(name, value);
                 }
-
             });
 
     public async Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken)

@@ -14,7 +14,8 @@ public static class Programs
     public static async Task<string> RunAsync(this Command command, CancellationToken cancellationToken, TextWriter? warnings = null)
     {
         var (output, errors) = (new StringBuilder(), new StringBuilder());
-        var name = string.Join(' ', [Path.GetFileName(command.TargetFilePath), .. command.Arguments.Split(' ').Take(2)]).TrimEnd();
+        var verbs = command.Arguments.Split(' ').Take(2).TakeWhile(word => word is [>= 'a' and <= 'z', ..]);
+        var name = string.Join(' ', verbs.Prepend(Path.GetFileName(command.TargetFilePath)));
         try
         {
             var result = await command
@@ -39,7 +40,8 @@ public static class Programs
         return output.ToString().Trim();
     }
 
-    private static string GetEnd(string text) =>
+    /// <summary>Returns the last lines of an output, indented and without stack traces.</summary>
+    public static string GetEnd(string text) =>
         string.Join(
             '\n',
             text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
