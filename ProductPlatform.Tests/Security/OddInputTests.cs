@@ -40,6 +40,7 @@ public sealed class OddInputTests(DashboardFixture dashboard)
         "before",
         "after",
         "ended",
+        "recovery",
         "key",
     ];
 
@@ -63,6 +64,8 @@ public sealed class OddInputTests(DashboardFixture dashboard)
         "email",
         "again",
         "current",
+        "code",
+        "confirmation",
         "scope",
         "days",
         "permission",
@@ -206,9 +209,13 @@ public sealed class OddInputTests(DashboardFixture dashboard)
     [
         "/admin",
         "/admin/login",
+        "/admin/login/code",
         "/admin/logout",
         "/admin/password",
         "/admin/account",
+        "/admin/account/second-factor",
+        "/admin/account/second-factor/recovery-codes",
+        "/admin/account/second-factor/turn-off",
         "/admin/search",
         "/admin/shop",
         "/admin/lists",

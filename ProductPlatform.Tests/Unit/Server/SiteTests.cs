@@ -75,6 +75,26 @@ public sealed class SiteTests
     public void Another_system_is_refused(string release, string expected) =>
         Assert.Contains(expected, Preflight.FindSystemProblem(release), StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("active", "80,443/tcp (WWW Full)", false)]
+    [InlineData("active", "80/tcp", true)]
+    [InlineData("active", "8080,8443/tcp", true)]
+    [InlineData("inactive", "8080/tcp", false)]
+    public void An_active_ufw_must_allow_both_ports(string state, string rule, bool isProblem)
+    {
+        var status = $"""
+            Status: {state}
+            Default: deny (incoming), allow (outgoing), disabled (routed)
+
+            To                         Action      From
+            --                         ------      ----
+            22/tcp                     ALLOW IN    Anywhere
+            {rule, -26} ALLOW IN    Anywhere
+            """;
+
+        Assert.Equal(isProblem, FirewallCheck.FindProblem(status) is not null);
+    }
+
     [Fact]
     public void A_server_with_2_GB_is_enough_and_one_with_1_GB_is_not()
     {
