@@ -6,8 +6,8 @@ using System.Text.Json.Nodes;
 namespace ProductPlatform.Server.Servers;
 
 /// <summary>
-/// The RabbitMQ of this machine. The platform adds a virtual host and an account. It configures the broker itself only if nobody else uses
-/// it, because the packages listen on all addresses.
+/// The RabbitMQ of this machine. The platform adds a virtual host and an account. The packages listen on all addresses, so an unused
+/// broker is also restricted to loopback.
 /// </summary>
 internal static class LocalBroker
 {

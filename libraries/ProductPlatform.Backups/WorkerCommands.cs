@@ -5,7 +5,7 @@ namespace ProductPlatform.Backups;
 /// <summary>Runs the operator commands of the workers of a platform.</summary>
 public static class WorkerCommands
 {
-    /// <summary>The rows that a table of Admin or Main has in an installation that nobody has filled yet.</summary>
+    /// <summary>The number of rows in each table of a new installation.</summary>
     private static readonly Dictionary<string, int> InitialRows = new()
     {
         ["product"] = 0,
