@@ -7,7 +7,7 @@ using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.Backup;
 
-/// <summary>Runs <c>deploy/backup</c> and the following steps of docs/deployment.md.</summary>
+/// <summary>Runs <c>deploy/backup</c> and the following steps of docs/backup.md.</summary>
 internal static class BackupScript
 {
     private static readonly string Script = Path.Combine(Repository.Root, "deploy", "backup");

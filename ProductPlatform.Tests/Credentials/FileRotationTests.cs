@@ -7,7 +7,7 @@ namespace ProductPlatform.Tests.Credentials;
 
 /// <summary>
 /// Tests the rotation of passwords in files, as in Compose and Kubernetes. A second account replaces the first one while all services are
-/// running. No request may fail, and no event may be lost (docs/deployment.md, "Rotation").
+/// running. No request may fail, and no event may be lost (docs/rotation.md).
 /// </summary>
 [Trait("Category", "Long")]
 public sealed class FileRotationTests : IAsyncLifetime

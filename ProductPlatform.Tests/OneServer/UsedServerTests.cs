@@ -130,7 +130,7 @@ public sealed class UsedServerTests
         }
     }
 
-    /// <summary>Follows "Archive" in docs/deployment.md. The APIs are public for the test, which has no proxy yet.</summary>
+    /// <summary>Follows "The archive" in docs/production.md. The APIs are public for the test, which has no proxy yet.</summary>
     private static async Task InstallUnitsAsync(TestHost host)
     {
         await host.RunAsync(

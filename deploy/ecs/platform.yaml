@@ -1,4 +1,4 @@
-# Runs the four processes on AWS ECS (Fargate) behind a load balancer. deploy/ci/deploy-ecs deploys it; "ECS" in docs/deployment.md has all steps. MySQL (RDS) and
+# Runs the four processes on AWS ECS (Fargate) behind a load balancer. deploy/ci/deploy-ecs deploys it; docs/ecs.md has all steps. MySQL (RDS) and
 # RabbitMQ (Amazon MQ) must exist.
 AWSTemplateFormatVersion: "2010-09-09"
 # Required for Fn::ForEach, which creates the resources of all four processes.
