@@ -26,6 +26,7 @@ internal sealed class SmallCheckout : IDisposable
         "deploy/ci/audit-dependencies",
         "deploy/images/build",
         "eng/dotnet",
+        "eng/Images.props",
         "offline/Directory.Build.props",
         "offline/Offline.props",
         "offline/Offline.targets",

@@ -11,9 +11,7 @@ public sealed class StandInTests
     public async Task The_stand_ins_work_in_a_folder_with_any_name()
     {
         var checkout = Directory.CreateTempSubdirectory("C# 'and' others ").FullName;
-        foreach (
-            var path in (string[])["offline/Offline.props", "offline/Offline.targets", "Directory.Build.props", "Directory.Build.targets"]
-        )
+        foreach (var path in FindBuildFiles())
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(checkout, path))!);
             File.Copy(Path.Combine(Repository.Root, path), Path.Combine(checkout, path));
@@ -41,4 +39,10 @@ public sealed class StandInTests
         );
         Directory.Delete(checkout, recursive: true);
     }
+
+    private static IEnumerable<string> FindBuildFiles() =>
+        from folder in (string[])[".", "eng", "offline"]
+        from file in Directory.GetFiles(Path.Combine(Repository.Root, folder))
+        where Path.GetExtension(file) is ".props" or ".targets"
+        select Path.GetRelativePath(Repository.Root, file);
 }
