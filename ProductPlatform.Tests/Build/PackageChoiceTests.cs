@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 
@@ -33,6 +34,36 @@ public sealed class PackageChoiceTests : IDisposable
             _checkout.Publish(SmallCheckout.PackagesWithStandIns[0], servedVersion);
 
         Assert.Equal("offline", await ChooseAsync());
+    }
+
+    [Fact]
+    public async Task A_fresh_clone_references_the_real_packages()
+    {
+        _checkout.WriteProject(SmallCheckout.Project, "AWSSDK.SecretsManager");
+
+        // An IDE evaluates the projects without running the target Restore.
+        var items = await _checkout.SucceedAsync("dotnet", "msbuild", SmallCheckout.Project, "-getItem:PackageReference,ProjectReference");
+
+        var references = JsonNode.Parse(items)!["Items"]!;
+        Assert.Equal("AWSSDK.SecretsManager", $"{Assert.Single(references["PackageReference"]!.AsArray())!["Identity"]}");
+        Assert.Empty(references["ProjectReference"]!.AsArray());
+    }
+
+    [Theory]
+    [Trait("Category", "Long")]
+    [InlineData(SmallCheckout.Project)]
+    [InlineData("ProductPlatform.sln")]
+    public async Task The_first_build_uses_the_stand_in_of_a_missing_package(string entryPoint)
+    {
+        await _checkout.SucceedAsync("dotnet", "new", "sln", "--name", "ProductPlatform", "--format", "sln", "--no-update-check");
+        await _checkout.SucceedAsync("dotnet", "sln", "add", SmallCheckout.Project);
+        _checkout.WriteProject(SmallCheckout.Project, "AWSSDK.SecretsManager");
+        _checkout.WriteProject("offline/AWSSDK.SecretsManager", "MySqlConnector");
+
+        var output = await _checkout.SucceedAsync("dotnet", "build", entryPoint, "-warnaserror");
+
+        Assert.Contains("AWSSDK.SecretsManager.dll", output, StringComparison.Ordinal);
+        Assert.Equal("missing", _checkout.Choice);
     }
 
     [Fact]

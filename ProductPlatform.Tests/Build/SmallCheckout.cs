@@ -28,6 +28,7 @@ internal sealed class SmallCheckout : IDisposable
         "eng/dotnet",
         "eng/Images.props",
         "offline/Directory.Build.props",
+        "offline/FirstRestore.targets",
         "offline/Offline.props",
         "offline/Offline.targets",
         "offline/probe/Probe.csproj",
@@ -42,10 +43,7 @@ internal sealed class SmallCheckout : IDisposable
 
         // The other targets download compilers, which the folder doesn't have.
         Write("Directory.Build.targets", """<Project><Import Project="offline/Offline.targets" /></Project>""");
-        Write(
-            $"{Project}/{Path.GetFileName(Project)}.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="MySqlConnector" /></ItemGroup></Project>"""
-        );
+        WriteProject(Project, "MySqlConnector");
         Publish("MySqlConnector");
         UseSources();
     }
@@ -56,6 +54,13 @@ internal sealed class SmallCheckout : IDisposable
     private string ChoiceFile => Path.Combine(_root, "offline", ".choice");
 
     internal void Write(string file, string text) => File.WriteAllText(CreatePath(file), text);
+
+    /// <summary>Writes an empty project that references one package.</summary>
+    internal void WriteProject(string folder, string package) =>
+        Write(
+            $"{folder}/{Path.GetFileName(folder)}.csproj",
+            $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="{package}" /></ItemGroup></Project>"""
+        );
 
     /// <summary>Adds an empty package to the source. The default version satisfies every pin.</summary>
     internal void Publish(string package, string version = "90.0.0")
