@@ -5,9 +5,9 @@ using Admin.Data.Likes;
 using Admin.Data.Lists;
 using Admin.Data.Pictures;
 using Microsoft.EntityFrameworkCore.Design;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 
 namespace Admin.Data;

@@ -1,8 +1,8 @@
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore.Design;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 
 namespace Main.Data;

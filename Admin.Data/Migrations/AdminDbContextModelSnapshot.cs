@@ -1076,7 +1076,7 @@ namespace Admin.Data.Migrations
                     b.ToTable("committed_transactions", (string)null);
                 });
 
-            modelBuilder.Entity("ProductPlatform.Messaging.Contracts.StoredShop", b =>
+            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Products;
 

@@ -1,6 +1,6 @@
 using System.Text;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
-using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data.Products;
 

@@ -1,6 +1,6 @@
 using Admin.Data.Import;
 using Dapper;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Worker.Import;
 

@@ -1,5 +1,5 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Messaging.Contracts;
 
 namespace Main.Api.Shop;
 

@@ -1,5 +1,5 @@
 using Main.Data.Browsing;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 

@@ -5,9 +5,9 @@ using Main.Api.Storefront;
 using Main.Api.Storefront.Caching;
 using Main.Data.Browsing;
 using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Web.Versioned;
 
 namespace Main.Api.StorefrontApi;

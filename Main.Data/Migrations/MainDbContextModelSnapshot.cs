@@ -239,7 +239,7 @@ namespace Main.Data.Migrations
                     b.ToTable("committed_transactions", (string)null);
                 });
 
-            modelBuilder.Entity("ProductPlatform.Messaging.Contracts.StoredShop", b =>
+            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")

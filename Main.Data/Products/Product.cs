@@ -1,5 +1,5 @@
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Main.Data.Products;
 

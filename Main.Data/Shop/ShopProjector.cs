@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;

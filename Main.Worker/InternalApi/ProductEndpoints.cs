@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Main.Worker.InternalApi;
 

@@ -1,4 +1,4 @@
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Main.Worker.InternalApi;
 

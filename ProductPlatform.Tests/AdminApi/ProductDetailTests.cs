@@ -1,6 +1,6 @@
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
 

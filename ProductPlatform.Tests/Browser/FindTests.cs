@@ -1,5 +1,5 @@
 using Admin.Data.Products;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Browser;

@@ -1,6 +1,6 @@
 using Admin.Data.Shop;
 using Microsoft.Playwright;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Tests.Pictures;
 using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.Playwright;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Tests.Platform;
 using static Microsoft.Playwright.Assertions;
 

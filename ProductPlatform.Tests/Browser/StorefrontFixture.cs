@@ -1,4 +1,4 @@
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Tests.MainApi;
 using ProductPlatform.Tests.Platform;
 

@@ -3,7 +3,7 @@ using Admin.Data.Shop;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Deployment;

@@ -1,4 +1,5 @@
 using System.Text;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using RabbitMQ.Client;
 

@@ -1,5 +1,6 @@
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
 

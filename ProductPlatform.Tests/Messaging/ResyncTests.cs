@@ -4,7 +4,7 @@ using Admin.Data.Shop;
 using Admin.Worker.Resync;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 

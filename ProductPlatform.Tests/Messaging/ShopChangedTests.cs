@@ -1,5 +1,5 @@
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 
 namespace ProductPlatform.Tests.Wire;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Spreadsheets;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;
 

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Data.Shop;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;
 

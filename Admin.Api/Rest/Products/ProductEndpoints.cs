@@ -2,8 +2,8 @@ using Admin.Api.Rest.Access;
 using Admin.Api.Rest.Input;
 using Admin.Api.Rest.OpenApi;
 using Admin.Api.Rest.PythonPair;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Api.Rest.Products;
 

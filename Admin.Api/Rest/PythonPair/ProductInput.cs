@@ -1,5 +1,5 @@
 using Admin.Api.Rest.Input;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Rest.PythonPair;
 

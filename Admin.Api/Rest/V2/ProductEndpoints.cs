@@ -3,7 +3,7 @@ using Admin.Api.Rest.Access;
 using Admin.Api.Rest.OpenApi;
 using Admin.Api.Rest.Products;
 using Microsoft.AspNetCore.Http.HttpResults;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Versioned;
 
 namespace Admin.Api.Rest.V2;

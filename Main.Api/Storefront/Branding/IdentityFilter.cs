@@ -1,7 +1,7 @@
 using Main.Api.Shop;
 using Microsoft.AspNetCore.Mvc.Filters;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront.Branding;
 

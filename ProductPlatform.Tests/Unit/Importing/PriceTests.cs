@@ -1,7 +1,7 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Products.Fields;
 using CsCheck;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Pages;
 
 namespace ProductPlatform.Tests.Unit.Importing;

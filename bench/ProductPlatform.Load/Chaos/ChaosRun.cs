@@ -21,7 +21,7 @@ internal static class ChaosRun
         await using var scenario = await Scenario.CreateAsync(servers.Servers, routes.ForThisProgram);
         await AddUsersAsync(scenario);
         await SlowReaders.AddUserAsync(scenario);
-        await Catalogue.AddAsync(scenario);
+        await TestCatalogue.AddAsync(scenario);
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
         var fleetOptions = FleetOptions.ForChaos(options.Replicas) with { Route = routes.For };
         await using var fleet = await Fleet.StartAsync(scenario, fleetOptions, cancellationToken);

@@ -50,7 +50,8 @@ internal sealed class RecoveryProbe(Fleet fleet) : IDisposable
             async () =>
             {
                 using var request = new HttpRequestMessage(method, new Uri(process.Address, path));
-                request.Content = method == HttpMethod.Post ? JsonContent.Create(new { title = "Probe", image = Catalogue.Image }) : null;
+                request.Content =
+                    method == HttpMethod.Post ? JsonContent.Create(new { title = "Probe", image = TestCatalogue.Image }) : null;
                 using var response = await _http.SendAsync(request);
                 body = await response.Content.ReadFromJsonAsync<JsonElement>();
                 return response.IsSuccessStatusCode && isExpected(body);

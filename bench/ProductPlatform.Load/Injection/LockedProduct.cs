@@ -14,7 +14,7 @@ internal sealed class LockedProduct(Scenario scenario, RequestLoad load, ChaosOp
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(7);
 
     // Start with the last products of the catalogue, which nothing else changes.
-    private int _next = Catalogue.Size;
+    private int _next = TestCatalogue.Size;
 
     /// <returns>False if the run ended before the lock was released.</returns>
     internal async Task<bool> HoldLockAsync(CancellationToken stopping)

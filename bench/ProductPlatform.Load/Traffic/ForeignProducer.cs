@@ -54,7 +54,7 @@ internal sealed class ForeignProducer(Scenario scenario, Faults faults, ChaosOpt
     private async Task SendAsync(CancellationToken stopping)
     {
         var random = options.RandomFor("foreign producer");
-        for (var product = 1; product <= Catalogue.Size && !stopping.IsCancellationRequested; product++)
+        for (var product = 1; product <= TestCatalogue.Size && !stopping.IsCancellationRequested; product++)
         {
             await UpdateAsync(product, random);
             await LikeAsync(product, random);
@@ -81,7 +81,7 @@ internal sealed class ForeignProducer(Scenario scenario, Faults faults, ChaosOpt
                     {
                         id = product,
                         title,
-                        image = Catalogue.Image,
+                        image = TestCatalogue.Image,
                         likes = 0,
                     }
                 );

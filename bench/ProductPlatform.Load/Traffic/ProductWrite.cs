@@ -1,6 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Load.Traffic;
 
@@ -9,7 +9,7 @@ namespace ProductPlatform.Load.Traffic;
 internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path, HttpContent Body, ProductContent? Expected)
 {
     internal static ProductWrite Create(string title) =>
-        new("create", HttpMethod.Post, "/api/products", CreateOldBody(title), new ProductContent(title, Catalogue.Image));
+        new("create", HttpMethod.Post, "/api/products", CreateOldBody(title), new ProductContent(title, TestCatalogue.Image));
 
     /// <summary>The route of the Python service, which must keep the details.</summary>
     internal static ProductWrite Update(int id, ProductContent current, string title) =>
@@ -29,12 +29,12 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
     /// <summary>Sets all details, or sometimes clears them.</summary>
     internal static ProductWrite Patch(int id, string title, Random random)
     {
-        var content = random.Next(4) == 0 ? new ProductContent(title, Catalogue.Image) : CreateContent(title, sku: null, random);
+        var content = random.Next(4) == 0 ? new ProductContent(title, TestCatalogue.Image) : CreateContent(title, sku: null, random);
         return new("patch", HttpMethod.Patch, $"/api/v2/products/{id}", CreateBody(content), content);
     }
 
     private static ProductContent CreateContent(string title, string? sku, Random random) =>
-        new(title, Catalogue.Image)
+        new(title, TestCatalogue.Image)
         {
             Details = new ProductDetails
             {
@@ -46,7 +46,7 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
             },
         };
 
-    private static JsonContent CreateOldBody(string title) => JsonContent.Create(new { title, image = Catalogue.Image });
+    private static JsonContent CreateOldBody(string title) => JsonContent.Create(new { title, image = TestCatalogue.Image });
 
     private static JsonContent CreateBody(ProductContent content)
     {

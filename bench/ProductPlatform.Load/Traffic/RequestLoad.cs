@@ -4,8 +4,8 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Load.Processes;
-using ProductPlatform.Messaging.Contracts;
 
 namespace ProductPlatform.Load.Traffic;
 

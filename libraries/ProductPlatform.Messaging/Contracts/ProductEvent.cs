@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 
@@ -56,7 +57,7 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         try
         {
             var details = member.Deserialize<ProductDetails>(JsonSerializerOptions.Web)!;
-            details.Check();
+            Check(details);
             var isForeign = details == ProductDetails.None && !member.TryGetProperty("description", out _);
             return isForeign ? null : details;
         }
@@ -82,5 +83,26 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         return text.EnumerateRunes().Count() <= ProductContent.MaxTextLength
             ? text
             : throw new InvalidMessageException($"'{name}' has more than {ProductContent.MaxTextLength} characters.");
+    }
+
+    /// <exception cref="InvalidMessageException">A value can't be stored or shown.</exception>
+    private static void Check(ProductDetails details)
+    {
+        CheckLength("description", details.Description, ProductDetails.MaxDescriptionLength);
+        CheckLength("link", details.Link, ProductDetails.MaxLinkLength);
+        CheckLength("sku", details.Sku, ProductDetails.MaxSkuLength);
+        CheckLength("category", details.Category, ProductDetails.MaxCategoryLength);
+        if (details.Link is { } link && !ProductDetails.IsLink(link))
+            throw new InvalidMessageException("'details.link' is not an http or https address.");
+        if (details.Price is { } price && !Prices.IsValid(price))
+            throw new InvalidMessageException($"'details.price' is not 0 to {Prices.Max} with up to {Prices.Decimals} decimal places.");
+    }
+
+    private static void CheckLength(string name, string? text, int maxLength)
+    {
+        if (text is { Length: 0 })
+            throw new InvalidMessageException($"'details.{name}' is empty. Send null for a missing value.");
+        if (text?.EnumerateRunes().Count() > maxLength)
+            throw new InvalidMessageException($"'details.{name}' has more than {maxLength} characters.");
     }
 }

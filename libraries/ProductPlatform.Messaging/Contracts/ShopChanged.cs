@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts.PythonPair;
 using ProductPlatform.ServiceDefaults;
 

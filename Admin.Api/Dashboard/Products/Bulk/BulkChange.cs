@@ -1,6 +1,6 @@
 using Admin.Api.Rest.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 

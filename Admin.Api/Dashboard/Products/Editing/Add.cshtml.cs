@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Products.Fields;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 

@@ -1,7 +1,7 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Products.Revisions;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 

@@ -1,7 +1,7 @@
 using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Rest.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Fields;
 

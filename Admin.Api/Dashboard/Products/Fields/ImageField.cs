@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Admin.Api.Dashboard.Spreadsheets;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Fields;
 

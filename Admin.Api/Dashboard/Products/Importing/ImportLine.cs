@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Spreadsheets;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

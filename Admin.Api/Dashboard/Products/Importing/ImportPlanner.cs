@@ -1,7 +1,7 @@
 using System.Collections.ObjectModel;
 using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Spreadsheets;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

@@ -1,7 +1,7 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Products.Revisions;
-using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace Admin.Api.Dashboard.Products.Uploading;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>
 /// The optional fields of a product, which the Python services don't have. A missing value is null, never an empty text.
@@ -39,25 +39,4 @@ public sealed record ProductDetails
         (text.StartsWith("https://", StringComparison.OrdinalIgnoreCase) || text.StartsWith("http://", StringComparison.OrdinalIgnoreCase))
         && !text.Any(char.IsControl)
         && Uri.TryCreate(text, UriKind.Absolute, out _);
-
-    /// <exception cref="InvalidMessageException">A value can't be stored or shown.</exception>
-    internal void Check()
-    {
-        CheckLength("description", Description, MaxDescriptionLength);
-        CheckLength("link", Link, MaxLinkLength);
-        CheckLength("sku", Sku, MaxSkuLength);
-        CheckLength("category", Category, MaxCategoryLength);
-        if (Link is not null && !IsLink(Link))
-            throw new InvalidMessageException("'details.link' is not an http or https address.");
-        if (Price is { } price && !Prices.IsValid(price))
-            throw new InvalidMessageException($"'details.price' is not 0 to {Prices.Max} with up to {Prices.Decimals} decimal places.");
-    }
-
-    private static void CheckLength(string name, string? text, int maxLength)
-    {
-        if (text is { Length: 0 })
-            throw new InvalidMessageException($"'details.{name}' is empty. Send null for a missing value.");
-        if (text?.EnumerateRunes().Count() > maxLength)
-            throw new InvalidMessageException($"'details.{name}' has more than {maxLength} characters.");
-    }
 }

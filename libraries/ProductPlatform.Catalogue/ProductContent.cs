@@ -1,4 +1,4 @@
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>What staff can edit in a product. Admin's product, its history, the events and Main's copy pass it whole.</summary>
 /// <param name="Image">The URL of the picture. The text is not validated.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>The range of prices. Spreadsheets keep 15 digits exactly, and no currency has more than four decimal places.</summary>
 public static class Prices

@@ -1,4 +1,4 @@
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 public sealed record FooterLink(string Text, string Address)
 {

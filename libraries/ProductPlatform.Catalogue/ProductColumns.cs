@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.ComponentModel.DataAnnotations.Schema;
 
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>
 /// Stores a <see cref="ProductContent"/> with one column per field. Queries use the columns, and changes replace the content.

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
-namespace ProductPlatform.Messaging.Contracts;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>The only row of the table <c>shop</c>, in both databases. It is missing until an identity is saved.</summary>
 public sealed class StoredShop

@@ -8,7 +8,7 @@ namespace ProductPlatform.Load.Traffic;
 /// Products that exist in both services before the run. The list is longer than the socket buffers. The clients of <see cref="RequestLoad"/> don't
 /// change these products, so only <see cref="ForeignProducer"/> affects them.
 /// </summary>
-internal static class Catalogue
+internal static class TestCatalogue
 {
     internal const int Size = 6000;
     internal const string Image = "/pictures/mug.svg";
