@@ -1,10 +1,9 @@
 using Admin.Api.Dashboard;
-using Admin.Api.Dashboard.Access;
-using Admin.Api.Rest.Access;
-using Admin.Api.Rest.OpenApi;
-using Admin.Api.Rest.Products;
-using Admin.Api.Rest.Users;
-using Admin.Api.Rest.V2;
+using Admin.Api.Dashboard.SignIn;
+using Admin.Api.OpenApi;
+using Admin.Api.PythonPair.Products;
+using Admin.Api.PythonPair.Users;
+using Admin.Api.V2;
 using ProductPlatform.ServiceDefaults.InternalApi;
 using ProductPlatform.ServiceDefaults.Management;
 

@@ -1,11 +1,12 @@
-using Main.Api.Rest;
-using Main.Api.Rest.Likes;
-using Main.Api.Rest.Products;
-using Main.Api.Rest.Users;
+using Main.Api.Http;
+using Main.Api.Likes;
+using Main.Api.OpenApi;
+using Main.Api.PythonPair.Likes;
+using Main.Api.PythonPair.Products;
+using Main.Api.PythonPair.Users;
 using Main.Api.Storefront;
 using Main.Api.Storefront.Branding;
 using Main.Api.Storefront.Caching;
-using Main.Api.Storefront.Visitors;
 using Main.Api.StorefrontApi;
 using ProductPlatform.Pictures;
 using ProductPlatform.ServiceDefaults.Management;

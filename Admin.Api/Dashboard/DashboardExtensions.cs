@@ -1,10 +1,10 @@
-using Admin.Api.Dashboard.Access;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.DeadLetters;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Editing;
-using Admin.Api.Dashboard.Products.Importing;
+using Admin.Api.Dashboard.SignIn;
+using Admin.Api.Importing;
 using Admin.Api.Mail;
 using Admin.Data.DeadLetters;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;

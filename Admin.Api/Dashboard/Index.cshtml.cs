@@ -1,8 +1,8 @@
-using Admin.Api.Dashboard.Access;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.Likes;
-using Admin.Api.Rest.Products;
+using Admin.Api.Dashboard.SignIn;
+using Admin.Api.PythonPair.Products;
 using Admin.Data.Seeding;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;

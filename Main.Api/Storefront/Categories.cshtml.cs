@@ -1,4 +1,4 @@
-using Main.Api.Shop;
+using Main.Api.Catalogue;
 using Main.Api.Storefront.Caching;
 using Main.Data.Browsing;
 

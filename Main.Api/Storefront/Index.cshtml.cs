@@ -1,6 +1,6 @@
-using Main.Api.Shop;
+using Main.Api.Catalogue;
+using Main.Api.Likes;
 using Main.Api.Storefront.Caching;
-using Main.Api.Storefront.Visitors;
 using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Storefront;
@@ -21,7 +21,7 @@ internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, Produ
             return StatusCode(StatusCodes.Status414UriTooLong);
 
         Summary = await summary.GetAsync();
-        Catalogue = await Catalogue.FindAsync(db, Summary, titles, CatalogueQuery.From(q, category, sort, page), cancellationToken);
+        Catalogue = await CataloguePage.FindAsync(db, Summary, titles, CatalogueQuery.From(q, category, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, [.. Catalogue.Items.Select(item => item.Id)]);
         Message = LikeMessage.Take(this);
         return Page();

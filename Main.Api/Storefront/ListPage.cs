@@ -1,3 +1,5 @@
+using Main.Api.Catalogue;
+using Main.Api.Likes;
 using Main.Data.Browsing;
 
 namespace Main.Api.Storefront;
@@ -7,7 +9,7 @@ internal abstract class ListPage : PageModel
 {
     internal CatalogueSummary Summary { get; private protected set; } = null!;
 
-    internal Catalogue Catalogue { get; private protected set; } = null!;
+    internal CataloguePage Catalogue { get; private protected set; } = null!;
 
     /// <summary>The products of this page that the visitor likes.</summary>
     internal HashSet<int> Liked { get; private protected set; } = [];

@@ -1,5 +1,5 @@
-using Main.Api.Shop;
-using Main.Api.Storefront.Visitors;
+using Main.Api.Catalogue;
+using Main.Api.Likes;
 
 namespace Main.Api.Storefront;
 
@@ -9,7 +9,7 @@ internal sealed class MyLikesModel(MainDbContext db, CurrentSummary summary, Hea
     public async Task OnGetAsync([FromQuery(Name = "page")] int page = 1, CancellationToken cancellationToken = default)
     {
         Summary = await summary.GetAsync();
-        Catalogue = await Catalogue.ReadAsync(db, await hearts.ListAsync(HttpContext), CatalogueQuery.MyLikes(page), cancellationToken);
+        Catalogue = await CataloguePage.ReadAsync(db, await hearts.ListAsync(HttpContext), CatalogueQuery.MyLikes(page), cancellationToken);
         Liked = [.. Catalogue.Items.Select(item => item.Id)];
         Message = LikeMessage.Take(this);
     }

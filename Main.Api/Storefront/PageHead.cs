@@ -1,3 +1,4 @@
+using Main.Api.Catalogue;
 using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
@@ -20,7 +21,7 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
             Description = Summarize(item.Details.Description ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
         };
 
-    internal static PageHead From(Catalogue list, ShopIdentity shop)
+    internal static PageHead From(CataloguePage list, ShopIdentity shop)
     {
         var query = list.Query;
         if (query.Search.Length > 0)

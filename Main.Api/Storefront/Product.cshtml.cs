@@ -1,5 +1,6 @@
+using Main.Api.Catalogue;
+using Main.Api.Likes;
 using Main.Api.Storefront.Caching;
-using Main.Api.Storefront.Visitors;
 using Main.Data.Browsing;
 
 namespace Main.Api.Storefront;

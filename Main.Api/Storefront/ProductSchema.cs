@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Main.Api.Catalogue;
 using Microsoft.AspNetCore.Html;
 
 namespace Main.Api.Storefront;

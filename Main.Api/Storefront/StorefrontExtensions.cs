@@ -1,7 +1,8 @@
-using Main.Api.Shop;
+using Main.Api.Catalogue;
+using Main.Api.Http;
+using Main.Api.Languages;
+using Main.Api.Likes;
 using Main.Api.Storefront.Branding;
-using Main.Api.Storefront.Languages;
-using Main.Api.Storefront.Visitors;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Api.Storefront;
@@ -9,18 +10,6 @@ namespace Main.Api.Storefront;
 /// <summary>Adds the storefront, whose pages are at the root of Main.Api.</summary>
 internal static class StorefrontExtensions
 {
-    private static readonly PathString[] ApiPaths =
-    [
-        "/flask",
-        "/storefront",
-        "/openapi",
-        "/scalar",
-        "/alive",
-        "/health",
-        "/metrics",
-        "/ready",
-    ];
-
     internal static void AddStorefront(this WebApplicationBuilder builder)
     {
         builder
@@ -49,7 +38,7 @@ internal static class StorefrontExtensions
     internal static void UseStorefront(this WebApplication app)
     {
         app.UseWhen(
-            IsPage,
+            BrowserRequests.IsPage,
             pages =>
                 pages
                     .UseOwnCookies(
@@ -72,7 +61,7 @@ internal static class StorefrontExtensions
                     )
         );
         app.UseWhen(
-            IsBrowserRequest,
+            BrowserRequests.WantsPage,
             pages =>
             {
                 pages.UseExceptionPage("/error/500", DatabaseFailure.IsUnavailable);
@@ -80,10 +69,4 @@ internal static class StorefrontExtensions
             }
         );
     }
-
-    internal static bool IsBrowserRequest(HttpContext context) =>
-        IsPage(context)
-        && context.Request.GetTypedHeaders().Accept.Any(range => range.MediaType.Equals("text/html", StringComparison.OrdinalIgnoreCase));
-
-    private static bool IsPage(HttpContext context) => !ApiPaths.Any(path => context.Request.Path.StartsWithSegments(path));
 }

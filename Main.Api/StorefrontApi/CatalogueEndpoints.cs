@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using Main.Api.Shop;
-using Main.Api.Storefront;
+using Main.Api.Catalogue;
 using Main.Api.Storefront.Caching;
 using Main.Data.Browsing;
 using Microsoft.AspNetCore.Http.HttpResults;

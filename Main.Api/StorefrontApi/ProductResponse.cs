@@ -1,4 +1,4 @@
-using Main.Api.Storefront;
+using Main.Api.Catalogue;
 
 namespace Main.Api.StorefrontApi;
 

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Cryptography;
 using System.Text;
-using Main.Api.Storefront;
+using Main.Api.Catalogue;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ProductPlatform.Web.Versioned;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Admin.Api.Auth;
+using Admin.Api.Access;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 

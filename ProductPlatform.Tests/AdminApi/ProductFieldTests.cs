@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text;
-using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Fields;
 using Admin.Data.Products;
 
 namespace ProductPlatform.Tests.AdminApi;

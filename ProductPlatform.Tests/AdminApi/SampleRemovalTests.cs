@@ -1,4 +1,4 @@
-using Admin.Api.Auth;
+using Admin.Api.Access;
 using Admin.Data;
 using Admin.Data.Audit;
 using Admin.Data.Likes;

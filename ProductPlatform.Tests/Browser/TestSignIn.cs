@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Admin.Api.Auth;
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Access;
+using Admin.Api.Dashboard.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Users;
-using Main.Api.Storefront;
+using Main.Api.Likes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.ModelBinding;

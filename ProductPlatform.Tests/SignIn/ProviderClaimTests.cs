@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using System.Web;
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Dashboard.SignIn;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;

@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Dashboard.SignIn;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using Microsoft.EntityFrameworkCore;

@@ -1,4 +1,4 @@
-using Admin.Api.Auth;
+using Admin.Api.Access;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Platform;

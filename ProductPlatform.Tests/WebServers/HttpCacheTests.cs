@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
-using Main.Api.Storefront.Visitors;
+using Main.Api.Likes;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.MainApi;
 using ProductPlatform.Tests.Platform;

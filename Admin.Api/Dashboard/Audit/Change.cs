@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Fields;
 
 namespace Admin.Api.Dashboard.Audit;
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Audit;
 

@@ -1,3 +1,4 @@
+using Admin.Api.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 
 namespace Admin.Api.Dashboard.Groups;
@@ -24,7 +25,7 @@ internal sealed class GroupForm
                 : state.CheckText("name", T("Name"), Name, Group.NameLength);
         if (await db.Groups.AnyAsync(group => group.Name == Name && group.Id != id, cancellationToken))
             state.AddModelError("name", T("A role with that name already exists."));
-        if (Permissions.Except(Auth.Permissions.All.Select(permission => permission.Name)).Any())
+        if (Permissions.Except(Access.Permissions.All.Select(permission => permission.Name)).Any())
             state.AddModelError("", T("One of the permissions does not exist."));
         return state.IsValid;
     }

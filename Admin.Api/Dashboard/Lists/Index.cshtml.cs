@@ -1,3 +1,4 @@
+using Admin.Api.Fields;
 using Admin.Data.Lists;
 
 namespace Admin.Api.Dashboard.Lists;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
-using Admin.Api.Dashboard.Products.Fields;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Fields;
+using Admin.Api.Spreadsheets;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;

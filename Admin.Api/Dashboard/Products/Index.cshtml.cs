@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Lists;
-using Admin.Api.Rest.Products;
+using Admin.Api.PythonPair.Products;
 using Admin.Data.Lists;
 using Microsoft.Extensions.Caching.Memory;
 

@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Dashboard.SignIn;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SecondFactor;
@@ -70,6 +70,6 @@ internal sealed class CodeModel(
             return LocalRedirect(Addresses.OrRoot(Next));
 
         TempData.Add(Flash.Warn(T("Your sign-in has expired. Start again.")));
-        return RedirectToPage("/Login", new { next = Next });
+        return RedirectToPage("/SignIn/Login", new { next = Next });
     }
 }

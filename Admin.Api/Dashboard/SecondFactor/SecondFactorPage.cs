@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Dashboard.SignIn;
 using Microsoft.AspNetCore.Mvc.Filters;
 using Microsoft.AspNetCore.RateLimiting;
 

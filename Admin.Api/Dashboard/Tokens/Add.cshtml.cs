@@ -1,3 +1,5 @@
+using Admin.Api.Fields;
+
 namespace Admin.Api.Dashboard.Tokens;
 
 [Authorize(Policy = Permissions.AddTokens)]

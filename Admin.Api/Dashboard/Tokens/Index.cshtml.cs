@@ -1,5 +1,3 @@
-using Admin.Api.Rest.Access;
-
 namespace Admin.Api.Dashboard.Tokens;
 
 [Authorize(Policy = Permissions.ViewTokens)]

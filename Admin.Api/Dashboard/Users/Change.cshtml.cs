@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Access;
+using Admin.Api.Dashboard.SignIn;
 
 namespace Admin.Api.Dashboard.Users;
 

@@ -10,7 +10,7 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
     private const string NewKey = "link";
 
     /// <summary>The new link, which is shown once.</summary>
-    internal string? Address => Key is null ? null : Url.PageLink("/Welcome", values: new { key = Key });
+    internal string? Address => Key is null ? null : Url.PageLink("/SignIn/Welcome", values: new { key = Key });
 
     internal string? Key { get; private set; }
 
@@ -82,5 +82,5 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
 
     /// <summary>Users change their own password on another page, which asks for the current one.</summary>
     private async Task<IActionResult?> LoadOtherAsync(int id, CancellationToken cancellationToken) =>
-        id == User.Id() ? RedirectToPage("/Password") : await LoadAsync(db, id, cancellationToken);
+        id == User.Id() ? RedirectToPage("/SignIn/Password") : await LoadAsync(db, id, cancellationToken);
 }

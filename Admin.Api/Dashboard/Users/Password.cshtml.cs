@@ -9,7 +9,7 @@ internal sealed class PasswordModel(AdminDbContext db, Accounts accounts, Sessio
     public NewPassword New { get; set; } = new();
 
     public async Task<IActionResult> OnGetAsync([FromRoute] int id, CancellationToken cancellationToken) =>
-        id == User.Id() ? RedirectToPage("/Password") : await LoadAsync(db, id, cancellationToken) ?? Page();
+        id == User.Id() ? RedirectToPage("/SignIn/Password") : await LoadAsync(db, id, cancellationToken) ?? Page();
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, CancellationToken cancellationToken)
     {

@@ -1,3 +1,4 @@
+using Admin.Api.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 
 namespace Admin.Api.Dashboard.Users;

@@ -1,4 +1,4 @@
-using Main.Api.Shop;
+using Main.Api.Catalogue;
 using Microsoft.AspNetCore.Mvc.Filters;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using ProductPlatform.Catalogue;

@@ -1,5 +1,5 @@
-using Main.Api.Storefront.Languages;
-using Main.Api.Storefront.Visitors;
+using Main.Api.Languages;
+using Main.Api.Likes;
 using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.AspNetCore.ResponseCompression;
 

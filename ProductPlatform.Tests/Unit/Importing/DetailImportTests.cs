@@ -1,5 +1,5 @@
-using Admin.Api.Dashboard.Products.Fields;
-using Admin.Api.Dashboard.Products.Importing;
+using Admin.Api.Fields;
+using Admin.Api.Importing;
 using Admin.Data.Products;
 
 namespace ProductPlatform.Tests.Unit.Importing;

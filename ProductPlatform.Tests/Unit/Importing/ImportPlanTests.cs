@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Products.Importing;
+using Admin.Api.Importing;
 using Admin.Data.Products;
 using CsCheck;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Admin.Api.Dashboard.Products.Importing;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Importing;
+using Admin.Api.Spreadsheets;
 using Admin.Data.Products;
 
 namespace ProductPlatform.Tests.Unit.Importing;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Fields;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Pages;

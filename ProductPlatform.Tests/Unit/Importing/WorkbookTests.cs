@@ -1,6 +1,6 @@
 using System.IO.Compression;
-using Admin.Api.Dashboard.Products.Importing;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Importing;
+using Admin.Api.Spreadsheets;
 using static ProductPlatform.Tests.Unit.Importing.TestWorkbook;
 
 namespace ProductPlatform.Tests.Unit.Importing;

@@ -1,4 +1,4 @@
-using Admin.Api.Rest.Input;
+using Admin.Api.PythonPair.Input;
 
 namespace ProductPlatform.Tests.Unit.Input;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Admin.Api.Rest.Http;
-using Admin.Api.Rest.Input;
+using Admin.Api.Http;
+using Admin.Api.PythonPair.Input;
 using CsCheck;
 
 namespace ProductPlatform.Tests.Unit.Input;

@@ -1,6 +1,6 @@
 using System.Text;
-using Admin.Api.Rest.Http;
-using Admin.Api.Rest.Input;
+using Admin.Api.Http;
+using Admin.Api.PythonPair.Input;
 using Microsoft.AspNetCore.Http;
 
 namespace ProductPlatform.Tests.Unit.Input;

@@ -1,6 +1,6 @@
 using System.Text;
 using Admin.Api.Dashboard.Shared;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Spreadsheets;
 
 namespace ProductPlatform.Tests.Unit.Pages;
 

@@ -1,4 +1,4 @@
-using Main.Api.Storefront;
+using Main.Api.Catalogue;
 using Main.Data.Browsing;
 
 namespace ProductPlatform.Tests.Unit.Pages;
@@ -18,7 +18,7 @@ public sealed class PageNumbersTests
             expected,
             string.Join(
                 ' ',
-                new Catalogue(new CatalogueQuery("", Sorting.Newest, page), pages * Catalogue.PageSize, [])
+                new CataloguePage(new CatalogueQuery("", Sorting.Newest, page), pages * CataloguePage.PageSize, [])
                     .PageNumbers()
                     .Select(number => number is { } shown ? $"{shown}" : "…")
             )

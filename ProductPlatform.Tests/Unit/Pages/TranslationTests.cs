@@ -11,7 +11,7 @@ public sealed partial class TranslationTests
     private static readonly Dictionary<string, PageSources> Services = new()
     {
         ["Admin.Api"] = new("Admin.Api", "Languages", "admin"),
-        ["Main.Api"] = new("Main.Api", "Storefront/Languages", "shop"),
+        ["Main.Api"] = new("Main.Api", "Languages", "shop"),
     };
 
     public static TheoryData<string> ServiceNames => [.. Services.Keys];

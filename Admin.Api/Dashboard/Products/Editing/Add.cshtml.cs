@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Products.Fields;
+using Admin.Api.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Likes;
-using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;

@@ -1,5 +1,5 @@
-using Admin.Api.Dashboard.Products.Fields;
-using Admin.Api.Rest.Input;
+using Admin.Api.Fields;
+using Admin.Api.PythonPair.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 

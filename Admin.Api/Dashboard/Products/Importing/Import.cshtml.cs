@@ -1,6 +1,7 @@
-using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Fields;
+using Admin.Api.Importing;
+using Admin.Api.Spreadsheets;
 using Admin.Data.Uploads;
 
 namespace Admin.Api.Dashboard.Products.Importing;

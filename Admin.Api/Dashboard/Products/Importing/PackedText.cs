@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.IO.Compression;
-using Admin.Api.Dashboard.Spreadsheets;
+using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

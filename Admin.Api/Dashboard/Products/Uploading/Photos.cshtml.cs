@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
-using Admin.Api.Dashboard.Products.Fields;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Fields;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 

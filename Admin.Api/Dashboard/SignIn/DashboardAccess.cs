@@ -1,0 +1,49 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+
+namespace Admin.Api.Dashboard.SignIn;
+
+internal static class DashboardAccess
+{
+    /// <summary>The cookie scheme of the dashboard. The API doesn't use it.</summary>
+    internal const string Scheme = "admin";
+
+    /// <summary>The default policy of pages: a signed-in, active member of staff.</summary>
+    internal const string Staff = "staff";
+
+    /// <summary>Adds the sign-in cookie, API tokens and a policy for each permission. Each endpoint names its scheme.</summary>
+    internal static void AddDashboardAccess(this WebApplicationBuilder builder)
+    {
+        // PostConfigure, because the setup of Razor Pages replaces the list of conventions.
+        builder.Services.PostConfigure<RazorPagesOptions>(pages => pages.Conventions.AuthorizeFolder("/", Staff));
+        builder.Services.AddScoped<PasswordSignIn>();
+        builder.Services.AddScoped<CredentialCheck>();
+        builder.Services.AddScoped<CodePrompt>();
+        builder.Services.AddScoped<AccessWarnings>();
+        builder.AddPasswordLinks();
+        builder.Services.AddSingleton<SignInMetrics>();
+        builder.Services.AddSingleton<DeviceCookie>();
+        var authentication = builder
+            .Services.AddAuthentication(schemes => schemes.DefaultChallengeScheme = schemes.DefaultForbidScheme = Scheme)
+            .AddCookie(Scheme, SessionCookie.Configure)
+            .AddScheme<AuthenticationSchemeOptions, TokenHandler>(TokenHandler.Bearer, null);
+        builder.AddProvider(authentication);
+        builder
+            .Services.AddOptions<CookieAuthenticationOptions>(Scheme)
+            .Configure<IOptions<SessionLimits>>((cookie, limits) => cookie.ExpireTimeSpan = limits.Value.Lifetime);
+        builder.Services.AddAuthorization(policies =>
+        {
+            policies.AddPolicy(Staff, ForStaff(_ => true));
+            string[] derived = [Permissions.ViewChanges, Permissions.ChangeShop];
+            foreach (var permission in Permissions.All.Select(permission => permission.Name).Concat(derived))
+                policies.AddPolicy(permission, ForStaff(user => user.Can(permission)));
+        });
+    }
+
+    private static AuthorizationPolicy ForStaff(Func<ClaimsPrincipal, bool> isAllowed) =>
+        new AuthorizationPolicyBuilder(Scheme)
+            .RequireAuthenticatedUser()
+            .RequireAssertion(SecondFactorRequirement.Allows)
+            .RequireAssertion(context => isAllowed(context.User))
+            .Build();
+}

@@ -1,0 +1,35 @@
+using Admin.Api.Fields;
+using Microsoft.AspNetCore.RateLimiting;
+
+namespace Admin.Api.Dashboard.SignIn;
+
+/// <summary>Sends a link for a new password. The response is the same whether the account exists or not.</summary>
+[AllowAnonymous]
+[EnableRateLimiting(RateLimits.SignIns)]
+internal sealed class ForgottenModel(PasswordLinkQueue requests, IHostEnvironment environment) : PageModel
+{
+    [BindProperty]
+    public string? Username { get; set; }
+
+    internal bool IsAvailable => requests.IsAvailable(HttpContext);
+
+    /// <summary>The command that sets a password. Outside of Development, the start of a command depends on the deployment.</summary>
+    internal string Command =>
+        environment.IsDevelopment() ? "./run admin-worker change-password admin" : "Admin.Worker change-password <user name>";
+
+    public IActionResult OnPost()
+    {
+        if (!IsAvailable)
+            return Page();
+
+        var name = ModelState.CheckText("username", T("User name or email address"), Username, Admin.Data.Users.User.EmailLength);
+        if (!ModelState.IsValid)
+            return Page();
+
+        var page = Url.PageLink("/SignIn/Welcome")!;
+        requests.Add(new PasswordLinkRequest(name!, page, ClientAddress.From(HttpContext), CultureInfo.CurrentUICulture));
+        var message = T("If there is an account for {0}, you will receive an email with a link. The link works for one hour.");
+        TempData.Add(Flash.Done(message, name) with { KeepsDrafts = true });
+        return RedirectToPage("/SignIn/Login");
+    }
+}

@@ -1,0 +1,48 @@
+using Admin.Api.PythonPair.Input;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Fields;
+
+/// <summary>A field of <see cref="ProductContent"/>. Forms, the history, the conflict page, the import and the export use its rules.</summary>
+internal abstract class ContentField : ProductField
+{
+    /// <summary>Returns the value as the user reads and types it; empty if the product has none.</summary>
+    internal abstract string Format(ProductContent content);
+
+    /// <summary>Returns the content with the typed value, and adds the reasons for which the value isn't valid.</summary>
+    /// <param name="label">The name of the field in the errors.</param>
+    internal abstract ProductContent Parse(string text, ProductContent content, string label, List<string> errors);
+
+    /// <summary>Returns <paramref name="target"/> with the value that this field has in <paramref name="source"/>.</summary>
+    internal abstract ProductContent Copy(ProductContent source, ProductContent target);
+
+    /// <summary>Returns the fields whose values differ. Without an earlier content, these are the filled fields.</summary>
+    internal static IEnumerable<ContentField> FindChanged(ProductContent? before, ProductContent after) =>
+        Content.Where(field => field.Copy(before ?? ProductContent.Empty, after) != after);
+
+    /// <summary>Creates a patch that sets these fields and keeps all others.</summary>
+    internal static ProductPatch CreatePatch(IReadOnlyCollection<ContentField> fields, ProductContent values) =>
+        current => fields.Aggregate(current, (content, field) => field.Copy(values, content));
+
+    internal override object Export(Product product) => Format(product.Content);
+
+    /// <summary>An unchanged text is accepted, because an old product can violate the rules.</summary>
+    internal override ProductDraft Import(FieldInput input, ProductDraft draft) =>
+        input.Row.Stored is { } stored && input.Repeats(Format(stored.Content))
+            ? draft with
+            {
+                Content = Copy(stored.Content, draft.Content),
+            }
+            : draft with
+            {
+                Content = Parse(input.Text, draft.Content, input.Heading, input.Row.Errors),
+            };
+
+    /// <summary>Checks a required text by the rules of the API, and returns it without surrounding space.</summary>
+    protected static string CheckText(string text, int maxLength, string label, List<string> errors)
+    {
+        var stripped = TextField.Read(new FieldValue(FieldKind.Text, text), out var faults, maxLength);
+        errors.AddRange(faults.Select(fault => FieldErrors.From(fault, label, text, maxLength)));
+        return stripped;
+    }
+}

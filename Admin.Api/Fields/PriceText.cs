@@ -1,0 +1,87 @@
+using System.Text.RegularExpressions;
+
+namespace Admin.Api.Fields;
+
+/// <summary>A price as people write it, with its value for each decimal separator. "1,250" has two values, and "19,90" has one.</summary>
+internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
+{
+    private const int MaxLength = 50;
+
+    // Other words can change the value, as in "5k" or "2 Mio".
+    private static readonly Lazy<HashSet<string>> CurrencyNames = new(() =>
+        CultureInfo
+            .GetCultures(CultureTypes.SpecificCultures)
+            .SelectMany(culture =>
+                new[] { culture.NumberFormat.CurrencySymbol.TrimEnd('.'), new RegionInfo(culture.Name).ISOCurrencySymbol }
+            )
+            .Where(name => name.Length > 1)
+            .Concat(["euro", "euros", "dollar", "dollars", "Fr", "R", "円", "元"])
+            .ToHashSet(StringComparer.OrdinalIgnoreCase)
+    );
+
+    internal bool IsAmbiguous => WithPoint is not null && WithComma is not null && WithPoint != WithComma;
+
+    /// <summary>The decimal separator that the writer of this text must use; null if both or none fit.</summary>
+    internal char? Separator =>
+        (WithPoint, WithComma) switch
+        {
+            (not null, null) => '.',
+            (null, not null) => ',',
+            _ => null,
+        };
+
+    internal static PriceText Parse(string text)
+    {
+        if (
+            text.Length > MaxLength
+            || Parts.Match(text.Trim()) is not { Success: true } parts
+            || !parts.Groups["currency"].Captures.All(name => IsCurrency(name.Value))
+        )
+        {
+            return new PriceText(null, null);
+        }
+
+        var number = parts.Groups["number"].Value;
+        return new PriceText(Read(number, '.'), Read(number, ','));
+    }
+
+    /// <summary>Writes a price so that it has the same value in every language: no groups, and never three decimal places.</summary>
+    internal static string Format(decimal price, char separator = '.') =>
+        price.ToString(decimal.Round(price, 2) == price ? "0.00" : "0.0000########", CultureInfo.InvariantCulture).Replace('.', separator);
+
+    /// <summary>Returns the value; null if the text is no price, or if it is ambiguous and the separator is unknown.</summary>
+    internal decimal? GetValue(char? separator) =>
+        separator switch
+        {
+            _ when !IsAmbiguous => WithPoint ?? WithComma,
+            '.' => WithPoint,
+            ',' => WithComma,
+            _ => null,
+        };
+
+    private static bool IsCurrency(string name) =>
+        (char.GetUnicodeCategory(name[^1]) == UnicodeCategory.CurrencySymbol && name[^1] != '¢') || CurrencyNames.Value.Contains(name);
+
+    private static decimal? Read(string number, char separator)
+    {
+        var parts = number.Split(separator, 2);
+        var fraction = parts.ElementAtOrDefault(1) ?? "";
+        if (!WholeNumber.IsMatch(parts[0]) || !fraction.All(char.IsAsciiDigit))
+            return null;
+
+        var digits = $"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}";
+        return decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) ? value : null;
+    }
+
+    /// <summary>A number with a currency before or after it. A dash can replace the cents, as in "19,–".</summary>
+    [GeneratedRegex(
+        @"^((?<currency>[A-Z]{0,3}\p{Sc})|(?<currency>\p{L}+)\.?)?\s*(?<number>[0-9.,'’\s]*[0-9][.,]?)((?<=[.,])[-–]{1,2})?\s*((?<currency>[A-Z]{0,3}\p{Sc}|\p{L}+)\.?)?$",
+        RegexOptions.None,
+        5000
+    )]
+    private static partial Regex Parts { get; }
+
+    /// <summary>Digits without groups, or with one kind of separator. In India, all groups but the last have two digits.</summary>
+    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}([.,'’\s])(?:[0-9]{2,3}\1)*[0-9]{3})$", RegexOptions.None, 5000)]
+    private static partial Regex WholeNumber { get; }
+}

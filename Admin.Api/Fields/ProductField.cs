@@ -1,0 +1,59 @@
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Fields;
+
+/// <summary>A field of a product in the dashboard, with its column in imports and exports.</summary>
+internal abstract class ProductField
+{
+    internal static readonly IdField Id = new();
+    internal static readonly TitleField Title = new();
+    internal static readonly ImageField Image = new();
+    internal static readonly LikesField Likes = new();
+    internal static readonly VisibleField Visible = new();
+    internal static readonly DescriptionField Description = new();
+    internal static readonly PriceField Price = new();
+    internal static readonly LinkField Link = new();
+    internal static readonly SkuField Sku = new();
+    internal static readonly CategoryField Category = new();
+
+    /// <summary>The fields in the order of an export. Programs rely on this order, so add new fields at the end.</summary>
+    internal static readonly IReadOnlyList<ProductField> All = [Id, Title, Image, Likes, Visible, Description, Price, Link, Sku, Category];
+
+    /// <summary>The fields that staff can edit.</summary>
+    internal static readonly IReadOnlyList<ContentField> Content = [.. All.OfType<ContentField>()];
+
+    /// <summary>The heading in an export, and the name in the form.</summary>
+    internal abstract string Name { get; }
+
+    internal abstract string Label { get; }
+
+    /// <summary>The headings that people and shop programs use, the most specific first.</summary>
+    internal abstract Vocabulary Headings { get; }
+
+    /// <summary>Whether all columns with these headings count, and not only the best one.</summary>
+    internal virtual bool CombinesColumns => false;
+
+    /// <summary>Returns a string, a number or a Boolean.</summary>
+    internal abstract object Export(Product product);
+
+    /// <summary>Returns the part of a cell that the field uses: its text, its number or its link.</summary>
+    internal virtual string Read(Cell cell) => cell.Text;
+
+    /// <summary>Returns the draft with the field's value, and adds errors and warnings to the row.</summary>
+    internal abstract ProductDraft Import(FieldInput input, ProductDraft draft);
+}
+
+internal sealed class IdField : ProductField
+{
+    internal override string Name => "id";
+
+    internal override string Label => T("ID");
+
+    internal override Vocabulary Headings { get; } = new("id");
+
+    internal override object Export(Product product) => product.Id;
+
+    internal override string Read(Cell cell) => cell.Number ?? cell.Text;
+
+    internal override ProductDraft Import(FieldInput input, ProductDraft draft) => draft with { Id = input.Row.Stored?.Id };
+}

@@ -1,0 +1,23 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Fields;
+
+internal sealed class SkuField()
+    : TextDetail(
+        "sku",
+        Translatable("SKU"),
+        ProductDetails.MaxSkuLength,
+        details => details.Sku,
+        (details, text) => details with { Sku = text }
+    )
+{
+    internal override Vocabulary Headings { get; } =
+        new(
+            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference",
+            "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article",
+            "handle, URL handle"
+        );
+
+    internal static string DescribeUse(Product owner) =>
+        T("The SKU “{0}” belongs to {1} (#{2}). Choose another one.", owner.Sku, owner.Title, owner.Id);
+}

@@ -1,0 +1,28 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Fields;
+
+internal sealed class TitleField : ContentField
+{
+    internal override string Name => "title";
+
+    internal override string Label => T("Title");
+
+    internal override Vocabulary Headings { get; } =
+        new(
+            "title, name, product title, product name, item name, post title, product, item",
+            "Titel, Produkttitel, Produktname, Artikelname, Bezeichnung, Artikelbezeichnung, Produkt, Artikel",
+            "título, nombre, nombre del producto, producto, artículo",
+            "titre, nom, nom du produit, désignation, produit, article"
+        );
+
+    internal override string Format(ProductContent content) => content.Title;
+
+    internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
+        content with
+        {
+            Title = CheckText(text, ProductContent.MaxTextLength, label, errors),
+        };
+
+    internal override ProductContent Copy(ProductContent source, ProductContent target) => target with { Title = source.Title };
+}

@@ -1,0 +1,65 @@
+using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Importing;
+
+internal enum RowOutcome
+{
+    Added,
+    Changed,
+    Unchanged,
+
+    /// <summary>A variant or a further picture of the product in another row.</summary>
+    Variant,
+
+    /// <summary>Left out on purpose. There is nothing to correct.</summary>
+    Skipped,
+
+    /// <summary>Left out because of errors.</summary>
+    Wrong,
+}
+
+/// <summary>What an import does with one filled row.</summary>
+/// <param name="Draft">The product to add or to change. It's incomplete for rows that aren't imported.</param>
+internal sealed record ImportLine(int Number, RowOutcome Outcome, ProductDraft Draft)
+{
+    /// <summary>The current product; null for a new one.</summary>
+    internal Product? Before { get; init; }
+
+    /// <summary>Why the outcome is <see cref="RowOutcome.Skipped"/>.</summary>
+    internal string? Reason { get; init; }
+
+    internal IReadOnlyList<string> Errors { get; init; } = [];
+
+    /// <summary>What the user should check. The row is imported anyway.</summary>
+    internal IReadOnlyList<string> Warnings { get; init; } = [];
+
+    internal bool IsWrong => Outcome == RowOutcome.Wrong;
+
+    internal bool IsImported => Outcome is RowOutcome.Added or RowOutcome.Changed or RowOutcome.Unchanged;
+
+    internal bool BecomesVisible => IsImported && Before is { IsHidden: true } && Draft.IsHidden == false;
+
+    /// <summary>The preview shows the rows with the lowest rank, because they need the most attention.</summary>
+    internal int Rank =>
+        Outcome switch
+        {
+            RowOutcome.Wrong => 0,
+            _ when Warnings.Count > 0 => 1,
+            RowOutcome.Changed => 2,
+            RowOutcome.Added => 3,
+            _ => 4,
+        };
+
+    internal string Action =>
+        Outcome switch
+        {
+            RowOutcome.Added => T("Add"),
+            RowOutcome.Changed => T("Change #{0}", Draft.Id),
+            RowOutcome.Unchanged => T("#{0} unchanged", Draft.Id),
+            _ => T("Skip"),
+        };
+
+    internal static ImportLine WithoutProduct(int number, RowOutcome outcome, string text) =>
+        new(number, outcome, new ProductDraft(null, new ProductContent(Excerpt.From(text), ""), 0));
+}

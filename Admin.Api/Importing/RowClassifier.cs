@@ -1,0 +1,69 @@
+using Admin.Api.Fields;
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Importing;
+
+/// <summary>Recognizes the rows of a table that aren't products of their own. Call it in the order of the rows.</summary>
+internal sealed class RowClassifier(ColumnMap map)
+{
+    private static readonly Vocabulary TypeHeadings = new("field type, item type, item, type, Typ, tipo");
+    private static readonly Vocabulary VariantTypes = new("variation, variant, Variante, variación, image");
+    private static readonly Vocabulary Totals = new(
+        "total, totals, subtotal, grand total, sum, Summe, Gesamt, Gesamtsumme, Zwischensumme, Ergebnis, suma, somme, sous-total, total général"
+    );
+
+    private readonly int? _typeColumn = map.Find(TypeHeadings);
+    private readonly Dictionary<string, string> _titlesByHandle = [];
+
+    /// <summary>Returns the line of the preview for such a row; null for a product.</summary>
+    internal ImportLine? Classify(SheetRow row)
+    {
+        if (FindReasonToSkip(row) is { } reason)
+            return ImportLine.WithoutProduct(row.Number, RowOutcome.Skipped, row.Cells[0].Text) with { Reason = reason };
+
+        return FindVariantTitle(row) is { } title ? ImportLine.WithoutProduct(row.Number, RowOutcome.Variant, title) : null;
+    }
+
+    private string? FindReasonToSkip(SheetRow row)
+    {
+        if (row.Number < map.Header.Number)
+            return T("This row is above the names of the columns.");
+
+        if (row.Cells.Select(cell => cell.Text).SequenceEqual(map.Header.Cells.Select(cell => cell.Text)))
+            return T("This row repeats the names of the columns.");
+
+        if (IsRule(row) || IsComment(row))
+            return T("This row is a comment or a dividing line.");
+
+        return IsTotal(row) ? T("This row is a total.") : null;
+    }
+
+    /// <summary>Finds the lines and code fences of Markdown.</summary>
+    private static bool IsRule(SheetRow row) => row.Cells.All(cell => cell.Text.Length >= 3 && cell.Text.All("-=_~`+:| ".Contains));
+
+    private static bool IsComment(SheetRow row) => row.Cells is [var only] && only.Text.StartsWith("# ", StringComparison.Ordinal);
+
+    /// <summary>A product can have the name "Total", but then it has a picture or another text.</summary>
+    private static bool IsTotal(SheetRow row) =>
+        Totals.Contains(row.Cells[0].Text)
+        && row.Cells.Skip(1).All(cell => cell.Number is not null || cell.IsError || !cell.Text.Any(char.IsLetter));
+
+    private string? FindVariantTitle(SheetRow row)
+    {
+        var title = map.Read(row, ProductField.Title);
+        // Shopify repeats the handle of a product for its variants and pictures.
+        if (row[map.HandleColumn] is { IsEmpty: false, Text: var handle })
+        {
+            if (_titlesByHandle.TryGetValue(handle, out var product) && (title.Length == 0 || title == product))
+                return product;
+
+            _titlesByHandle[handle] = title;
+        }
+
+        // WooCommerce lists types, such as "variation, virtual", and doesn't translate them.
+        var type = row[_typeColumn].Text.Split(',', 2)[0];
+        var belongsToAnother =
+            title.Length == 0 || !row[map.ParentColumn].IsEmpty || (type == "variation" && _typeColumn != map.Find(ProductField.Title));
+        return belongsToAnother && VariantTypes.Contains(type) ? title : null;
+    }
+}

@@ -1,0 +1,35 @@
+namespace Admin.Api.Spreadsheets;
+
+/// <param name="Name">The name on the sheet's tab; null for a text file.</param>
+/// <param name="Rows">The rows with values. Each enumeration reads the file again, and only as far as the caller needs it.</param>
+internal sealed record Sheet(string? Name, IEnumerable<SheetRow> Rows);
+
+/// <param name="Number">The number that a spreadsheet program or an editor shows, beginning with 1.</param>
+/// <param name="Cells">The cells with values, from left to right.</param>
+/// <param name="ValueCount">The number of values in a line of text, including empty ones; null in a workbook.</param>
+internal sealed record SheetRow(int Number, Cell[] Cells, int? ValueCount = null)
+{
+    /// <summary>Returns the cell of a column, or an empty one.</summary>
+    internal Cell this[int? column] => Array.Find(Cells, cell => cell.Column == column) ?? Cell.Empty;
+}
+
+/// <param name="Column">The index of the column, beginning with 0.</param>
+/// <param name="Text">The text that the sheet shows.</param>
+internal sealed record Cell(int Column, string Text)
+{
+    internal static readonly Cell Empty = new(-1, "");
+
+    /// <summary>The stored number without its format, such as <c>1250.5</c>; null for other values.</summary>
+    internal string? Number { get; init; }
+
+    /// <summary>Whether the sheet shows the number as a date or a time.</summary>
+    internal bool IsDate { get; init; }
+
+    /// <summary>The target of the cell's hyperlink.</summary>
+    internal string? Link { get; init; }
+
+    /// <summary>Whether the cell has a formula that failed or was never calculated.</summary>
+    internal bool IsError { get; init; }
+
+    internal bool IsEmpty => string.IsNullOrWhiteSpace(Text);
+}

@@ -1,0 +1,63 @@
+namespace Admin.Api.Spreadsheets;
+
+/// <summary>Bounds the time and the memory for reading a file. A file above a limit is refused, never cut.</summary>
+internal static class SheetLimits
+{
+    internal const int Megabyte = 1024 * 1024;
+    internal const int MaxFileBytes = 25 * Megabyte;
+    internal const int MaxUnpackedBytes = 200 * Megabyte;
+    internal const int MaxCharacters = 50_000_000;
+    internal const int MaxColumns = 500;
+    internal const int MaxRows = 250_000;
+
+    /// <summary>The width of a sheet in Excel, including empty columns.</summary>
+    internal const int SheetWidth = 16_384;
+
+    internal static void CheckFileSize(long bytes)
+    {
+        if (bytes > MaxFileBytes)
+            throw new SpreadsheetException(T("The file is larger than {0} MB. Import it in parts.", MaxFileBytes / Megabyte));
+    }
+
+    internal static void CheckCharacters(long count)
+    {
+        if (count > MaxCharacters)
+            throw new SpreadsheetException(T("The file has more than {0} characters. Import it in parts.", Times.Count(MaxCharacters)));
+    }
+
+    internal static void CheckColumns(int count, int limit = MaxColumns)
+    {
+        if (count > limit)
+            throw new SpreadsheetException(T("There are more than {0} columns. Delete those that you don’t need.", MaxColumns));
+    }
+
+    /// <summary>Returns the rows that have values, and throws as soon as they exceed a limit.</summary>
+    internal static IEnumerable<SheetRow> Enforce(IEnumerable<SheetRow> rows, CancellationToken cancellationToken)
+    {
+        HashSet<int> columns = [];
+        var characters = 0L;
+        var count = 0;
+        foreach (var row in rows)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (row.Cells.Length == 0)
+                continue;
+
+            foreach (var cell in row.Cells)
+            {
+                columns.Add(cell.Column);
+                characters += cell.Text.Length + (cell.Link?.Length ?? 0);
+            }
+
+            CheckColumns(columns.Count);
+            CheckCharacters(characters);
+            if (++count > MaxRows)
+                throw new SpreadsheetException(T("There are more than {0} rows. Import them in parts.", Times.Count(MaxRows)));
+
+            yield return row;
+        }
+    }
+}
+
+/// <summary>A file can't be used. The message tells the user what to do.</summary>
+internal sealed class SpreadsheetException(string message, Exception? cause = null) : Exception(message, cause);

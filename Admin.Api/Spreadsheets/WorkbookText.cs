@@ -1,0 +1,18 @@
+using System.Text.RegularExpressions;
+
+namespace Admin.Api.Spreadsheets;
+
+/// <summary>Workbooks store the characters that XML doesn't allow as <c>_x001F_</c> (ECMA-376, ST_Xstring).</summary>
+internal static partial class WorkbookText
+{
+    internal static string Escape(string text) => NeedsEscape.Replace(text, match => $"_x{(int)match.Value[0]:X4}_");
+
+    internal static string Unescape(string text) =>
+        Escaped.Replace(text, match => ((char)Convert.ToUInt16(match.Groups[1].Value, 16)).ToString());
+
+    [GeneratedRegex(@"[\x00-\x08\x0B\x0C\x0E-\x1F\uFFFE\uFFFF]|_(?=x[0-9A-Fa-f]{4})", RegexOptions.None, 5000)]
+    private static partial Regex NeedsEscape { get; }
+
+    [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.None, 5000)]
+    private static partial Regex Escaped { get; }
+}

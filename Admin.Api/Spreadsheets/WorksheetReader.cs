@@ -1,0 +1,74 @@
+namespace Admin.Api.Spreadsheets;
+
+/// <summary>Reads the cells that a worksheet contains. It ignores the size that the sheet declares, which is often wrong.</summary>
+internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats)
+{
+    internal IEnumerable<SheetRow> Read(ArchivePart part)
+    {
+        var links = new Hyperlinks(part);
+        using var reader = part.Open();
+        if (!reader.MoveTo("sheetData"))
+            yield break;
+
+        var number = 0;
+        foreach (var _ in reader.ReadChildren())
+        {
+            // A row or a cell without an address follows the previous one.
+            number = ListQuery.ParseNumber(reader["r"]) ?? number + 1;
+            yield return ReadRow(reader, number, links);
+        }
+    }
+
+    private SheetRow ReadRow(PartReader reader, int number, Hyperlinks links)
+    {
+        List<Cell> cells = [];
+        var column = -1;
+        foreach (var _ in reader.ReadChildren())
+        {
+            column = reader["r"] is { } address ? CellAddress.GetColumn(address) : column + 1;
+            if (!reader.IsEmptyElement && ReadCell(reader, column) is { IsEmpty: false } cell)
+            {
+                cells.Add(links.Find(number, column) is { } link ? cell with { Link = link } : cell);
+                SheetLimits.CheckColumns(cells.Count);
+            }
+        }
+
+        return new SheetRow(number, [.. cells]);
+    }
+
+    private Cell ReadCell(PartReader reader, int column)
+    {
+        var type = reader["t"];
+        var style = ListQuery.ParseNumber(reader["s"]) ?? 0;
+        var value = "";
+        string? formula = null;
+        foreach (var child in reader.ReadChildren())
+        {
+            switch (child)
+            {
+                case "v":
+                    value = WorkbookText.Unescape(reader.ReadText());
+                    break;
+                case "is":
+                    value = reader.ReadRichText();
+                    type = "inlineStr";
+                    break;
+                case "f":
+                    formula = reader.ReadText();
+                    break;
+            }
+        }
+
+        var cell = type switch
+        {
+            "str" or "inlineStr" => new Cell(column, value),
+            _ when value.Length == 0 => formula is null ? Cell.Empty : new Cell(column, "=" + formula) { IsError = true },
+            "s" => new Cell(column, strings.Get(int.Parse(value, CultureInfo.InvariantCulture))),
+            "b" => new Cell(column, value is "1" or "true" ? "TRUE" : "FALSE"),
+            "e" => new Cell(column, value) { IsError = true },
+            "d" => new Cell(column, formats.ShowDate(value, style)),
+            _ => formats.CreateNumber(column, value, style),
+        };
+        return Hyperlinks.FindInFormula(formula) is { } link ? cell with { Text = cell.IsEmpty ? link : cell.Text, Link = link } : cell;
+    }
+}

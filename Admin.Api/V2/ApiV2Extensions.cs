@@ -1,0 +1,29 @@
+using Microsoft.AspNetCore.OpenApi;
+using ProductPlatform.Web.Versioned;
+
+namespace Admin.Api.V2;
+
+internal static class ApiV2Extensions
+{
+    private const int MaxBodyBytes = 1024 * 1024;
+
+    internal static void AddApiV2(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddValidation();
+        builder.Services.AddRequestProblems();
+        builder.Services.ConfigureAll<OpenApiOptions>(openApi => openApi.AddSchemaTransformer(NumberAsTextConverter.DescribeAsync));
+        builder.Services.AddScoped<ChangeFeed>();
+    }
+
+    internal static void UseApiV2(this WebApplication app) => app.UseRequestProblems(Negotiation.VersionedRoot);
+
+    internal static void MapApiV2(this IEndpointRouteBuilder app)
+    {
+        var api = app.MapGroup(Negotiation.VersionedRoot)
+            .WithTags("Products v2")
+            .RequireToken()
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
+        ProductEndpoints.Map(api);
+        ChangeEndpoints.Map(api);
+    }
+}

@@ -1,0 +1,48 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.V2;
+
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class LinkAttribute() : ValidationAttribute("Use an address that starts with https:// or http://.")
+{
+    public override bool IsValid(object? value) => value is not string text || ProductDetails.IsLink(text);
+}
+
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class PriceAttribute() : ValidationAttribute(Rule)
+{
+    private static readonly string Rule = string.Create(
+        CultureInfo.InvariantCulture,
+        $"Use a number such as 19.90, from 0 to {Prices.Max}, with up to {Prices.Decimals} decimal places."
+    );
+
+    public override bool IsValid(object? value) => value is not string text || Parse(text) is not null;
+
+    /// <summary>Returns null if the text isn't a valid price.</summary>
+    internal static decimal? Parse(string? text) =>
+        decimal.TryParse(text, NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent, CultureInfo.InvariantCulture, out var price)
+        && Prices.IsValid(price)
+            ? price
+            : null;
+}
+
+/// <summary>Reads a JSON string or number as text. Validation then reports a wrong number together with the errors of other fields.</summary>
+internal sealed class NumberAsTextConverter : JsonConverter<string>
+{
+    public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.TokenType == JsonTokenType.Number ? JsonElement.ParseValue(ref reader).GetRawText() : reader.GetString();
+
+    public override void Write(Utf8JsonWriter writer, string value, JsonSerializerOptions options) => writer.WriteStringValue(value);
+
+    /// <summary>The framework can't derive the type of a property that has a converter.</summary>
+    internal static Task DescribeAsync(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken _)
+    {
+        if (context.JsonPropertyInfo?.CustomConverter is NumberAsTextConverter)
+            schema.Type = JsonSchemaType.String | JsonSchemaType.Null;
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,149 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using Admin.Api.PythonPair.Input;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Web.Versioned;
+
+namespace Admin.Api.V2;
+
+/// <summary>A product with all its fields. A missing value is null.</summary>
+/// <param name="Price">An exact decimal number in the shop's currency, such as "19.90".</param>
+/// <param name="UpdatedAt">The time of the last change. Likes don't count as changes.</param>
+internal sealed record ProductResponse(
+    int Id,
+    string Title,
+    string Image,
+    string? Description,
+    string? Price,
+    string? Link,
+    string? Sku,
+    string? Category,
+    bool Visible,
+    ulong Likes,
+    DateTime CreatedAt,
+    DateTime UpdatedAt
+)
+{
+    internal static ProductResponse From(Product product) =>
+        new(
+            product.Id,
+            product.Title,
+            product.Image,
+            product.Description,
+            product.Price?.ToString(CultureInfo.InvariantCulture),
+            product.Link,
+            product.Sku,
+            product.Category,
+            !product.IsHidden,
+            product.Likes,
+            DateTime.SpecifyKind(product.CreatedAt, DateTimeKind.Utc),
+            DateTime.SpecifyKind(product.UpdatedAt, DateTimeKind.Utc)
+        );
+}
+
+// The types of requests must be public. AddValidation skips other types without a warning.
+
+/// <summary>A new product, or the replacement of one.</summary>
+public sealed class ProductRequest : ProductFields
+{
+    [Required(ErrorMessage = "Enter a title."), Text(ProductContent.MaxTextLength)]
+    public string Title
+    {
+        get;
+        init => field = SupplyTitle(value);
+    } = "";
+}
+
+/// <summary>A JSON Merge Patch: an absent field keeps its value, and null clears it.</summary>
+public sealed class ProductPatchRequest : ProductFields
+{
+    [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(ProductContent.MaxTextLength)]
+    public string? Title
+    {
+        get;
+        init => field = SupplyTitle(value);
+    }
+}
+
+/// <summary>The optional fields of a request. Each setter records a change, which distinguishes a field that is null from an absent one.</summary>
+public abstract class ProductFields
+{
+    private readonly List<ProductPatch> _changes = [];
+
+    /// <summary>The address of the picture. A product without one shows a placeholder.</summary>
+    [Text(ProductContent.MaxTextLength)]
+    public string? Image
+    {
+        get;
+        init => field = Supply(value, (content, text) => content with { Image = text ?? ProductContent.NoPicture });
+    }
+
+    /// <summary>Plain text with line breaks.</summary>
+    [Text(ProductDetails.MaxDescriptionLength)]
+    public string? Description
+    {
+        get;
+        init => field = SupplyDetail(value, (details, text) => details with { Description = text });
+    }
+
+    /// <summary>An exact decimal number in the shop's currency, such as "19.90". A JSON number is also accepted.</summary>
+    [Price, JsonConverter(typeof(NumberAsTextConverter))]
+    public string? Price
+    {
+        get;
+        init => field = SupplyDetail(value, (details, text) => details with { Price = PriceAttribute.Parse(text) });
+    }
+
+    /// <summary>The http or https address at which visitors buy the product or ask about it.</summary>
+    [Link, Text(ProductDetails.MaxLinkLength)]
+    public string? Link
+    {
+        get;
+        init => field = SupplyDetail(value, (details, text) => details with { Link = text });
+    }
+
+    /// <summary>Your own reference, which is unique without regard to case.</summary>
+    [Text(ProductDetails.MaxSkuLength)]
+    public string? Sku
+    {
+        get;
+        init => field = SupplyDetail(value, (details, text) => details with { Sku = text });
+    }
+
+    [Text(ProductDetails.MaxCategoryLength)]
+    public string? Category
+    {
+        get;
+        init => field = SupplyDetail(value, (details, text) => details with { Category = text });
+    }
+
+    /// <summary>Whether the shop shows the product. Without this field, a new product is visible and an existing one stays as it is.</summary>
+    public bool Visible
+    {
+        get => IsHidden != true;
+        init => IsHidden = !value;
+    }
+
+    internal bool? IsHidden { get; private init; }
+
+    /// <summary>Returns the content with the supplied fields.</summary>
+    internal ProductContent ApplyTo(ProductContent current) => _changes.Aggregate(current, (content, change) => change(content));
+
+    /// <summary>Returns a text as it is stored; null if it is blank.</summary>
+    internal static string? Normalize(string? value) =>
+        PythonText.Strip(value ?? "") is { Length: > 0 } text
+            ? text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')
+            : null;
+
+    private protected string SupplyTitle(string? value) => Supply(value, (content, text) => content with { Title = text ?? "" }) ?? "";
+
+    private string? SupplyDetail(string? value, Func<ProductDetails, string?, ProductDetails> change) =>
+        Supply(value, (content, text) => content with { Details = change(content.Details, text) });
+
+    private string? Supply(string? value, Func<ProductContent, string?, ProductContent> change)
+    {
+        var text = Normalize(value);
+        _changes.Add(content => change(content, text));
+        return text;
+    }
+}

@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Main.Api.Likes;
+
+/// <param name="Stamp">The value of the cookie that confirms this copy; null if the browser is no visitor.</param>
+internal sealed record HeartCopy(string? Stamp, IReadOnlyCollection<int> Products);
+
+/// <summary>Provides the hearts that a browser adds to the shared pages.</summary>
+internal static class HeartEndpoints
+{
+    internal static void MapHearts(this IEndpointRouteBuilder app)
+    {
+        app.MapGetAndHead("/hearts", GetCopyAsync).ExcludeFromDescription();
+        app.MapGetAndHead("/hearts.css", GetStylesAsync).ExcludeFromDescription();
+    }
+
+    private static async Task<Ok<HeartCopy>> GetCopyAsync(HttpContext context, Hearts hearts)
+    {
+        var products = await ReadAsync(context, hearts);
+        if (HeartCookies.MayHaveLikes(context))
+            return TypedResults.Ok(new HeartCopy(HeartCookies.MarkCopy(context.Response), products));
+
+        HeartCookies.DiscardCopy(context);
+        return TypedResults.Ok(new HeartCopy(null, products));
+    }
+
+    /// <summary>For a visitor who has turned off JavaScript: fills the hearts of this shared page, and makes the server render the next ones.</summary>
+    private static async Task<ContentHttpResult> GetStylesAsync(HttpContext context, Hearts hearts)
+    {
+        HeartCookies.DiscardCopy(context);
+        var rules = (await ReadAsync(context, hearts)).Select(id =>
+            $".like[data-like='/products/{id}'] button svg {{ fill: var(--heart); }}"
+        );
+        return TypedResults.Text(string.Join('\n', rules), "text/css");
+    }
+
+    private static Task<HashSet<int>> ReadAsync(HttpContext context, Hearts hearts)
+    {
+        // Another origin could otherwise load the styles and find out which products they match.
+        context.Response.Headers["Cross-Origin-Resource-Policy"] = "same-origin";
+        return hearts.FindAllAsync(context);
+    }
+}

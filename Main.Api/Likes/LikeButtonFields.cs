@@ -1,0 +1,44 @@
+using Main.Api.Catalogue;
+
+namespace Main.Api.Likes;
+
+/// <summary>The hidden fields of a like button's form, which describe the page that contains it.</summary>
+/// <param name="Alone">Whether the button is on the page of the product.</param>
+/// <param name="Mine">Whether the button is on the page "My likes".</param>
+internal sealed record LikeButtonFields(string? Q, string? Category, string? Sort, int Page, bool Alone, bool Mine)
+{
+    /// <summary>Returns null if the form can't be read. <c>[FromForm]</c> would refuse the script's requests, which have no body.</summary>
+    public static async ValueTask<LikeButtonFields?> BindAsync(HttpContext context)
+    {
+        IFormCollection form;
+        try
+        {
+            form = context.Request.HasFormContentType ? await context.Request.ReadFormAsync(context.RequestAborted) : FormCollection.Empty;
+        }
+        catch (Exception exception) when (exception is InvalidDataException or IOException)
+        {
+            return null;
+        }
+
+        return new LikeButtonFields(
+            Read("q"),
+            Read("category"),
+            Read("sort"),
+            int.TryParse(Read("page"), CultureInfo.InvariantCulture, out var page) ? page : 1,
+            IsTrue("alone"),
+            IsTrue("mine")
+        );
+
+        string? Read(string name) => form[name] is [var first, ..] ? first : null;
+
+        bool IsTrue(string name) => bool.TryParse(Read(name), out var value) && value;
+    }
+
+    internal string GetReturnUrl(int product)
+    {
+        if (Alone)
+            return $"/products/{product}";
+
+        return (Mine ? CatalogueQuery.MyLikes(Page) : CatalogueQuery.From(Q, Category, Sort, Page)).GetUrl(product);
+    }
+}

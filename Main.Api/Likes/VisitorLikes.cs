@@ -1,0 +1,49 @@
+using Main.Api.Catalogue;
+
+namespace Main.Api.Likes;
+
+/// <summary>Adds and removes the likes of a request's visitor. The first like makes a browser a visitor.</summary>
+internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVisitorLimit limit, MainDbContext db)
+{
+    internal async Task<LikeResult> LikeAsync(HttpContext context, int product)
+    {
+        var response = context.Response;
+        if (UnsignedHearts.From(context.Request).TrySet(product, isFilled: true, response))
+            return await ReadResultAsync(product, LikeOutcome.AlreadyLiked, context.RequestAborted);
+
+        var visitor = await cookie.FindAsync(context);
+        if (visitor is null)
+        {
+            // Check the product first. Otherwise, each invented ID would have its own limit and issue cookies.
+            var current = await ReadResultAsync(product, LikeOutcome.NotLiked, context.RequestAborted);
+            if (current.Outcome == LikeOutcome.UnknownProduct)
+                return current;
+
+            if (!limit.TryAdd(ClientAddress.From(context), product, out var retryAfter))
+            {
+                response.Headers.RetryAfter = Math.Ceiling(retryAfter.TotalSeconds).ToString(CultureInfo.InvariantCulture);
+                return current with { Outcome = LikeOutcome.TooManyNewVisitors };
+            }
+
+            visitor = cookie.Create();
+        }
+
+        // A request that fails may have stored the like. With the cookie, repeating it doesn't count twice.
+        VisitorCookie.Send(visitor, response);
+        return await likes.LikeAsync(product, visitor.Id, context.RequestAborted);
+    }
+
+    internal async Task<LikeResult> UnlikeAsync(HttpContext context, int product)
+    {
+        UnsignedHearts.From(context.Request).TrySet(product, isFilled: false, context.Response);
+        return await cookie.FindAsync(context) is { } visitor
+            ? await likes.UnlikeAsync(product, visitor.Id, context.RequestAborted)
+            : await ReadResultAsync(product, LikeOutcome.NotLiked, context.RequestAborted);
+    }
+
+    /// <summary>Returns the result of a request that stores nothing.</summary>
+    private async Task<LikeResult> ReadResultAsync(int product, LikeOutcome outcome, CancellationToken cancellationToken) =>
+        await Item.ReadAsync(db, [product], cancellationToken) is [var item]
+            ? new LikeResult(outcome, item.Likes)
+            : new LikeResult(LikeOutcome.UnknownProduct, 0);
+}
