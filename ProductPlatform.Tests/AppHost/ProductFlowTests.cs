@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -8,8 +8,8 @@ using CliWrap;
 using CliWrap.Buffered;
 using MySqlConnector;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

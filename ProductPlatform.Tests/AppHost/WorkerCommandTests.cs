@@ -2,7 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

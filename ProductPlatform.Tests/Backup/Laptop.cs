@@ -3,7 +3,7 @@ using CliWrap.Buffered;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Backup;
 

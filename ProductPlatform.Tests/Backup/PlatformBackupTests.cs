@@ -2,7 +2,7 @@ using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Backup;
 

@@ -1,4 +1,4 @@
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Backup;
 

@@ -1,7 +1,7 @@
 using CliWrap;
 using ProductPlatform.Backups;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Backup;
 

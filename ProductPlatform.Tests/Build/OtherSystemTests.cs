@@ -2,7 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Backup;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Build;
 

@@ -1,6 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Configuration;
 

@@ -6,7 +6,7 @@ using Main.Data.Products;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Consistency;
 

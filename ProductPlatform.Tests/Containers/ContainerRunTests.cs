@@ -2,7 +2,7 @@ using ProductPlatform.AppHost.Servers;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Containers;
 

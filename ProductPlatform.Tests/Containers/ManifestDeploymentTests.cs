@@ -1,7 +1,7 @@
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Pictures;
-using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.Containers;
 

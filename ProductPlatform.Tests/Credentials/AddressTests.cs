@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging;
 using MySqlConnector;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Credentials;
 

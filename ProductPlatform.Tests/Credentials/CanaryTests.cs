@@ -1,7 +1,7 @@
 using MySqlConnector;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Credentials;
 

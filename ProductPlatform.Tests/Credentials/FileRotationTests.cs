@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using MySqlConnector;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Credentials;
 

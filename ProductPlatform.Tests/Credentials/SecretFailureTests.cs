@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Credentials;
 

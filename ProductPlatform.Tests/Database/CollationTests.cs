@@ -8,8 +8,7 @@ using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Schema;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.AdminApi;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 

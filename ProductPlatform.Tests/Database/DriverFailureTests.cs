@@ -7,7 +7,7 @@ using ProductPlatform.Database.Schema;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -10,7 +10,7 @@ using ProductPlatform.Database;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using Product = Main.Data.Products.Product;
 
 namespace ProductPlatform.Tests.Database;

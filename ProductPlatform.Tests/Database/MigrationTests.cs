@@ -13,7 +13,7 @@ using ProductPlatform.Database.Transactions;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -9,7 +9,7 @@ using ProductPlatform.Database.Transactions;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Deployment;

@@ -5,7 +5,7 @@ using MySqlConnector;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -13,7 +13,7 @@ using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Messaging;
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Messaging;
 

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

@@ -12,7 +12,7 @@ using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 using RabbitMQ.Client.Exceptions;

@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Faults;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Messaging;
 

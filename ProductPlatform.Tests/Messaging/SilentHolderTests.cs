@@ -12,7 +12,7 @@ using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Messaging;
 

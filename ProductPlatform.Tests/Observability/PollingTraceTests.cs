@@ -1,6 +1,6 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Secrets;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Observability;
 

@@ -11,7 +11,7 @@ using MySqlConnector;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Observability;

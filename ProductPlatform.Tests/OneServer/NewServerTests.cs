@@ -2,9 +2,9 @@ using System.Diagnostics;
 using System.Net;
 using System.Text;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.AdminApi;
 using ProductPlatform.Tests.Pictures;
 using ProductPlatform.Tests.SignIn;
+using ProductPlatform.Tests.Spreadsheets;
 using Xunit.Abstractions;
 
 namespace ProductPlatform.Tests.OneServer;

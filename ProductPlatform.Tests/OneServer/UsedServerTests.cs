@@ -1,7 +1,7 @@
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Backup;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Pictures;
-using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.OneServer;
 

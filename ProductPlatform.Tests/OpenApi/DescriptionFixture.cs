@@ -1,5 +1,4 @@
-using ProductPlatform.Tests.AdminApi;
-using ProductPlatform.Tests.MainApi;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.OpenApi;
 

@@ -1,5 +1,4 @@
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.VersionedApis;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.OpenApi;
 

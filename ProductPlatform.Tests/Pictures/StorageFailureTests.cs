@@ -4,7 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Pictures;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Pictures;
 

@@ -13,8 +13,7 @@ using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using NetVips;
 using ProductPlatform.Pictures;
-using ProductPlatform.Tests.AdminApi;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Pictures;
 

@@ -5,7 +5,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Server;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Unit.Architecture;
+using ProductPlatform.Tests.Architecture;
 
 namespace ProductPlatform.Tests.Releases;
 

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 using ProductPlatform.Tests.Database;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Releases;
 

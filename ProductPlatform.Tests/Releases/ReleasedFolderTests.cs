@@ -5,8 +5,8 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Pictures;
-using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.Releases;
 

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 

@@ -5,7 +5,7 @@ using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Keys;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 

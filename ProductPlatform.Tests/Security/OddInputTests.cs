@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Faults;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Security;
 

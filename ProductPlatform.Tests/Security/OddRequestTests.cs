@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.Platform.Faults;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Security;
 

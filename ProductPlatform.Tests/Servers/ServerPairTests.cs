@@ -1,7 +1,7 @@
 using System.Globalization;
 using MySqlConnector;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

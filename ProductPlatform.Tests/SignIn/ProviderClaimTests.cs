@@ -2,7 +2,7 @@ using System.Security.Claims;
 using System.Web;
 using Admin.Api.Dashboard.SignIn;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.Tests.SignIn;

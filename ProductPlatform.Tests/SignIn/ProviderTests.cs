@@ -3,7 +3,7 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.Tests.SignIn;

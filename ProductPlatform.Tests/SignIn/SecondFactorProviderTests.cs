@@ -1,5 +1,5 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
 

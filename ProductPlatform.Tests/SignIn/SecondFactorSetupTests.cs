@@ -1,7 +1,7 @@
 using Admin.Api.Access;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;

@@ -3,7 +3,7 @@ using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;

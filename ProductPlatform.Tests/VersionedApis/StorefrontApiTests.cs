@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 

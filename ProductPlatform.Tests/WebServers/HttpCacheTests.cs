@@ -4,8 +4,7 @@ using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 using Main.Api.Likes;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.MainApi;
-using ProductPlatform.Tests.Platform;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.WebServers;
 

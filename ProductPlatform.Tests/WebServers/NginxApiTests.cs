@@ -2,8 +2,8 @@ using System.Net;
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Pictures;
-using ProductPlatform.Tests.Platform;
 using ProductPlatform.Tests.VersionedApis;
 
 namespace ProductPlatform.Tests.WebServers;

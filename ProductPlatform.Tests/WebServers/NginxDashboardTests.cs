@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Pictures;
-using ProductPlatform.Tests.Platform;
 
 namespace ProductPlatform.Tests.WebServers;
 

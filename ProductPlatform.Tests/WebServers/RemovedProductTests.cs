@@ -4,8 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Platform;
-using ProductPlatform.Tests.VersionedApis;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.WebServers;
 

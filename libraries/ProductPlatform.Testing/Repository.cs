@@ -6,9 +6,12 @@ namespace ProductPlatform.Testing;
 /// <summary>Finds files of the repository.</summary>
 internal static partial class Repository
 {
-    public static string AppHost => Projects.ProductPlatform_AppHost.ProjectPath;
+    public static string Root { get; } =
+        Path.GetFullPath(
+            typeof(Repository).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "RepositoryRoot").Value!
+        );
 
-    public static string Root => Path.GetFullPath(Path.Combine(AppHost, ".."));
+    public static string AppHost => Path.Combine(Root, "ProductPlatform.AppHost");
 
     /// <summary>Returns the full paths of files that are not generated.</summary>
     public static IEnumerable<string> Files(string pattern) =>

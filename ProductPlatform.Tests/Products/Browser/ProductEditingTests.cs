@@ -1,0 +1,130 @@
+using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Browser;
+using static Microsoft.Playwright.Assertions;
+
+namespace ProductPlatform.Tests.Products.Browser;
+
+/// <summary>Tests the product form while it is being edited.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class ProductEditingTests(BrowserFixture dashboard)
+{
+    [Fact]
+    public async Task Ctrl_S_saves_the_form()
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("[name=title]", product.Title + " saved");
+        await tab.Page.Keyboard.PressAsync("Control+s");
+
+        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} saved was changed.");
+        tab.AssertNoErrors();
+    }
+
+    [SampledTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_saved_product_can_be_undone_and_the_list_keeps_its_filter(bool script)
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
+        await tab.GoAsync($"/admin/products?q={product.Title}");
+        await tab.Page.Locator("td .main").ClickAsync();
+        await tab.Page.FillAsync("[name=title]", product.Title + " saved");
+        await tab.Button("Save").ClickAsync();
+        await tab.Button("Undo").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync("Undone. 1 product restored.");
+        await Expect(tab.Page.Locator("td .main")).ToHaveTextAsync(product.Title);
+        Assert.EndsWith($"?q={product.Title}", tab.Page.Url, StringComparison.Ordinal);
+        tab.AssertNoErrors();
+    }
+
+    [SampledTheory]
+    [InlineData(390)]
+    [InlineData(1280)]
+    public async Task A_missing_picture_is_reported_at_the_photo_above_the_buttons(int width)
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = width });
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.FillAsync("[name=title]", "A title");
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Page.Locator(".photo.live #id_file_status")).ToHaveTextAsync("Picture is missing.");
+        await Expect(tab.Page.Locator("#id_file")).ToBeFocusedAsync();
+        await AssertMessageIsVisibleAsync(tab);
+
+        // On a slow device, the browser focuses the field after the script has changed its layout.
+        await tab.Page.EvaluateAsync("() => { const field = document.activeElement; field.blur(); scrollTo(0, 0); field.focus(); }");
+        await AssertMessageIsVisibleAsync(tab);
+    }
+
+    [SampledTheory]
+    [InlineData("lamp.png", "The picture’s address does not begin with https:// or a slash.")]
+    [InlineData("javascript:alert(1)", "The picture’s address does not begin with https:// or a slash.")]
+    [InlineData("/pictures/nowhere.svg", "This picture does not load.")]
+    public async Task An_unusable_picture_URL_causes_a_warning(string image, string warning)
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("[name=image]", image);
+        await tab.Page.FocusAsync("[name=title]");
+        await Expect(tab.Page.Locator("[data-picture-warning]")).ToHaveTextAsync(warning);
+        await tab.AssertAccessibleAsync();
+    }
+
+    [Fact]
+    public async Task A_picture_with_a_warning_can_be_saved()
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("[name=image]", "javascript:alert(1)");
+        await tab.Button("Save").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} was changed.");
+    }
+
+    [Fact]
+    public async Task The_number_of_characters_is_shown_and_long_text_is_not_cut()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.FillAsync("[name=title]", new string('t', 203));
+
+        await Expect(tab.Page.Locator("#id_title_help")).ToHaveTextAsync("203 of 200 characters.");
+        await Expect(tab.Page.Locator("#id_title_help .over")).ToBeVisibleAsync();
+        await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(new string('t', 203));
+    }
+
+    [SampledTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Duplicating_a_product_copies_its_title_and_picture(bool script)
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Link("Duplicate").ClickAsync();
+        await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(product.Title);
+        await Expect(tab.Page.Locator("[name=image]")).ToHaveValueAsync(product.Image);
+        await tab.Button("Save").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} was added.");
+    }
+
+    private static Task AssertMessageIsVisibleAsync(Tab tab) =>
+        Eventually.IsTrueAsync(
+            () =>
+                tab.Page.EvaluateAsync<bool>(
+                    """
+                    () => {
+                        const [text, bar] = ['#id_file_status', '.actions.bottom'].map(name => document.querySelector(name).getBoundingClientRect());
+                        return text.top >= 0 && text.bottom <= bar.top;
+                    }
+                    """
+                ),
+            "the message is above the buttons"
+        );
+}

@@ -1,0 +1,85 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text;
+using Admin.Api.Fields;
+using Admin.Data.Products;
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Spreadsheets;
+
+namespace ProductPlatform.Tests.Products;
+
+/// <summary>Follows each field of the list of fields through the platform. A new text field is tested without a change here.</summary>
+[Collection(CatalogueTests.Name)]
+public sealed class ProductFieldTests(CatalogueFixture catalogue)
+{
+    public static TheoryData<string> Names => [.. ProductField.Content.Select(content => content.Name)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task A_field_is_edited_kept_recorded_undone_exported_imported_and_copied_to_Main(string name)
+    {
+        var field = ProductField.Content.Single(content => content.Name == name);
+        var first = CreateValue(name, 1);
+        var second = CreateValue(name, 2);
+        var third = CreateValue(name, 3);
+
+        var added = await catalogue.AddAsync((name, first));
+        var form = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}");
+        Assert.Contains($"name=\"{name}\"", form, StringComparison.Ordinal);
+        Assert.Contains(first, form, StringComparison.Ordinal);
+        await AssertStoredAsync(first);
+
+        await PutAsOldClientAsync(added);
+        await AssertStoredAsync(first);
+
+        var conflict = await catalogue.SaveAsync(added, (name, second));
+        var difference = conflict.Split("class=\"differs\"")[1].Split("</tr>")[0];
+        Assert.All([first, second], value => Assert.Contains(value, difference, StringComparison.Ordinal));
+
+        await catalogue.SaveAsync(await catalogue.ReadAsync(added.Id), (name, second));
+        await AssertStoredAsync(second);
+        var history = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}/history");
+        Assert.Matches($"(?s)<del>.*{first}.*</del> <ins>.*{second}.*</ins>", history);
+
+        await catalogue.UndoAsync(added.Id);
+        await AssertStoredAsync(first);
+
+        var export = await catalogue.Staff.Http.GetStringAsync("/admin/products/export?format=csv");
+        await ImportSteps.ImportAsync(catalogue.Staff, Encoding.UTF8.GetBytes(export.Replace(first, third, StringComparison.Ordinal)));
+        await AssertStoredAsync(third);
+
+        async Task AssertStoredAsync(string expected)
+        {
+            var stored = (await catalogue.ReadAsync(added.Id)).Content;
+            Assert.Equal(expected, field.Format(stored));
+            Assert.Equal(stored, await catalogue.ReadCopyAsync(added.Id));
+        }
+    }
+
+    private static string CreateValue(string name, int number) =>
+        name switch
+        {
+            "price" => $"777{number}.50",
+            "image" or "link" => $"https://example.com/{name}{number}",
+            _ => $"{name}-{number}",
+        };
+
+    private async Task PutAsOldClientAsync(Product product)
+    {
+        using var client = catalogue.Dashboard.App.NewClient();
+        client.DefaultRequestHeaders.Authorization = new(
+            "Bearer",
+            await catalogue.Dashboard.AddTokenAsync(catalogue.Staff.User!, "products:write")
+        );
+        using var response = await client.PutAsJsonAsync(
+            $"/api/products/{product.Id}",
+            new { title = product.Title, image = product.Image }
+        );
+
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        Assert.Equal(
+            $$"""{"id":{{product.Id}},"title":"{{product.Title}}","image":"{{product.Image}}","likes":0}""",
+            await response.Content.ReadAsStringAsync()
+        );
+    }
+}

@@ -1,0 +1,156 @@
+using Admin.Api.Access;
+using Admin.Data;
+using Admin.Data.Audit;
+using Admin.Data.Likes;
+using Admin.Data.Products;
+using Admin.Data.Seeding;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Testing;
+using ProductPlatform.Tests.Database;
+using ProductPlatform.Tests.Fixtures;
+
+namespace ProductPlatform.Tests.Products;
+
+public sealed class SampleRemovalTests : IAsyncLifetime
+{
+    private const string Page = "/admin/sample-data/remove";
+
+    private readonly DashboardFixture _dashboard = new();
+
+    public async Task InitializeAsync()
+    {
+        await _dashboard.InitializeAsync();
+        await _dashboard.WithAsync(services => services.GetRequiredService<DemoData>().AddMissingAsync(default));
+    }
+
+    public Task DisposeAsync() => _dashboard.DisposeAsync();
+
+    [Fact]
+    public async Task Confirmed_samples_are_removed_once_and_never_return()
+    {
+        using var staff = await _dashboard.VisitAsSuperuserAsync();
+        Assert.Contains(Page, await staff.ReadAsync("/admin"), StringComparison.Ordinal);
+        Assert.Matches("(?s)12 sample products.*100 sample users", await staff.ReadAsync(Page));
+
+        var statuses = await Task.WhenAll(staff.PostStatusAsync(Page), staff.PostStatusAsync(Page));
+        Assert.Equal([302, 302], statuses);
+
+        Assert.DoesNotContain(Page, await staff.ReadAsync("/admin"), StringComparison.Ordinal);
+        var entry = await _dashboard.QueryAsync(db => db.AuditLog.SingleAsync(found => found.Kind == AuditKind.UserDeleted));
+        Assert.Equal((staff.User!.UserName, "sample users", "100 deleted"), (entry.Actor, entry.Subject, entry.Details));
+        Assert.Equal(12, await _dashboard.QueryAsync(db => db.ProductHistory.CountAsync(found => found.Actor == entry.Actor)));
+
+        await ExpireHistoryAsync();
+        await _dashboard.WithAsync(services => services.GetRequiredService<DemoData>().SeedEmptyAsync(default));
+        Assert.Equal("[]", await staff.ReadAsync("/api/products"));
+        Assert.Equal(2, await _dashboard.QueryAsync(db => db.Users.CountAsync()));
+        Assert.Contains(await staff.ReadAsync("/api/user"), (string[])["""{"id":1}""", $$"""{"id":{{staff.User.Id}}}"""]);
+    }
+
+    [SampledTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task What_a_person_added_or_changed_stays(bool hasHistoryExpired)
+    {
+        using var staff = await _dashboard.VisitAsSuperuserAsync();
+        Assert.Equal(302, await staff.PostStatusAsync("/admin/products/add", ("title", "Oak chair"), ("image", "/pictures/chair.svg")));
+        await _dashboard.WithAsync(async services =>
+        {
+            ProductEdit[] edits =
+            [
+                new(1, 1, new("My mug", "/pictures/mug.svg")),
+                new(2, 1, new("Desk lamp", "/pictures/lamp.svg"), IsHidden: true),
+            ];
+            await services.GetRequiredService<ProductBatches>().ChangeAsync(edits, "ann", default);
+            var db = services.GetRequiredService<AdminDbContext>();
+            await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), default);
+            var users = await db.Users.ToDictionaryAsync(user => user.UserName!);
+            users["ada.allen"].Name = "Ada A.";
+            users["alan.turing"].IsStaff = true;
+            users["tim.knuth"].IsActive = false;
+            db.LikePeriods.Add(
+                new LikePeriod
+                {
+                    ProductId = 1,
+                    Start = DateTime.UtcNow,
+                    Likes = 2,
+                }
+            );
+            db.LikePeriods.Add(
+                new LikePeriod
+                {
+                    ProductId = 3,
+                    Start = DateTime.UtcNow,
+                    Likes = 5,
+                }
+            );
+            await db.SaveChangesAsync();
+        });
+        if (hasHistoryExpired)
+            await ExpireHistoryAsync();
+
+        Assert.Equal(302, await staff.PostStatusAsync(Page));
+
+        Assert.Equal([1, 2, 13], await _dashboard.QueryAsync(db => db.Products.Select(product => product.Id).Order().ToListAsync()));
+        Assert.Equal(1, (await _dashboard.QueryAsync(db => db.LikePeriods.SingleAsync())).ProductId);
+        Assert.Equal(
+            ["ada.allen", "alan.turing", "tim.knuth"],
+            await _dashboard.QueryAsync(db =>
+                db.Users.Where(user => user.PasswordHash == null).Select(user => user.UserName!).Order().ToListAsync()
+            )
+        );
+    }
+
+    [Fact]
+    public async Task The_user_must_be_allowed_to_delete_both_products_and_users()
+    {
+        foreach (var permission in (string[])[Permissions.DeleteProducts, Permissions.DeleteUsers])
+        {
+            using var staff = await _dashboard.VisitAsync(permission);
+            Assert.DoesNotContain(Page, await staff.ReadAsync("/admin"), StringComparison.Ordinal);
+            Assert.Equal(403, await staff.PostStatusAsync(Page));
+        }
+
+        using var allowed = await _dashboard.VisitAsync(Permissions.DeleteProducts, Permissions.DeleteUsers);
+        Assert.Contains("12 sample products", await allowed.ReadAsync(Page), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_samples_leave_the_shop_and_a_like_of_a_sample_user_for_another_product_stays()
+    {
+        await using var platform = await FullPlatform.StartAsync();
+        await using var app = AdminApp.Start(platform.Scenario.AdminDatabase, platform.Scenario.Broker);
+        await using var scope = app.Services.CreateAsyncScope();
+        await scope.ServiceProvider.GetRequiredService<DemoData>().SeedEmptyAsync(default);
+        var own = await platform.CreateProductAsync("Kettle");
+        await platform.WaitUntilProductsMatchAsync();
+        await platform.LikeAsync(own, user: 1);
+        await platform.LikeAsync(product: 1, user: 1);
+        await using var admin = platform.Scenario.OpenAdmin();
+        await Eventually.IsTrueAsync(async () => await admin.Products.CountAsync(product => product.Likes == 1) == 2, "both likes count");
+
+        await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
+
+        await platform.WaitUntilProductsMatchAsync();
+        Assert.Equal(1UL, (await admin.Products.SingleAsync()).Likes);
+        await using var main = platform.Scenario.OpenMain();
+        Assert.Equal(1, await main.Likes.CountAsync(like => like.ProductId == own));
+    }
+
+    [Fact]
+    public async Task The_samples_of_an_earlier_version_are_removed()
+    {
+        await using var earlier = await MigrationScenario<AdminDbContext>.CreateAsync("628535c");
+        await earlier.MigrateAsync();
+        await using var app = AdminApp.Start(earlier.Database, _dashboard.Broker);
+        await using var scope = app.Services.CreateAsyncScope();
+
+        var removed = await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
+
+        Assert.Equal("Stoneware mug", Assert.Single(removed.Products).Title);
+        Assert.Empty(removed.UserIds);
+    }
+
+    private Task<int> ExpireHistoryAsync() => _dashboard.QueryAsync(db => db.ProductHistory.ExecuteDeleteAsync());
+}

@@ -1,0 +1,57 @@
+using Admin.Data;
+using Admin.Data.Products;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Database.Retention;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Products;
+
+/// <summary>Tests that retention and resync leave what Undo needs.</summary>
+public sealed class UndoAfterMaintenanceTests
+{
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_first_change_after_years_can_be_undone(bool hasLostHistory)
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        var worker = await scenario.StartAdminWorkerAsync();
+        var retention = worker.Services.GetServices<IHostedService>().OfType<RetentionService<AdminDbContext>>().Single();
+        await using var db = scenario.OpenAdmin();
+        var past = new ProductStore(db, new FakeTimeProvider(DateTimeOffset.UtcNow.AddYears(-2)));
+        var product = await past.CreateAsync(new("First", "i"), 0, "ann", CancellationToken.None);
+        await past.UpdateAsync(product.Id, _ => new("Right", "i"), null, "ann", CancellationToken.None);
+        await retention.DeleteExpiredAsync(CancellationToken.None);
+        Assert.Equal("Right", (await db.ProductHistory.SingleAsync()).Title);
+        if (hasLostHistory)
+            await db.ProductHistory.ExecuteDeleteAsync();
+        var batches = new ProductBatches(db, TimeProvider.System);
+        var import = await batches.ImportAsync([new ProductDraft(product.Id, new("Mistake", "i"), 0)], "ann", CancellationToken.None);
+        await retention.DeleteExpiredAsync(CancellationToken.None);
+
+        await batches.RevertAsync(import!.At, "ann", mayDelete: true, CancellationToken.None);
+
+        Assert.Equal("Right", (await db.Products.AsNoTracking().SingleAsync()).Title);
+    }
+
+    [Fact]
+    public async Task A_resync_does_not_count_as_an_edit()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var db = scenario.OpenAdmin();
+        var product = await new ProductStore(db, TimeProvider.System).CreateAsync(new("Mug", "i"), 0, "ann", CancellationToken.None);
+        var batches = new ProductBatches(db, TimeProvider.System);
+        ProductDraft[] drafts = [new(product.Id, new("Mug", "i"), 0) { IsHidden = true }, new(null, new("Added", "i"), 0)];
+        var import = await batches.ImportAsync(drafts, "ann", CancellationToken.None);
+
+        await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), CancellationToken.None);
+
+        Assert.True(await batches.CanUndoAsync(import!.At, "ann", RevisionKind.Updated, CancellationToken.None));
+        var reversion = await batches.RevertAsync(import.At, "ann", mayDelete: true, CancellationToken.None);
+        Assert.Equal((1, 1, 0), (reversion.Changed, reversion.Deleted, reversion.Skipped));
+        Assert.False((await db.Products.AsNoTracking().SingleAsync()).IsHidden);
+    }
+}

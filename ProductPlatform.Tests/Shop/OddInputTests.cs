@@ -1,0 +1,45 @@
+using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Fixtures.Faults;
+
+namespace ProductPlatform.Tests.Shop;
+
+/// <summary>Tests the shop with unusual query strings and forms. They must be rejected or ignored, without an error.</summary>
+[Collection(MainApiTests.Name)]
+public sealed class OddInputTests(MainApiFixture main)
+{
+    [Fact]
+    public async Task No_query_causes_an_error_in_the_shop()
+    {
+        foreach (var value in OddInput.Texts.Select(Uri.EscapeDataString).Concat(OddInput.Encoded))
+            await AssertNoErrorAsync(await main.Http.GetAsync($"/?q={value}&page={value}"), value);
+    }
+
+    [Fact]
+    public async Task No_form_causes_an_error_in_the_shop()
+    {
+        var product = await main.AddProductAsync();
+        using var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false })
+        {
+            BaseAddress = main.Http.BaseAddress,
+            DefaultRequestHeaders = { { "Accept", "text/html" } },
+        };
+        foreach (var value in OddInput.Texts.Append(new string('\u00fc', 100_000)))
+        {
+            using var form = new FormUrlEncodedContent([new("q", value), new("page", value)]);
+            await AssertNoErrorAsync(await browser.PostAsync($"/products/{product}/like", form), value);
+        }
+
+        using var bare = new FormUrlEncodedContent([]);
+        using var response = await browser.PostAsync("/", bare);
+        Assert.Equal(405, (int)response.StatusCode);
+    }
+
+    private static async Task AssertNoErrorAsync(HttpResponseMessage response, string value)
+    {
+        using (response)
+        {
+            if ((int)response.StatusCode >= 500)
+                Assert.Fail($"{value}: {(int)response.StatusCode}\n{await response.Content.ReadAsStringAsync()}");
+        }
+    }
+}

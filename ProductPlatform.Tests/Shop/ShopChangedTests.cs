@@ -1,0 +1,62 @@
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Shop;
+
+public sealed class ShopChangedTests : IAsyncLifetime
+{
+    private Scenario _scenario = null!;
+
+    public async Task InitializeAsync()
+    {
+        _scenario = await Scenario.CreateAsync();
+        await _scenario.StartMainWorkerAsync();
+        await _scenario.WaitForQueueAsync("main.dead");
+    }
+
+    public async Task DisposeAsync() => await _scenario.DisposeAsync();
+
+    [Fact]
+    public async Task An_older_identity_does_not_replace_a_newer_one()
+    {
+        await using var main = _scenario.OpenMain();
+        foreach (var (index, version) in ((int[])[1, 3, 2]).Index())
+        {
+            await SendAsync($$"""{"name":"Shop {{version}}","currency":"EUR","unknown":1}""", version);
+            await Eventually.GetAsync(
+                () => main.Database.SqlQuery<int>($"SELECT COUNT(*) AS Value FROM inbox").SingleAsync(),
+                applied => applied > index
+            );
+        }
+
+        Assert.Equal("Shop 3", (await StoredShop.ReadAsync(main, default)).Identity.Name);
+    }
+
+    [Fact]
+    public async Task An_identity_that_pages_cannot_show_becomes_a_dead_letter()
+    {
+        string[] bodies =
+        [
+            """{"currency":"EUR"}""",
+            """{"name":null,"currency":"EUR"}""",
+            """{"name":"a","currency":"euro"}""",
+            """{"name":"a","currency":"EUR","accent":"red;}"}""",
+            """{"name":"a","currency":"EUR","logo":{"picture":"a","width":1,"height":0}}""",
+            """{"name":"a","currency":"EUR","footerLinks":[null]}""",
+            """{"name":"a","currency":"EUR","footerLinks":[{"text":"a","address":"javascript:0"}]}""",
+        ];
+        foreach (var body in bodies)
+            await SendAsync(body, 1);
+
+        await _scenario.WaitForMessageCountAsync("main.dead", bodies.Length);
+        await using var main = _scenario.OpenMain();
+        Assert.Equal(0, (await StoredShop.ReadAsync(main, default)).Version);
+    }
+
+    private async Task SendAsync(string body, long version)
+    {
+        await using var channel = await _scenario.OpenChannelAsync();
+        await channel.SendAsync("main.shop", "shop_changed", body, $"{Guid.NewGuid()}", new() { ["x-version"] = version });
+    }
+}

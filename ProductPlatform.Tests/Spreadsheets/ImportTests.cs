@@ -1,0 +1,140 @@
+using System.Text;
+using Admin.Data.Products;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Tests.Fixtures;
+
+namespace ProductPlatform.Tests.Spreadsheets;
+
+/// <summary>Tests the import of files from different spreadsheet programs.</summary>
+[Collection(DashboardTests.Name)]
+public sealed class ImportTests(DashboardFixture dashboard)
+{
+    [Fact]
+    public async Task Importing_an_export_with_any_line_endings_changes_nothing()
+    {
+        var title = $"{Guid.NewGuid():N} a\r\nb\rc\nd\u2028e\u2029f\u0085g\u000ch;=1+1";
+        var product = await AddAsync(title);
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+        using var export = await visitor.GetAsync($"/admin/products/export?format=csv&q={title[..32]}");
+
+        var message = await ImportSteps.ImportAsync(visitor, await export.Content.ReadAsByteArrayAsync());
+
+        Assert.Contains("1 unchanged.", message, StringComparison.Ordinal);
+        Assert.Equal(
+            title,
+            (await dashboard.QueryAsync(db => db.Products.AsNoTracking().SingleAsync(found => found.Id == product.Id))).Title
+        );
+    }
+
+    [Fact]
+    public async Task Importing_an_export_of_an_earlier_version_changes_nothing()
+    {
+        var word = Guid.NewGuid().ToString("N");
+        var (mug, pipe, song) = (
+            await AddAsync($"'tis a mug {word}"),
+            await AddAsync($"''pipe {word}"),
+            await AddAsync($"Rock,'-n' {word}")
+        );
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+        var file = $"""
+            id,title,image,likes
+            {mug.Id},''tis a mug {word},i,0
+            {pipe.Id},''pipe {word},i,0
+            {song.Id},"Rock,'-n' {word}",i,0
+            """;
+
+        Assert.Contains("3 unchanged", await ImportSteps.PreviewAsync(visitor, file), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("'@' key mug")]
+    [InlineData("Rock,'-n'-roll")]
+    [InlineData("Sizes;'+2")]
+    [InlineData("''quoted''")]
+    public async Task Apostrophes_in_files_of_other_programs_are_kept(string start)
+    {
+        var title = $"{start} {Guid.NewGuid():N}";
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        await ImportSteps.ImportAsync(visitor, Encoding.UTF8.GetBytes($"title,image\n\"{title}\",i\n"));
+
+        Assert.Equal(1, await dashboard.QueryAsync(db => db.Products.CountAsync(product => product.Title == title)));
+    }
+
+    [Fact]
+    public async Task Text_of_Windows_is_read_with_a_request_to_check_it()
+    {
+        var product = await AddAsync($"Käse für Größe {Guid.NewGuid():N}");
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        var page = await ImportSteps.PreviewAsync(
+            visitor,
+            Encoding.Latin1.GetBytes($"id,title,image,likes\r\n{product.Id},{product.Title},i,0\r\n")
+        );
+
+        Assert.Contains("Check the accents", page, StringComparison.Ordinal);
+        Assert.Contains("1 unchanged", page, StringComparison.Ordinal);
+    }
+
+    public static TheoryData<string, string> Dialects =>
+        new()
+        {
+            { "a semicolon", "title;image\r\n{0};i\r\n" },
+            { "a semicolon that the file names", "sep=;\r\ntitle;image\r\n{0};i\r\n" },
+            { "empty columns at the end", "title,image,,\r\n{0},i,,\r\n,,,\r\n" },
+            { "empty cells in a line only", "title,image\r\n{0},i,,\r\n" },
+            { "a vertical bar", "title|image\r\n{0}|i\r\n" },
+            { "a carriage return alone", "title,image\r{0},i\r" },
+        };
+
+    [Theory]
+    [MemberData(nameof(Dialects))]
+    public async Task Different_separators_and_line_endings_are_supported(string what, string file)
+    {
+        var title = $"{what} {Guid.NewGuid():N}";
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        var message = await ImportSteps.ImportAsync(visitor, Encoding.UTF8.GetBytes(file.Replace("{0}", title, StringComparison.Ordinal)));
+
+        Assert.Contains("1 product added.", message, StringComparison.Ordinal);
+        Assert.True(await dashboard.QueryAsync(db => db.Products.AnyAsync(product => product.Title == title && product.Image == "i")));
+    }
+
+    [Fact]
+    public async Task Tab_separated_UTF_16_text_is_supported()
+    {
+        var title = $"Käse 🧀, \"alt\" {Guid.NewGuid():N}";
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        var message = await ImportSteps.ImportAsync(
+            visitor,
+            [
+                .. Encoding.Unicode.Preamble,
+                .. Encoding.Unicode.GetBytes($"title\timage\r\n\"{title.Replace("\"", "\"\"", StringComparison.Ordinal)}\"\ti\r\n"),
+            ]
+        );
+
+        Assert.Contains("1 product added", message, StringComparison.Ordinal);
+        Assert.True(await dashboard.QueryAsync(db => db.Products.AnyAsync(product => product.Title == title)));
+    }
+
+    [Theory]
+    [InlineData("title,image\r\nt,i,more\r\n", "There are 3 values for 2 columns.")]
+    [InlineData("title,image,likes\r\nt,i\r\n", "There are 2 values for 3 columns.")]
+    public async Task A_file_that_cannot_be_read_without_data_loss_is_rejected(string file, string reason)
+    {
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        Assert.Contains(reason, await ImportSteps.PreviewAsync(visitor, Encoding.UTF8.GetBytes(file)), StringComparison.Ordinal);
+    }
+
+    private async Task<Product> AddAsync(string title)
+    {
+        Product product = null!;
+        await dashboard.WithAsync(async services =>
+            product = await services.GetRequiredService<ProductStore>().CreateAsync(new(title, "i"), 0, "seed", CancellationToken.None)
+        );
+        return product;
+    }
+}

@@ -1,0 +1,97 @@
+using CsCheck;
+using ProductPlatform.Backups;
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Settings;
+
+namespace ProductPlatform.UnitTests.OneServer;
+
+/// <summary>Tests how the server command reads and changes /etc/productplatform.env. The syntax is that of systemd.exec(5).</summary>
+public sealed class SettingsFileTests
+{
+    private static readonly Site Site = new SiteRequest("shop.example.org", "ann@example.org").Apply(earlier: null);
+
+    [Theory]
+    [InlineData("  A = two words  \r\n", "two words")]
+    [InlineData("A=first\nA=last", "last")]
+    [InlineData("#A=comment\n;A=comment", null)]
+    [InlineData("A=\nB=other", null)]
+    [InlineData("A=rsync \"$1\" host: # no comment", "rsync \"$1\" host: # no comment")]
+    [InlineData("A='a \\ \"b\"'", "a \\ \"b\"")]
+    [InlineData("A=\"a \\\"b\\\" \\$c \\n\"", "a \"b\" $c \\n")]
+    [InlineData("A=\"first\nA=second\"", "first\nA=second")]
+    [InlineData("A=one \\\ntwo\\\\", "one two\\")]
+    [InlineData("x-A=ignored", null)]
+    public void A_value_is_read_as_systemd_reads_it(string text, string? expected) => Assert.Equal(expected, new SettingsFile(text)["A"]);
+
+    [Fact]
+    public void Any_value_is_read_as_it_was_written_and_other_lines_stay() =>
+        Gen.String[Gen.Char["a $#'\"\\\n=ü"], 1, 12]
+            .Sample(
+                value =>
+                {
+                    var settings = new SettingsFile("# Mine\nA='old\nvalue'\nB=kept");
+                    settings.Set("A", value);
+                    settings.Set("C", value);
+
+                    Assert.Equal((value, "kept", value), (settings["A"], settings["B"], settings["C"]));
+                    Assert.StartsWith("# Mine\n", settings.Text, StringComparison.Ordinal);
+                },
+                seed: "0000000000aa"
+            );
+
+    [Fact]
+    public void A_new_installation_hides_hidden_products_and_a_repetition_changes_nothing()
+    {
+        var settings = InitialSettings.Apply(new SettingsFile(""), Site);
+
+        Assert.Equal("true", settings["Api__HiddenProductsNeedToken"]);
+        Assert.Equal(
+            ("https://shop.example.org", "https://admin.shop.example.org"),
+            (settings["Storefront__Address"], settings["Proxy__PublicAddress"])
+        );
+        Assert.Equal(settings.Text, InitialSettings.Apply(settings, Site).Text);
+    }
+
+    [Fact]
+    public void Connection_strings_of_the_owner_are_kept_and_the_installation_is_still_a_new_one()
+    {
+        var settings = InitialSettings.Apply(new SettingsFile("ConnectionStrings__maindb=Server=db"), Site);
+
+        Assert.Equal(("Server=db", "true"), (settings["ConnectionStrings__maindb"], settings["Api__HiddenProductsNeedToken"]));
+        Assert.Equal("", settings.Variables["SECRET_NAME"]);
+    }
+
+    [Fact]
+    public void An_existing_installation_keeps_its_secret_its_proxies_and_its_access_rules()
+    {
+        var existing = new SettingsFile("Internal__Secret=mine\nProxy__KnownProxies=10.0.0.1\nservices__admin-api__http__0=http://a");
+
+        var settings = InitialSettings.Apply(existing, Site);
+
+        Assert.Equal("mine", settings["Internal__Secret"]);
+        Assert.Equal("10.0.0.1,127.0.0.1", settings["Proxy__KnownProxies"]);
+        Assert.Equal("http://a", settings["services__admin_api__http__0"]);
+        Assert.Null(settings["Api__HiddenProductsNeedToken"]);
+    }
+
+    [Fact]
+    public void A_restore_adds_missing_settings_but_none_that_select_the_data_of_the_other_server()
+    {
+        var saved = new SettingsFile("Smtp__Host=old\nSmtp__Password=old\nSQL_HOST=db\nPictures__Folder=/b\nconnectionstrings__maindb=x");
+
+        var missing = BackupSecrets.FindMissing(saved, current: new SettingsFile("Smtp__Password=rotated"));
+
+        Assert.Equal(["Smtp__Host"], missing.Keys);
+    }
+
+    [Theory]
+    [InlineData("Server__KeepDays=0")]
+    [InlineData("Server__KeepDays=two")]
+    [InlineData("Server__BackupFolder=backups")]
+    public void An_invalid_setting_is_named(string line)
+    {
+        var error = Assert.Throws<OperationException>(() => new SettingsFile(line).Bind<ServerOptions>(ServerOptions.SectionName));
+
+        Assert.Contains(line["Server__".Length..].Split('=')[0], error.Message, StringComparison.Ordinal);
+    }
+}

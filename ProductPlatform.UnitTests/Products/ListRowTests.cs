@@ -1,0 +1,53 @@
+using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Data.Products;
+
+namespace ProductPlatform.UnitTests.Products;
+
+public sealed class ListRowTests
+{
+    private static readonly ProductEdit Lamp = new(1, 4, new("Lamp", "lamp.svg"));
+
+    [Fact]
+    public void A_change_of_an_unedited_field_by_another_user_is_kept()
+    {
+        var row = new ListRow(Lamp, new("Lamp", "red.svg")).WithCurrentProduct(
+            Lamp with
+            {
+                Version = 5,
+                Content = new("Blue lamp", "lamp.svg"),
+            },
+            "theo"
+        );
+
+        Assert.Equal(("Blue lamp", "red.svg", "theo", 5), (row.Content.Title, row.Content.Image, row.ConflictingUser, row.Before.Version));
+    }
+
+    [Fact]
+    public void The_same_change_by_another_user_is_no_conflict()
+    {
+        var row = new ListRow(Lamp, new("Red lamp", "lamp.svg")).WithCurrentProduct(
+            Lamp with
+            {
+                Version = 5,
+                Content = new("Red lamp", "lamp.svg"),
+            },
+            "theo"
+        );
+
+        Assert.False(row.IsSkipped);
+    }
+
+    [Fact]
+    public void A_new_version_with_the_same_text_is_no_conflict()
+    {
+        var row = new ListRow(Lamp, new("Red lamp", "lamp.svg")).WithCurrentVersion(Lamp with { Version = 5 });
+
+        Assert.Equal((5, "Red lamp"), (row.Before.Version, row.Content.Title));
+    }
+
+    [Fact]
+    public void Line_endings_that_the_browser_changes_are_no_change() =>
+        Assert.False(
+            new ListRow(Lamp with { Content = new("Lamp\r\n of two lines", "lamp.svg") }, new("Lamp of two lines", "lamp.svg")).IsChanged
+        );
+}
