@@ -8,9 +8,11 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.UnitTests.Documents;
 
-/// <summary>Tests that links in the documentation lead to existing files and headings, and that every picture is used.</summary>
+/// <summary>Tests that links in and to the documentation lead to existing files and headings, and that every picture is used.</summary>
 public sealed partial class LinkTests
 {
+    private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
+
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
         .UseAutoIdentifiers(AutoIdentifierOptions.GitHub)
         .UsePipeTables()
@@ -34,6 +36,17 @@ public sealed partial class LinkTests
     }
 
     [Fact]
+    public void Published_addresses_keep_working()
+    {
+        var addresses = File.ReadLines(Path.Combine(Repository.Root, "eng", "published-addresses.txt"))
+            .Where(line => !line.StartsWith('#'))
+            .ToList();
+
+        Assert.NotEmpty(addresses);
+        Assert.All(addresses, address => Assert.True(IsThere(Readme, address) || IsForwarded(address), $"{address} leads nowhere."));
+    }
+
+    [Fact]
     public void Every_picture_is_used_in_a_document()
     {
         var shown = Documents.Keys.SelectMany(document => Targets(document).Select(link => Resolve(document, link).File)).ToHashSet();
@@ -52,8 +65,7 @@ public sealed partial class LinkTests
     [InlineData("docs/architecture.md", true)]
     [InlineData("docs/architektur.md", false)]
     [InlineData("deploy", true)]
-    public void Broken_links_are_found(string link, bool isThere) =>
-        Assert.Equal(isThere, IsThere(Path.Combine(Repository.Root, "README.md"), link));
+    public void Broken_links_are_found(string link, bool isThere) => Assert.Equal(isThere, IsThere(Readme, link));
 
     private static IEnumerable<string> Targets(string document) =>
         Documents[document]
@@ -73,6 +85,14 @@ public sealed partial class LinkTests
             ? Path.Exists(file)
             : Documents.TryGetValue(file, out var target)
                 && target.Descendants<HeadingBlock>().Any(block => block.GetAttributes().Id == heading);
+    }
+
+    /// <summary>Whether an HTML anchor stands for a heading that has moved. The documentation itself must link to the heading.</summary>
+    private static bool IsForwarded(string address)
+    {
+        var (file, heading) = Resolve(Readme, address);
+        return Documents.TryGetValue(file, out var target)
+            && target.Descendants<HtmlInline>().Any(html => html.Tag == $"<a id=\"{heading}\">");
     }
 
     private static (string File, string? Heading) Resolve(string document, string link)
