@@ -19,6 +19,8 @@ public sealed class BenchTests(ITestOutputHelper output)
         try
         {
             Requires.NativeServers();
+            Requires.Program("wrk");
+            Requires.Chromium();
             var result = await Cli.Wrap("dotnet")
                 .WithArguments([Repository.Program("bench/ProductPlatform.Load"), "bench", "--quick", "--results", results])
                 // Collect coverage only for the test process.
