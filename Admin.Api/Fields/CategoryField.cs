@@ -4,14 +4,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
-internal sealed partial class CategoryField()
-    : TextDetail(
-        "category",
-        Translatable("Category"),
-        ProductDetails.MaxCategoryLength,
-        details => details.Category,
-        (details, text) => details with { Category = text }
-    )
+internal sealed partial class CategoryField() : TextDetail(ProductRules.Category, Translatable("Category"))
 {
     private static readonly Vocabulary NoCategory = new("uncategorized, uncategorised, unkategorisiert, sin categorizar, non classé");
 

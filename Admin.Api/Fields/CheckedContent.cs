@@ -20,6 +20,9 @@ internal sealed record CheckedContent(ProductContent Content, Dictionary<string,
         Dictionary<string, string[]> errors = [];
         foreach (var (field, text) in texts)
         {
+            if (stored is not null && text == field.Format(stored))
+                continue;
+
             List<string> found = [];
             var parsed = field.Parse(text, content, field.Label, found);
             if (found.Count > 0)

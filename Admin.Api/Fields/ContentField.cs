@@ -1,4 +1,3 @@
-using Admin.Api.PythonPair.Input;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
@@ -38,11 +37,11 @@ internal abstract class ContentField : ProductField
                 Content = Parse(input.Text, draft.Content, input.Heading, input.Row.Errors),
             };
 
-    /// <summary>Checks a required text by the rules of the API, and returns it without surrounding space.</summary>
-    protected static string CheckText(string text, int maxLength, string label, List<string> errors)
+    /// <summary>Returns a required text as it is stored, and adds its errors.</summary>
+    protected static string ParseRequired(string input, TextRule rule, string label, List<string> errors)
     {
-        var stripped = TextField.Read(new FieldValue(FieldKind.Text, text), out var faults, maxLength);
-        errors.AddRange(faults.Select(fault => FieldErrors.From(fault, label, text, maxLength)));
-        return stripped;
+        var text = TextRule.Clean(input);
+        errors.AddRange(text is null ? [FieldErrors.Missing(label)] : FieldErrors.ForText(rule, label, text));
+        return text ?? "";
     }
 }

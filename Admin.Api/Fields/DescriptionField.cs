@@ -2,14 +2,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
-internal sealed class DescriptionField()
-    : TextDetail(
-        "description",
-        Translatable("Description"),
-        ProductDetails.MaxDescriptionLength,
-        details => details.Description,
-        (details, text) => details with { Description = text }
-    )
+internal sealed class DescriptionField() : TextDetail(ProductRules.Description, Translatable("Description"))
 {
     internal override Vocabulary Headings { get; } =
         new(

@@ -1,5 +1,5 @@
-using Admin.Api.PythonPair.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
@@ -11,6 +11,12 @@ internal static class FieldErrors
         T("{0} is too long: {1} of {2} characters.", label, Times.Count(length), Times.Count(limit));
 
     internal static string Unprintable(string label) => T("{0} contains characters that cannot be saved.", label);
+
+    internal static string NotLink(string label) => T("{0} must be a web address that begins with https:// or http://.", label);
+
+    internal static string Negative(string label) => T("{0} cannot be less than 0.", label);
+
+    internal static string TooLarge(string label, string limit) => T("{0} cannot be more than {1}.", label, limit);
 
     /// <summary>Whether a field still has the stored text. A field contains no line breaks and no surrounding space.</summary>
     internal static bool IsSame(string? text, string? stored) => InField(text) == InField(stored);
@@ -30,15 +36,23 @@ internal static class FieldErrors
         return value;
     }
 
-    /// <summary>Returns the message for a value that the validation rules of the API reject.</summary>
-    internal static string From(FieldFault fault, string label, string text, int maxLength = Product.MaxTextLength) =>
+    /// <summary>Returns the errors of a product's text that <see cref="TextRule.Clean"/> has returned.</summary>
+    internal static IEnumerable<string> ForText(TextRule rule, string label, string text) =>
+        rule.Check(text)
+            .Select(fault =>
+                fault switch
+                {
+                    FieldFault.TooLong => TooLong(label, UnicodeText.Length(text), rule.MaxLength),
+                    FieldFault.NotLink => NotLink(label),
+                    _ => Unprintable(label),
+                }
+            );
+
+    internal static string ForLikes(FieldFault fault, string label) =>
         fault switch
         {
-            FieldFault.Missing or FieldFault.Blank => Missing(label),
-            FieldFault.TooLong => TooLong(label, PythonText.Length(PythonText.Strip(text)), maxLength),
-            FieldFault.Negative => T("{0} cannot be less than 0.", label),
-            FieldFault.TooLarge => T("{0} cannot be more than {1}.", label, Times.Count(uint.MaxValue)),
-            FieldFault.NotInteger or FieldFault.TooManyCharacters => T("{0} must be a whole number.", label),
-            _ => Unprintable(label),
+            FieldFault.Negative => Negative(label),
+            FieldFault.TooLarge => TooLarge(label, Times.Count(LikesRule.Max)),
+            _ => T("{0} must be a whole number.", label),
         };
 }

@@ -1,4 +1,3 @@
-using Admin.Api.PythonPair.Input;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Fields;
@@ -29,9 +28,6 @@ internal sealed record RowContext(Product? Stored, bool IsExact, IReadOnlyDictio
 /// <param name="Text">The value without surrounding space; empty if the file has no such column.</param>
 internal sealed record FieldInput(RowContext Row, string Heading, Cell Cell, string Text)
 {
-    internal void Report(IEnumerable<FieldFault> faults) =>
-        Row.Errors.AddRange(faults.Select(fault => FieldErrors.From(fault, Heading, Text)));
-
     /// <summary>Whether the cell has the stored text. Editors and browsers change line endings.</summary>
     internal bool Repeats(string? stored) =>
         stored is not null && (Normalize(Text) == Normalize(stored) || Cell.Text == stored && Cell.Link is null);

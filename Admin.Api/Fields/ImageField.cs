@@ -28,7 +28,7 @@ internal sealed partial class ImageField : ContentField
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
         content with
         {
-            Image = CheckText(text, ProductContent.MaxTextLength, label, errors),
+            Image = ParseRequired(text, ProductRules.Image, label, errors),
         };
 
     internal override ProductContent Copy(ProductContent source, ProductContent target) => target with { Image = source.Image };

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Admin.Api.PythonPair.Input;
 using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
@@ -14,6 +14,9 @@ internal sealed partial class LikesField : ProductField
     internal override Vocabulary Headings { get; } =
         new("likes, initial likes, Start-Likes, me gusta, me gusta iniciales, j’aime, j’aime initiaux");
 
+    /// <summary>An empty field or cell means no likes.</summary>
+    internal static ulong Parse(string? text, out FieldFault? fault) => LikesRule.Parse(string.IsNullOrEmpty(text) ? "0" : text, out fault);
+
     internal override object Export(Product product) => product.Likes;
 
     internal override string Read(Cell cell) => cell.Number ?? cell.Text;
@@ -21,9 +24,11 @@ internal sealed partial class LikesField : ProductField
     internal override ProductDraft Import(FieldInput input, ProductDraft draft)
     {
         var text = input.Cell.Number ?? RemoveFormat(input.Text);
-        var likes = CountField.Read(new FieldValue(FieldKind.Text, text), isForm: true, out var faults);
+        var likes = Parse(text, out var fault);
         // Counted likes can exceed the limit of initial ones.
-        input.Report(faults.Where(fault => input.Row.Stored is null || fault != FieldFault.TooLarge));
+        var isCounted = input.Row.Stored is not null && fault == FieldFault.TooLarge;
+        if (fault is not null && !isCounted)
+            input.Row.Errors.Add(FieldErrors.ForLikes(fault.Value, input.Heading));
         if (input.Row.Stored is null && likes > 0 && Ambiguous.IsMatch(input.Text))
             input.Row.Warnings.Add(T("{0}: “{1}” is read as {2}.", input.Heading, input.Text, text));
 

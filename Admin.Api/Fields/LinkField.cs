@@ -3,14 +3,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
-internal sealed class LinkField()
-    : TextDetail(
-        "link",
-        Translatable("Link"),
-        ProductDetails.MaxLinkLength,
-        details => details.Link,
-        (details, text) => details with { Link = text }
-    )
+internal sealed class LinkField() : TextDetail(ProductRules.Link, Translatable("Link"))
 {
     internal override Vocabulary Headings { get; } =
         new(
@@ -23,10 +16,7 @@ internal sealed class LinkField()
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
     {
         var address = text.TrimStart().StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? "https://" + text.TrimStart() : text;
-        var parsed = base.Parse(address, content, label, errors);
-        if (parsed.Details.Link is { } link && !ProductDetails.IsLink(link))
-            errors.Add(DescribeRule(label));
-        return parsed;
+        return base.Parse(address, content, label, errors);
     }
 
     /// <summary>Some shop programs export only the path of a product's page. The rest of such a row is still useful.</summary>
@@ -35,9 +25,7 @@ internal sealed class LinkField()
         if (input.Row.IsExport || !input.Text.StartsWith('/'))
             return input.Text;
 
-        input.Row.Warnings.Add(DescribeRule(input.Heading) + " " + T("The value isn’t imported."));
+        input.Row.Warnings.Add(FieldErrors.NotLink(input.Heading) + " " + T("The value isn’t imported."));
         return null;
     }
-
-    private static string DescribeRule(string label) => T("{0} must be a web address that begins with https:// or http://.", label);
 }

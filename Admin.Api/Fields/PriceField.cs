@@ -43,26 +43,19 @@ internal sealed class PriceField : DetailField
             return WithPrice(content, null);
 
         var written = PriceText.Parse(text);
-        var price = written.GetValue(FindUserSeparator(text));
-        if (price is { } value && Prices.IsValid(value))
-            return WithPrice(content, value);
+        if (written.GetValue(FindUserSeparator(text)) is not { } price)
+        {
+            errors.Add(DescribeUnreadable(label, text, written));
+            return content;
+        }
 
-        errors.Add(
-            price switch
-            {
-                null when written.IsAmbiguous => DescribeAmbiguity(label, text, written),
-                null when text.TrimStart() is ['-' or '−', _, ..] => T("{0} cannot be less than 0.", label),
-                null => T(
-                    "{0}: “{1}” is not a price. Write a number such as {2}.",
-                    label,
-                    Excerpt.From(text),
-                    PriceText.Format(19.9m, UserSeparator)
-                ),
-                > Prices.Max => T("{0} cannot be more than {1}.", label, PriceText.Format(Prices.Max, UserSeparator)),
-                _ => T("{0} can have up to {1} decimal places.", label, Prices.Decimals),
-            }
-        );
-        return content;
+        if (Prices.Check(price) is { } fault)
+        {
+            errors.Add(Describe(fault, label));
+            return content;
+        }
+
+        return WithPrice(content, price);
     }
 
     /// <summary>The other prices of the column decide an ambiguous one. If none has a separator, the user's language decides.</summary>
@@ -104,6 +97,25 @@ internal sealed class PriceField : DetailField
     {
         var mark = text.Contains(',') ? "," : ".";
         return mark == UserFormat.NumberDecimalSeparator || mark == UserFormat.NumberGroupSeparator ? UserSeparator : null;
+    }
+
+    private static string Describe(FieldFault fault, string label) =>
+        fault switch
+        {
+            FieldFault.Negative => FieldErrors.Negative(label),
+            FieldFault.TooLarge => FieldErrors.TooLarge(label, PriceText.Format(Prices.Max, UserSeparator)),
+            _ => T("{0} can have up to {1} decimal places.", label, Prices.Decimals),
+        };
+
+    private static string DescribeUnreadable(string label, string text, PriceText written)
+    {
+        if (written.IsAmbiguous)
+            return DescribeAmbiguity(label, text, written);
+        if (text.TrimStart() is ['-' or '−', _, ..])
+            return FieldErrors.Negative(label);
+
+        var example = PriceText.Format(19.9m, UserSeparator);
+        return T("{0}: “{1}” is not a price. Write a number such as {2}.", label, Excerpt.From(text), example);
     }
 
     private static string DescribeAmbiguity(string label, string text, PriceText written) =>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
@@ -69,8 +70,7 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         if (!WholeNumber.IsMatch(parts[0]) || !fraction.All(char.IsAsciiDigit))
             return null;
 
-        var digits = $"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}";
-        return decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) ? value : null;
+        return Prices.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
     }
 
     /// <summary>A number with a currency before or after it. A dash can replace the cents, as in "19,–".</summary>

@@ -2,14 +2,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
-internal sealed class SkuField()
-    : TextDetail(
-        "sku",
-        Translatable("SKU"),
-        ProductDetails.MaxSkuLength,
-        details => details.Sku,
-        (details, text) => details with { Sku = text }
-    )
+internal sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SKU"))
 {
     internal override Vocabulary Headings { get; } =
         new(

@@ -1,39 +1,28 @@
-using Admin.Api.PythonPair.Input;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
 /// <summary>An optional text. A field without rules of its own is an instance of this class.</summary>
 /// <param name="englishLabel">The label, marked with <c>Translatable</c>.</param>
-internal class TextDetail(
-    string name,
-    string englishLabel,
-    int maxLength,
-    Func<ProductDetails, string?> read,
-    Func<ProductDetails, string?, ProductDetails> write
-) : DetailField
+internal class TextDetail(DetailRule rule, string englishLabel) : DetailField
 {
-    internal override string Name => name;
+    internal override string Name => rule.Name;
 
     internal override string Label => T(englishLabel);
 
-    internal override Vocabulary Headings { get; } = new(name.ToLowerInvariant());
+    internal override Vocabulary Headings { get; } = new(rule.Name);
 
-    internal int MaxLength => maxLength;
+    internal int MaxLength => rule.MaxLength;
 
-    internal override string Format(ProductContent content) => read(content.Details) ?? "";
+    internal override string Format(ProductContent content) => rule.Read(content.Details) ?? "";
 
-    internal override ProductContent Copy(ProductContent source, ProductContent target) =>
-        target with
-        {
-            Details = write(target.Details, read(source.Details)),
-        };
+    internal override ProductContent Copy(ProductContent source, ProductContent target) => rule.Write(target, rule.Read(source.Details));
 
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
     {
-        // Browsers send a line break as two characters.
-        var typed = PythonText.Strip(text.Replace("\r\n", "\n", StringComparison.Ordinal));
-        var value = typed.Length == 0 ? null : CheckText(typed, maxLength, label, errors);
-        return content with { Details = write(content.Details, value) };
+        var value = TextRule.Clean(text);
+        if (value is not null)
+            errors.AddRange(FieldErrors.ForText(rule, label, value));
+        return rule.Write(content, value);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class TitleField : ContentField
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
         content with
         {
-            Title = CheckText(text, ProductContent.MaxTextLength, label, errors),
+            Title = ParseRequired(text, ProductRules.Title, label, errors),
         };
 
     internal override ProductContent Copy(ProductContent source, ProductContent target) => target with { Title = source.Title };

@@ -11,6 +11,9 @@ internal sealed record ApiError(int Status, string Detail, string Key = "detail"
     internal static ApiError FromFields(IDictionary<string, string[]> fields) =>
         new(StatusCodes.Status400BadRequest, "The request is not valid.", Fields: fields);
 
+    internal static ApiError FromField(string name, params string[] errors) =>
+        FromFields(new Dictionary<string, string[]> { [name] = errors });
+
     public Task ExecuteAsync(HttpContext httpContext)
     {
         httpContext.Response.AddVary(HeaderNames.Accept);

@@ -114,8 +114,7 @@ internal static class PictureEndpoints
         return request.Body.Length == 0 ? throw Invalid("No file was submitted.") : request.Body;
     }
 
-    private static ApiException Invalid(string message) =>
-        new(ApiError.FromFields(new Dictionary<string, string[]> { [FileField] = [message] }));
+    private static ApiException Invalid(string message) => new(ApiError.FromField(FileField, message));
 
     private static ApiError ToError(PictureFault fault) =>
         fault switch

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Admin.Api.PythonPair.Input;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Versioned;
 
@@ -46,7 +45,7 @@ internal sealed record ProductResponse(
 /// <summary>A new product, or the replacement of one.</summary>
 public sealed class ProductRequest : ProductFields
 {
-    [Required(ErrorMessage = "Enter a title."), Text(ProductContent.MaxTextLength)]
+    [Required(ErrorMessage = "Enter a title."), Text(nameof(ProductRules.Title))]
     public string Title
     {
         get;
@@ -57,7 +56,7 @@ public sealed class ProductRequest : ProductFields
 /// <summary>A JSON Merge Patch: an absent field keeps its value, and null clears it.</summary>
 public sealed class ProductPatchRequest : ProductFields
 {
-    [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(ProductContent.MaxTextLength)]
+    [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(nameof(ProductRules.Title))]
     public string? Title
     {
         get;
@@ -71,7 +70,7 @@ public abstract class ProductFields
     private readonly List<ProductPatch> _changes = [];
 
     /// <summary>The address of the picture. A product without one shows a placeholder.</summary>
-    [Text(ProductContent.MaxTextLength)]
+    [Text(nameof(ProductRules.Image))]
     public string? Image
     {
         get;
@@ -79,11 +78,11 @@ public abstract class ProductFields
     }
 
     /// <summary>Plain text with line breaks.</summary>
-    [Text(ProductDetails.MaxDescriptionLength)]
+    [Text(nameof(ProductRules.Description))]
     public string? Description
     {
         get;
-        init => field = SupplyDetail(value, (details, text) => details with { Description = text });
+        init => field = Supply(value, ProductRules.Description.Write);
     }
 
     /// <summary>An exact decimal number in the shop's currency, such as "19.90". A JSON number is also accepted.</summary>
@@ -91,30 +90,30 @@ public abstract class ProductFields
     public string? Price
     {
         get;
-        init => field = SupplyDetail(value, (details, text) => details with { Price = PriceAttribute.Parse(text) });
+        init => field = Supply(value, (content, text) => content with { Details = content.Details with { Price = Prices.Parse(text) } });
     }
 
     /// <summary>The http or https address at which visitors buy the product or ask about it.</summary>
-    [Link, Text(ProductDetails.MaxLinkLength)]
+    [Text(nameof(ProductRules.Link))]
     public string? Link
     {
         get;
-        init => field = SupplyDetail(value, (details, text) => details with { Link = text });
+        init => field = Supply(value, ProductRules.Link.Write);
     }
 
     /// <summary>Your own reference, which is unique without regard to case.</summary>
-    [Text(ProductDetails.MaxSkuLength)]
+    [Text(nameof(ProductRules.Sku))]
     public string? Sku
     {
         get;
-        init => field = SupplyDetail(value, (details, text) => details with { Sku = text });
+        init => field = Supply(value, ProductRules.Sku.Write);
     }
 
-    [Text(ProductDetails.MaxCategoryLength)]
+    [Text(nameof(ProductRules.Category))]
     public string? Category
     {
         get;
-        init => field = SupplyDetail(value, (details, text) => details with { Category = text });
+        init => field = Supply(value, ProductRules.Category.Write);
     }
 
     /// <summary>Whether the shop shows the product. Without this field, a new product is visible and an existing one stays as it is.</summary>
@@ -129,20 +128,11 @@ public abstract class ProductFields
     /// <summary>Returns the content with the supplied fields.</summary>
     internal ProductContent ApplyTo(ProductContent current) => _changes.Aggregate(current, (content, change) => change(content));
 
-    /// <summary>Returns a text as it is stored; null if it is blank.</summary>
-    internal static string? Normalize(string? value) =>
-        PythonText.Strip(value ?? "") is { Length: > 0 } text
-            ? text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')
-            : null;
-
     private protected string SupplyTitle(string? value) => Supply(value, (content, text) => content with { Title = text ?? "" }) ?? "";
-
-    private string? SupplyDetail(string? value, Func<ProductDetails, string?, ProductDetails> change) =>
-        Supply(value, (content, text) => content with { Details = change(content.Details, text) });
 
     private string? Supply(string? value, Func<ProductContent, string?, ProductContent> change)
     {
-        var text = Normalize(value);
+        var text = TextRule.Clean(value);
         _changes.Add(content => change(content, text));
         return text;
     }

@@ -66,7 +66,7 @@ internal static class ProductEndpoints
         AdminDbContext db,
         ProductTitles titles,
         [MaxLength(SearchText.MaxLength)] string? search,
-        [Text(ProductDetails.MaxCategoryLength)] string? category,
+        [Text(nameof(ProductRules.Category))] string? category,
         bool? visible,
         Cursor<int>? after,
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
@@ -75,7 +75,7 @@ internal static class ProductEndpoints
     {
         var lastId = after?.Position ?? 0;
         var products = db.Products.AsNoTracking().OrderBy(product => product.Id).Where(product => product.Id > lastId);
-        if (ProductFields.Normalize(category) is { } name)
+        if (TextRule.Clean(category) is { } name)
             products = products.Where(product => product.Category == name);
         if (visible == true)
             products = products.Where(product => product.HiddenAt == null);
@@ -136,13 +136,13 @@ internal static class ProductEndpoints
     }
 
     private static async Task<Results<Ok<ProductResponse>, Created<ProductResponse>, ValidationProblem, ProblemHttpResult>> PutAsync(
-        [Text(ProductDetails.MaxSkuLength)] string sku,
+        [Text(nameof(ProductRules.Sku))] string sku,
         ProductRequest body,
         HttpContext context,
         ProductStore store
     )
     {
-        if (ProductFields.Normalize(sku) is not { } wanted)
+        if (TextRule.Clean(sku) is not { } wanted)
             return RequestProblems.FromField(nameof(sku), "End the path with the SKU.");
         if (body.Sku is not null && Skus.GetKey(body.Sku) != Skus.GetKey(wanted))
             return RequestProblems.FromField(nameof(sku), "The SKU differs from the one in the path. To change a SKU, use PATCH.");

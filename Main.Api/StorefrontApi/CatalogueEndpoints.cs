@@ -48,7 +48,7 @@ internal static class CatalogueEndpoints
         MainDbContext db,
         ProductTitles titles,
         [MaxLength(SearchText.MaxLength)] string? search,
-        [Text(ProductDetails.MaxCategoryLength)] string? category,
+        [Text(nameof(ProductRules.Category))] string? category,
         Cursor<ProductPosition>? after,
         [AllowedValues("newest", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)] string sort = "newest",
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,

@@ -37,6 +37,7 @@ public sealed class ProductApiTests(VersionedApiFixture apis)
     [InlineData("""{"title":null,"price":-1}""", "price title")]
     [InlineData("""{"title":"t","price":1e400}""", "price")]
     [InlineData("""{"title":"t","price":"0.00001"}""", "price")]
+    [InlineData("""{"title":"t","price":"1e-30"}""", "price")]
     [InlineData("""{"title":"t","price":[]}""", "price")]
     [InlineData("""{"title":"t","visible":null}""", "visible")]
     [InlineData("""{"title":"\ud800"}""", "title")]

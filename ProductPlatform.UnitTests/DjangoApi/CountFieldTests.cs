@@ -20,8 +20,8 @@ public sealed class CountFieldTests
     [InlineData("4294967295", 4294967295)]
     public void Text_that_Python_reads_as_an_integer_is_accepted(string text, ulong expected)
     {
-        Assert.Equal(expected, CountField.Read(new(FieldKind.Text, text), isForm: false, out var faults));
-        Assert.Empty(faults);
+        Assert.Equal(expected, CountField.Read(new(FieldKind.Text, text), isForm: false, out var errors));
+        Assert.Empty(errors);
     }
 
     [Theory]
@@ -68,20 +68,20 @@ public sealed class CountFieldTests
     [Fact]
     public void A_missing_value_is_zero()
     {
-        Assert.Equal(0ul, CountField.Read(FieldValue.Missing, isForm: false, out var faults));
-        Assert.Empty(faults);
+        Assert.Equal(0ul, CountField.Read(FieldValue.Missing, isForm: false, out var errors));
+        Assert.Empty(errors);
     }
 
     [Fact]
     public void An_empty_form_field_is_zero()
     {
-        Assert.Equal(0ul, CountField.Read(new(FieldKind.Text, ""), isForm: true, out var faults));
-        Assert.Empty(faults);
+        Assert.Equal(0ul, CountField.Read(new(FieldKind.Text, ""), isForm: true, out var errors));
+        Assert.Empty(errors);
     }
 
     private static string[] Refuse(FieldValue value)
     {
-        CountField.Read(value, isForm: false, out var faults);
-        return Array.ConvertAll(faults, fault => fault.ToMessage(value));
+        CountField.Read(value, isForm: false, out var errors);
+        return errors;
     }
 }

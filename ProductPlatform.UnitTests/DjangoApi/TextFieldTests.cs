@@ -1,4 +1,5 @@
 using Admin.Api.PythonPair.Input;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.DjangoApi;
 
@@ -8,15 +9,15 @@ public sealed class TextFieldTests
     public void Text_of_200_code_points_is_allowed()
     {
         var text = string.Concat(Enumerable.Repeat("😀", 200));
-        Assert.Equal(text, TextField.Read(new(FieldKind.Text, text), out var faults));
-        Assert.Empty(faults);
+        Assert.Equal(text, TextField.Read(new(FieldKind.Text, text), ProductRules.Title, out var errors));
+        Assert.Empty(errors);
     }
 
     [Fact]
     public void Length_is_measured_after_trimming()
     {
-        TextField.Read(new(FieldKind.Text, new string(' ', 300) + "a"), out var faults);
-        Assert.Empty(faults);
+        TextField.Read(new(FieldKind.Text, new string(' ', 300) + "a"), ProductRules.Title, out var errors);
+        Assert.Empty(errors);
     }
 
     [Fact]
@@ -35,8 +36,8 @@ public sealed class TextFieldTests
     [Fact]
     public void A_number_is_used_as_text()
     {
-        Assert.Equal("12", TextField.Read(new(FieldKind.Number, "12"), out var faults));
-        Assert.Empty(faults);
+        Assert.Equal("12", TextField.Read(new(FieldKind.Number, "12"), ProductRules.Title, out var errors));
+        Assert.Empty(errors);
     }
 
     [Theory]
@@ -52,7 +53,7 @@ public sealed class TextFieldTests
 
     private static string[] Refuse(FieldValue value)
     {
-        TextField.Read(value, out var faults);
-        return Array.ConvertAll(faults, fault => fault.ToMessage(value));
+        TextField.Read(value, ProductRules.Title, out var errors);
+        return errors;
     }
 }

@@ -98,6 +98,8 @@ public sealed class IncomingMessageTests
     [Theory]
     [InlineData("""{"description":null,"price":"on request","link":null,"sku":null,"category":null}""", "The price must be")]
     [InlineData("""{"description":null,"price":null,"link":"/p/1","sku":null,"category":null}""", "'details.link'")]
+    [InlineData("""{"description":null,"price":"1e-30","link":null,"sku":null,"category":null}""", "'details.price'")]
+    [InlineData("""{"description":null,"price":1e-30,"link":null,"sku":null,"category":null}""", "'details.price'")]
     public void Complete_details_with_an_invalid_value_are_rejected(string details, string reason)
     {
         var refused = Assert.Throws<InvalidMessageException>(() =>

@@ -43,6 +43,7 @@ public sealed class PriceTests
     [InlineData("en", "1.2.2026", "is not a price")]
     [InlineData("en", "0.12345", "4 decimal places")]
     [InlineData("en", "100000000000", "cannot be more than")]
+    [InlineData("en", "0.000000000000000000000000000001", "is not a price")]
     public void Another_text_is_refused_with_the_cause(string language, string text, string cause) =>
         Assert.Contains(cause, Assert.Single(Parse(language, text).Errors), StringComparison.Ordinal);
 

@@ -3,14 +3,14 @@ namespace Admin.Api.PythonPair.Input;
 /// <summary>A required Boolean value: <c>true</c> or <c>false</c>, also as text, because forms and queries have only text.</summary>
 internal static class BooleanField
 {
-    internal static bool? Read(FieldValue value, out FieldFault[] faults)
+    internal static bool? Read(FieldValue value, out string[] errors)
     {
         var result = Parse(value.Text);
-        faults = value.Kind switch
+        errors = value.Kind switch
         {
-            FieldKind.Missing => [FieldFault.Missing],
-            FieldKind.Null => [FieldFault.Null],
-            _ when result is null => [FieldFault.NotBoolean],
+            FieldKind.Missing => [DjangoMessages.Missing],
+            FieldKind.Null => [DjangoMessages.Null],
+            _ when result is null => [DjangoMessages.NotBoolean],
             _ => [],
         };
         return result;

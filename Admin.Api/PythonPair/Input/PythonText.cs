@@ -1,35 +1,8 @@
 namespace Admin.Api.PythonPair.Input;
 
-/// <summary>Handles text and numbers as Python does where .NET behaves differently.</summary>
+/// <summary>Writes numbers as Python does where .NET behaves differently.</summary>
 internal static class PythonText
 {
-    // Python treats the four ASCII separators as white space, .NET doesn't.
-    private static readonly char[] Spaces =
-    [
-        .. Enumerable.Range(0, char.MaxValue).Select(code => (char)code).Where(char.IsWhiteSpace),
-        .. "\u001c\u001d\u001e\u001f",
-    ];
-
-    internal static string Strip(string text) => text.Trim(Spaces);
-
-    /// <summary>Returns the length in code points. A lone surrogate counts as one.</summary>
-    internal static int Length(string text) => text.EnumerateRunes().Count();
-
-    /// <summary>Returns the first surrogate that isn't part of a pair; null if the text has none.</summary>
-    internal static char? LoneSurrogate(string text)
-    {
-        var position = 0;
-        foreach (var rune in text.EnumerateRunes())
-        {
-            // The enumerator returns a replacement character for a lone surrogate.
-            if (rune.IsBmp && char.IsSurrogate(text[position]))
-                return text[position];
-            position += rune.Utf16SequenceLength;
-        }
-
-        return null;
-    }
-
     /// <summary>Formats a JSON number as Python's <c>str()</c> does.</summary>
     internal static string FromNumber(string json)
     {

@@ -9,13 +9,6 @@ internal sealed record RequestData(IReadOnlyDictionary<string, FieldValue> Field
     internal static readonly RequestData Empty = new(new Dictionary<string, FieldValue>());
 
     internal FieldValue this[string name] => Fields.GetValueOrDefault(name, FieldValue.Missing);
-
-    internal ApiException CreateException(IEnumerable<KeyValuePair<string, FieldFault[]>> faults) =>
-        new(
-            ApiError.FromFields(
-                faults.ToDictionary(field => field.Key, field => Array.ConvertAll(field.Value, fault => fault.ToMessage(this[field.Key])))
-            )
-        );
 }
 
 /// <summary>An unvalidated value of a field in a request.</summary>

@@ -1,29 +1,21 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Api.PythonPair.Input;
 
-/// <summary>A required, trimmed text of a bounded length.</summary>
+/// <summary>A required text. As in Django, it is trimmed, but keeps its kind of line breaks.</summary>
 internal static class TextField
 {
-    internal static string Read(FieldValue value, out FieldFault[] faults, int maxLength = Product.MaxTextLength)
+    internal static string Read(FieldValue value, TextRule rule, out string[] errors)
     {
-        var text = PythonText.Strip(value.Text);
-        faults = value.Kind switch
+        var text = UnicodeText.Trim(value.Text);
+        errors = value.Kind switch
         {
-            FieldKind.Missing => [FieldFault.Missing],
-            FieldKind.Null => [FieldFault.Null],
-            FieldKind.Other => [FieldFault.NotText],
-            _ when text.Length == 0 => [FieldFault.Blank],
-            _ => [.. Check(text, maxLength)],
+            FieldKind.Missing => [DjangoMessages.Missing],
+            FieldKind.Null => [DjangoMessages.Null],
+            FieldKind.Other => [DjangoMessages.NotText],
+            _ when text.Length == 0 => [DjangoMessages.Blank],
+            _ => [.. rule.Check(text).Select(fault => DjangoMessages.ForText(fault, rule, text))],
         };
         return text;
-    }
-
-    private static IEnumerable<FieldFault> Check(string text, int maxLength)
-    {
-        if (PythonText.Length(text) > maxLength)
-            yield return FieldFault.TooLong;
-        if (text.Contains('\0'))
-            yield return FieldFault.NullCharacter;
-        if (PythonText.LoneSurrogate(text) is not null)
-            yield return FieldFault.LoneSurrogate;
     }
 }

@@ -100,10 +100,10 @@ internal static class ProductEndpoints
         var visible = context.Request.Query["visible"].LastOrDefault();
         var isVisible = BooleanField.Parse(visible);
         if (visible is not null && isVisible is null)
-            errors["visible"] = [FieldFault.NotBoolean.ToMessage(FieldValue.Missing)];
+            errors["visible"] = [DjangoMessages.NotBoolean];
         var search = context.Request.Query["search"].LastOrDefault()?.Trim() ?? "";
         if (search.Length > SearchText.MaxLength)
-            errors["search"] = [$"Ensure this field has no more than {SearchText.MaxLength} characters."];
+            errors["search"] = [DjangoMessages.TooLong(SearchText.MaxLength)];
         if (errors.Count > 0)
             return ApiError.FromFields(errors);
 

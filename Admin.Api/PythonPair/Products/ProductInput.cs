@@ -14,23 +14,16 @@ internal sealed record ProductInput(string Title, string Image, ulong Likes)
     {
         var data = await RequestBody.ReadAsync(request, cancellationToken);
         if (data.Error is { } sentence)
-            throw new ApiException(ApiError.FromFields(new Dictionary<string, string[]> { ["non_field_errors"] = [sentence] }));
+            throw new ApiException(ApiError.FromField("non_field_errors", sentence));
 
-        var (input, faults) = Check(data, withLikes);
-        return input ?? throw data.CreateException(faults);
-    }
+        string[] likesErrors = [];
+        var title = TextField.Read(data["title"], ProductRules.Title, out var titleErrors);
+        var image = TextField.Read(data["image"], ProductRules.Image, out var imageErrors);
+        var likes = withLikes ? CountField.Read(data["likes"], data.IsForm, out likesErrors) : 0;
 
-    /// <summary>Returns the input, or the faults by field, in the order of the fields.</summary>
-    private static (ProductInput? Input, Dictionary<string, FieldFault[]> Faults) Check(RequestData data, bool withLikes)
-    {
-        FieldFault[] likesFaults = [];
-        var title = TextField.Read(data["title"], out var titleFaults);
-        var image = TextField.Read(data["image"], out var imageFaults);
-        var likes = withLikes ? CountField.Read(data["likes"], data.IsForm, out likesFaults) : 0;
-
-        var faults = new (string Field, FieldFault[] Faults)[] { ("title", titleFaults), ("image", imageFaults), ("likes", likesFaults) }
-            .Where(field => field.Faults.Length > 0)
-            .ToDictionary(field => field.Field, field => field.Faults);
-        return (faults.Count == 0 ? new ProductInput(title, image, likes) : null, faults);
+        var errors = new (string Field, string[] Errors)[] { ("title", titleErrors), ("image", imageErrors), ("likes", likesErrors) }
+            .Where(field => field.Errors.Length > 0)
+            .ToDictionary();
+        return errors.Count == 0 ? new ProductInput(title, image, likes) : throw new ApiException(ApiError.FromFields(errors));
     }
 }

@@ -44,7 +44,10 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         var body = message.ReadObject();
         var id = IncomingMessage.ReadId(body);
         var details = ReadDetails(body);
-        var content = new ProductContent(ReadText(body, "title"), ReadText(body, "image")) { Details = details ?? ProductDetails.None };
+        var content = new ProductContent(ReadText(body, "title", ProductRules.Title), ReadText(body, "image", ProductRules.Image))
+        {
+            Details = details ?? ProductDetails.None,
+        };
         return new ProductEvent(id, content, message.ReadVersion()) { HasDetails = details is not null };
     }
 
@@ -57,7 +60,7 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         try
         {
             var details = member.Deserialize<ProductDetails>(JsonSerializerOptions.Web)!;
-            Check(details);
+            Check(details, member);
             var isForeign = details == ProductDetails.None && !member.TryGetProperty("description", out _);
             return isForeign ? null : details;
         }
@@ -74,35 +77,49 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
     /// <summary>Whether the producer follows the contract, which an old one with its own <c>details</c> doesn't know.</summary>
     private static bool IsComplete(JsonElement details) => FirstDetails.All(name => details.TryGetProperty(name, out _));
 
-    private static string ReadText(JsonElement body, string name)
+    private static string ReadText(JsonElement body, string name, TextRule rule)
     {
         if (!body.TryGetProperty(name, out var value) || value.ValueKind != JsonValueKind.String)
             throw new InvalidMessageException($"'{name}' is missing or not a string.");
 
         var text = value.GetString()!;
-        return text.EnumerateRunes().Count() <= ProductContent.MaxTextLength
-            ? text
-            : throw new InvalidMessageException($"'{name}' has more than {ProductContent.MaxTextLength} characters.");
+        Check(name, text, rule);
+        return text;
     }
 
-    /// <exception cref="InvalidMessageException">A value can't be stored or shown.</exception>
-    private static void Check(ProductDetails details)
+    private static void Check(ProductDetails details, JsonElement member)
     {
-        CheckLength("description", details.Description, ProductDetails.MaxDescriptionLength);
-        CheckLength("link", details.Link, ProductDetails.MaxLinkLength);
-        CheckLength("sku", details.Sku, ProductDetails.MaxSkuLength);
-        CheckLength("category", details.Category, ProductDetails.MaxCategoryLength);
-        if (details.Link is { } link && !ProductDetails.IsLink(link))
-            throw new InvalidMessageException("'details.link' is not an http or https address.");
-        if (details.Price is { } price && !Prices.IsValid(price))
+        foreach (var rule in ProductRules.Details)
+        {
+            if (rule.Read(details) is not { } text)
+                continue;
+            if (text.Length == 0)
+                throw new InvalidMessageException($"'details.{rule.Name}' is empty. Send null for a missing value.");
+
+            Check($"details.{rule.Name}", text, rule);
+        }
+
+        if (details.Price is not { } price)
+            return;
+
+        var isRounded = member.TryGetProperty("price", out var written) && !Prices.HasAllDigits(price, written.ToString());
+        if (isRounded || !Prices.IsValid(price))
             throw new InvalidMessageException($"'details.price' is not 0 to {Prices.Max} with up to {Prices.Decimals} decimal places.");
     }
 
-    private static void CheckLength(string name, string? text, int maxLength)
+    private static void Check(string name, string text, TextRule rule)
     {
-        if (text is { Length: 0 })
-            throw new InvalidMessageException($"'details.{name}' is empty. Send null for a missing value.");
-        if (text?.EnumerateRunes().Count() > maxLength)
-            throw new InvalidMessageException($"'details.{name}' has more than {maxLength} characters.");
+        // The producer has stored the text already, so a null character is no reason to keep the product out of the shop.
+        if (rule.Check(text).Except([FieldFault.NullCharacter]).ToList() is not [var fault, ..])
+            return;
+
+        throw new InvalidMessageException(
+            fault switch
+            {
+                FieldFault.TooLong => $"'{name}' has more than {rule.MaxLength} characters.",
+                FieldFault.NotLink => $"'{name}' is not an http or https address.",
+                _ => $"'{name}' is not valid Unicode.",
+            }
+        );
     }
 }

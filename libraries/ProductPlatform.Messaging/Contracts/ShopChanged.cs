@@ -52,8 +52,7 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         && Fits(link.Address, ShopIdentity.MaxAddressLength)
         && FooterLink.IsAddress(link.Address);
 
-    private static bool Fits(string? text, int maxLength) =>
-        text is null || (text.Length > 0 && text.EnumerateRunes().Count() <= maxLength);
+    private static bool Fits(string? text, int maxLength) => text is null || (text.Length > 0 && UnicodeText.Length(text) <= maxLength);
 
     private static void Require(string member, bool isValid)
     {

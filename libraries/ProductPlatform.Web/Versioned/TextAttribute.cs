@@ -1,16 +1,35 @@
 using System.ComponentModel.DataAnnotations;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Web.Versioned;
 
-/// <summary>Validates a text. Like the database and JSON Schema, it counts Unicode code points. Its base class counts UTF-16 units.</summary>
+/// <summary>Validates a text with a <see cref="TextRule"/>. The base class only puts the length into the OpenAPI document.</summary>
 [AttributeUsage(AttributeTargets.Property | AttributeTargets.Parameter)]
-public sealed class TextAttribute(int length) : MaxLengthAttribute(length)
+public sealed class TextAttribute : MaxLengthAttribute
 {
+    private readonly TextRule _rule;
+
+    public TextAttribute(int length)
+        : this(new TextRule(length)) { }
+
+    /// <param name="productRule">The name of a member of <see cref="ProductRules"/>.</param>
+    public TextAttribute(string productRule)
+        : this(ProductRules.Find(productRule)) { }
+
+    private TextAttribute(TextRule rule)
+        : base(rule.MaxLength) => _rule = rule;
+
     protected override ValidationResult? IsValid(object? value, ValidationContext validationContext) =>
-        value switch
+        value is string text && _rule.Check(text).Select(Describe).ToList() is [_, ..] errors
+            ? new ValidationResult(string.Join(' ', errors))
+            : ValidationResult.Success;
+
+    private string Describe(FieldFault fault) =>
+        fault switch
         {
-            string text when text.EnumerateRunes().Count() > Length => new($"Use at most {Length} characters."),
-            string text when text.Contains('\0') => new("Remove the null characters."),
-            _ => ValidationResult.Success,
+            FieldFault.TooLong => $"Use at most {Length} characters.",
+            FieldFault.NullCharacter => "Remove the null characters.",
+            FieldFault.NotLink => "Use an address that starts with https:// or http://.",
+            _ => "Use only valid Unicode.",
         };
 }

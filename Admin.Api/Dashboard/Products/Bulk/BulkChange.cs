@@ -1,5 +1,4 @@
 using Admin.Api.Fields;
-using Admin.Api.PythonPair.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
@@ -39,7 +38,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
     {
         if (RemovesCategory && Category.Length > 0)
             state.AddModelError("category", T("Enter a category or remove the categories, not both."));
-        if (PythonText.Length(Category) is > ProductDetails.MaxCategoryLength and var categoryLength)
+        if (UnicodeText.Length(Category) is > ProductDetails.MaxCategoryLength and var categoryLength)
             state.AddModelError("category", FieldErrors.TooLong(T("Category for all"), categoryLength, ProductDetails.MaxCategoryLength));
 
         var fields = new (string Name, string Label, string Text)[]
@@ -52,7 +51,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         };
         foreach (var (name, label, text) in fields)
         {
-            if (PythonText.Length(text) is > Product.MaxTextLength and var length)
+            if (UnicodeText.Length(text) is > Product.MaxTextLength and var length)
                 state.AddModelError(name, FieldErrors.TooLong(label, length, Product.MaxTextLength));
         }
     }

@@ -1,5 +1,4 @@
 using Admin.Api.Fields;
-using Admin.Api.PythonPair.Input;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
@@ -91,10 +90,9 @@ internal sealed class ProductForm
     /// <summary>Returns the initial likes of a new product, and adds their errors to <paramref name="state"/>.</summary>
     internal ulong CheckLikes(ModelStateDictionary state)
     {
-        var text = Likes ?? "";
-        var likes = CountField.Read(new FieldValue(FieldKind.Text, text), isForm: true, out var faults);
-        foreach (var fault in faults)
-            state.AddModelError(ProductField.Likes.Name, FieldErrors.From(fault, ProductField.Likes.Label, text));
+        var likes = LikesField.Parse(Likes, out var fault);
+        if (fault is not null)
+            state.AddModelError(ProductField.Likes.Name, FieldErrors.ForLikes(fault.Value, ProductField.Likes.Label));
         return likes;
     }
 }

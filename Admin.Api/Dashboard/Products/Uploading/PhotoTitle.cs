@@ -1,4 +1,4 @@
-using Admin.Api.PythonPair.Input;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Uploading;
 
@@ -13,7 +13,7 @@ internal static class PhotoTitle
             name = name[..end];
         var words = string.Concat(name.Select(character => char.IsControl(character) || character is '-' or '_' ? ' ' : character))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var title = PythonText.Strip(string.Join(' ', words));
+        var title = UnicodeText.Trim(string.Join(' ', words));
         if (title.Length == 0)
             return T("Photo");
 

@@ -7,12 +7,6 @@ using ProductPlatform.Catalogue;
 namespace Admin.Api.V2;
 
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class LinkAttribute() : ValidationAttribute("Use an address that starts with https:// or http://.")
-{
-    public override bool IsValid(object? value) => value is not string text || ProductDetails.IsLink(text);
-}
-
-[AttributeUsage(AttributeTargets.Property)]
 internal sealed class PriceAttribute() : ValidationAttribute(Rule)
 {
     private static readonly string Rule = string.Create(
@@ -20,14 +14,7 @@ internal sealed class PriceAttribute() : ValidationAttribute(Rule)
         $"Use a number such as 19.90, from 0 to {Prices.Max}, with up to {Prices.Decimals} decimal places."
     );
 
-    public override bool IsValid(object? value) => value is not string text || Parse(text) is not null;
-
-    /// <summary>Returns null if the text isn't a valid price.</summary>
-    internal static decimal? Parse(string? text) =>
-        decimal.TryParse(text, NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent, CultureInfo.InvariantCulture, out var price)
-        && Prices.IsValid(price)
-            ? price
-            : null;
+    public override bool IsValid(object? value) => value is not string text || (Prices.Parse(text) is { } price && Prices.IsValid(price));
 }
 
 /// <summary>Reads a JSON string or number as text. Validation then reports a wrong number together with the errors of other fields.</summary>

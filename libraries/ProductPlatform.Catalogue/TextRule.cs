@@ -1,0 +1,45 @@
+namespace ProductPlatform.Catalogue;
+
+/// <summary>What a text must satisfy to be stored.</summary>
+public class TextRule(int maxLength)
+{
+    /// <summary>In Unicode code points.</summary>
+    public int MaxLength => maxLength;
+
+    /// <summary>Whether the text must be an address that a page can link.</summary>
+    public bool IsLink { get; init; }
+
+    /// <summary>Returns a text as it is stored: without surrounding space, with line breaks as <c>\n</c>, and null if it is blank.</summary>
+    public static string? Clean(string? input) =>
+        UnicodeText.Trim(input ?? "") is { Length: > 0 } text
+            ? text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')
+            : null;
+
+    public IEnumerable<FieldFault> Check(string text)
+    {
+        if (UnicodeText.Length(text) > maxLength)
+            yield return FieldFault.TooLong;
+        if (text.Contains('\0'))
+            yield return FieldFault.NullCharacter;
+        if (UnicodeText.FindLoneSurrogate(text) is not null)
+            yield return FieldFault.LoneSurrogate;
+        if (IsLink && !ProductDetails.IsLink(text))
+            yield return FieldFault.NotLink;
+    }
+}
+
+/// <summary>The rule of an optional text, and its place in <see cref="ProductDetails"/>.</summary>
+/// <param name="name">The name in JSON, forms and exports.</param>
+public sealed class DetailRule(
+    string name,
+    int maxLength,
+    Func<ProductDetails, string?> read,
+    Func<ProductDetails, string?, ProductDetails> write
+) : TextRule(maxLength)
+{
+    public string Name => name;
+
+    public string? Read(ProductDetails details) => read(details);
+
+    public ProductContent Write(ProductContent content, string? text) => content with { Details = write(content.Details, text) };
+}
