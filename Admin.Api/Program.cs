@@ -20,7 +20,7 @@ builder.AddAdminPublishing();
 builder.AddHttpDefaults();
 builder.AddProducts();
 builder.AddApiV2();
-builder.AddWriteAccess();
+builder.AddApiAccess();
 builder.AddDashboardAccess();
 builder.AddRateLimits();
 builder.AddApiDescription();

@@ -1,41 +1,56 @@
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.OpenApi;
+using Microsoft.Net.Http.Headers;
 using Microsoft.OpenApi;
 
 namespace Admin.Api.Access;
 
-/// <summary>Authorizes reads and writes by the scopes of a token, before the request is bound and validated.</summary>
+/// <summary>
+/// Checks the token of an API request before the request is bound and validated. Cookies don't count, so other sites can't write through
+/// the browser of a signed-in user. <see cref="TokenHandler"/> answers a refused request.
+/// </summary>
 internal static class TokenPolicy
 {
-    internal static RouteGroupBuilder RequireToken(this RouteGroupBuilder routes) =>
-        routes
+    /// <param name="isOptional">Whether a request without a token is allowed. A token that is sent must always be valid, because the
+    /// history records its name, and because its client would otherwise take hidden products for deleted ones.</param>
+    /// <param name="variesByToken">Whether the response depends on the token, which caches must know.</param>
+    internal static TBuilder RequireToken<TBuilder>(this TBuilder routes, Predicate<ApiOptions> isOptional, bool variesByToken = false)
+        where TBuilder : IEndpointConventionBuilder
+    {
+        return routes
             .RequireAuthorization(policy => policy.AddAuthenticationSchemes(TokenHandler.Bearer).RequireAssertion(IsAllowedAsync))
-            .ProducesProblem(StatusCodes.Status401Unauthorized)
-            .ProducesProblem(StatusCodes.Status403Forbidden)
-            .AddOpenApiOperationTransformer(DescribeAsync);
+            .AddOpenApiOperationTransformer(
+                (operation, context, _) =>
+                {
+                    operation.Security = Describe(context.Document, isOptional(ApiOptions.From(context.ApplicationServices)));
+                    return Task.CompletedTask;
+                }
+            );
+
+        async Task<bool> IsAllowedAsync(AuthorizationHandlerContext context)
+        {
+            var http = (HttpContext)context.Resource!;
+            if (variesByToken)
+                http.Response.AddVary(HeaderNames.Authorization);
+
+            var token = await http.AuthenticateAsync(TokenHandler.Bearer);
+            return token.None ? isOptional(ApiOptions.From(http.RequestServices)) : HasScope(context.User, GetRequiredScope(http.Request));
+        }
+    }
 
     internal static string GetRequiredScope(HttpRequest request) =>
         HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method) ? Scopes.ReadProducts : Scopes.WriteProducts;
 
-    private static async Task<bool> IsAllowedAsync(AuthorizationHandlerContext context)
+    /// <summary>Writing includes reading, because the response to a write contains the product.</summary>
+    internal static bool HasScope(ClaimsPrincipal client, string scope) =>
+        client.HasClaim(Scopes.ClaimType, scope) || client.HasClaim(Scopes.ClaimType, Scopes.WriteProducts);
+
+    /// <summary>Returns the name of the client for the product history.</summary>
+    internal static string GetActor(HttpContext context) => context.User.Identity?.Name ?? "api";
+
+    private static List<OpenApiSecurityRequirement> Describe(OpenApiDocument? document, bool isOptional)
     {
-        var http = (HttpContext)context.Resource!;
-        if ((await http.AuthenticateAsync(TokenHandler.Bearer)).None)
-            return IsTokenOptional(http.RequestServices);
-
-        // Writing includes reading, because the response to a write contains the product.
-        return context.User.HasClaim(Scopes.ClaimType, GetRequiredScope(http.Request))
-            || context.User.HasClaim(Scopes.ClaimType, Scopes.WriteProducts);
-    }
-
-    /// <summary>Any of these routes can reveal a hidden product.</summary>
-    private static bool IsTokenOptional(IServiceProvider services) =>
-        services.GetRequiredService<IOptions<ApiOptions>>().Value is { AnonymousWrites: true, HiddenProductsNeedToken: not true };
-
-    private static Task DescribeAsync(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken _)
-    {
-        OpenApiSecurityRequirement token = new() { [new OpenApiSecuritySchemeReference(TokenHandler.Bearer, context.Document)] = [] };
-        operation.Security = IsTokenOptional(context.ApplicationServices) ? [new OpenApiSecurityRequirement(), token] : [token];
-        return Task.CompletedTask;
+        OpenApiSecurityRequirement token = new() { [new OpenApiSecuritySchemeReference(TokenHandler.Bearer, document)] = [] };
+        // An empty requirement makes the token optional.
+        return isOptional ? [new OpenApiSecurityRequirement(), token] : [token];
     }
 }

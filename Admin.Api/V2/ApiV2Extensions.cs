@@ -19,11 +19,14 @@ internal static class ApiV2Extensions
 
     internal static void MapApiV2(this IEndpointRouteBuilder app)
     {
-        var api = app.MapGroup(Negotiation.VersionedRoot)
+        var routes = app.MapGroup(Negotiation.VersionedRoot)
             .WithTags("Products v2")
-            .RequireToken()
+            // Any of these routes can reveal a hidden product.
+            .RequireToken(isOptional: api => api is { AnonymousWrites: true, HiddenProductsNeedToken: not true })
+            .ProducesProblem(StatusCodes.Status401Unauthorized)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        ProductEndpoints.Map(api);
-        ChangeEndpoints.Map(api);
+        ProductEndpoints.Map(routes);
+        ChangeEndpoints.Map(routes);
     }
 }

@@ -112,7 +112,7 @@ internal static class ProductEndpoints
 
     private static async Task<Created<ProductResponse>> CreateAsync(ProductRequest body, HttpContext context, ProductStore store)
     {
-        var actor = WriteAccess.GetActor(context);
+        var actor = TokenPolicy.GetActor(context);
         var product = await store.CreateAsync(
             body.ApplyTo(ProductStore.Blank),
             initialLikes: 0,
@@ -130,7 +130,7 @@ internal static class ProductEndpoints
         ProductStore store
     )
     {
-        var update = new ProductUpdate(body.ApplyTo, body.IsHidden, WriteAccess.GetActor(context));
+        var update = new ProductUpdate(body.ApplyTo, body.IsHidden, TokenPolicy.GetActor(context));
         var change = await store.PatchAsync(id, update, ReadCondition(context.Request), context.RequestAborted);
         return change.Outcome == ProductChangeOutcome.Done ? Ok(context, change.Product!) : Refuse(change.Outcome);
     }
@@ -147,7 +147,7 @@ internal static class ProductEndpoints
         if (body.Sku is not null && Skus.GetKey(body.Sku) != Skus.GetKey(wanted))
             return RequestProblems.FromField(nameof(sku), "The SKU differs from the one in the path. To change a SKU, use PATCH.");
 
-        var update = new ProductUpdate(Replace, body.IsHidden, WriteAccess.GetActor(context));
+        var update = new ProductUpdate(Replace, body.IsHidden, TokenPolicy.GetActor(context));
         var change = await store.PutAsync(wanted, update, ReadCondition(context.Request), context.RequestAborted);
         return change.Outcome switch
         {
@@ -174,7 +174,7 @@ internal static class ProductEndpoints
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(int id, HttpContext context, ProductStore store)
     {
-        var change = await store.DeleteIfAsync(id, ReadCondition(context.Request), WriteAccess.GetActor(context), context.RequestAborted);
+        var change = await store.DeleteIfAsync(id, ReadCondition(context.Request), TokenPolicy.GetActor(context), context.RequestAborted);
         return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome);
     }
 

@@ -148,7 +148,7 @@ internal static class ProductEndpoints
     {
         var input = await ProductInput.ReadAsync(context.Request, withLikes: true, cancellationToken);
         var product = await creator.CreateAsync(
-            new ProductCreation(input.ApplyTo(ProductContent.Empty), input.Likes, WriteAccess.GetActor(context)),
+            new ProductCreation(input.ApplyTo(ProductContent.Empty), input.Likes, TokenPolicy.GetActor(context)),
             cancellationToken
         );
         ProductTag.Set(context.Response, product);
@@ -161,7 +161,7 @@ internal static class ProductEndpoints
         // As in the Python service, check first whether the product exists, then the client's condition, then the body.
         var (key, version) = await FindForChangeAsync(id, context, db);
         var input = await ProductInput.ReadAsync(context.Request, withLikes: false, context.RequestAborted);
-        var actor = WriteAccess.GetActor(context);
+        var actor = TokenPolicy.GetActor(context);
         var product = GetChanged(await store.UpdateAsync(key, input.ApplyTo, version, actor, context.RequestAborted));
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<ProductBody>(ProductBody.From(product), StatusCodes.Status202Accepted);
@@ -170,7 +170,7 @@ internal static class ProductEndpoints
     private static async Task<IResult> DeleteAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
     {
         var (key, version) = await FindForChangeAsync(id, context, db);
-        GetChanged(await store.DeleteAsync(key, version, WriteAccess.GetActor(context), context.RequestAborted));
+        GetChanged(await store.DeleteAsync(key, version, TokenPolicy.GetActor(context), context.RequestAborted));
         return TypedResults.NoContent();
     }
 

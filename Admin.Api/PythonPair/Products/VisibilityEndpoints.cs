@@ -44,7 +44,7 @@ internal static class VisibilityEndpoints
         var (key, version) = await ProductEndpoints.FindForChangeAsync(id, context, db);
         var data = await RequestBody.ReadAsync(context.Request, context.RequestAborted);
         var isVisible = BooleanField.Read(data["visible"], out var errors) ?? throw new ApiException(ApiError.FromField("visible", errors));
-        var change = await store.SetVisibilityAsync(key, !isVisible, version, WriteAccess.GetActor(context), context.RequestAborted);
+        var change = await store.SetVisibilityAsync(key, !isVisible, version, TokenPolicy.GetActor(context), context.RequestAborted);
         var product = ProductEndpoints.GetChanged(change);
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<VisibilityBody>(VisibilityBody.From(product));
