@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 
 namespace Admin.Api.Http;
@@ -9,7 +8,7 @@ namespace Admin.Api.Http;
 internal sealed record ApiError(int Status, string Detail, string Key = "detail", IDictionary<string, string[]>? Fields = null) : IResult
 {
     internal static ApiError FromFields(IDictionary<string, string[]> fields) =>
-        new(StatusCodes.Status400BadRequest, "The request is not valid.", Fields: fields);
+        new(StatusCodes.Status400BadRequest, ProblemResponse.InvalidRequest, Fields: fields);
 
     internal static ApiError FromField(string name, params string[] errors) =>
         FromFields(new Dictionary<string, string[]> { [name] = errors });
@@ -18,19 +17,11 @@ internal sealed record ApiError(int Status, string Detail, string Key = "detail"
     {
         httpContext.Response.AddVary(HeaderNames.Accept);
         if (Negotiation.IsVersioned(httpContext.Request) || Negotiation.AcceptsProblem(httpContext.Request))
-            return CompactJson.WriteAsync<object>(httpContext, Status, ToProblem(), CompactJson.ProblemMediaType);
+            return new ProblemResponse(Status, Detail, Fields).ExecuteAsync(httpContext);
 
         return Fields is null
             ? CompactJson.WriteAsync(httpContext, Status, new Dictionary<string, string> { [Key] = Detail })
             : CompactJson.WriteAsync(httpContext, Status, Fields);
-    }
-
-    private ProblemDetails ToProblem()
-    {
-        var problem = Fields is null ? new ProblemDetails() : new HttpValidationProblemDetails(Fields);
-        (problem.Type, problem.Title) = ("about:blank", ReasonPhrases.GetReasonPhrase(Status));
-        (problem.Status, problem.Detail) = (Status, Detail);
-        return problem;
     }
 }
 

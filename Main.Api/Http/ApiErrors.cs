@@ -1,29 +1,16 @@
-using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.WebUtilities;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Api.Http;
 
-/// <summary>An RFC 9457 problem details response. It repeats the detail in <c>message</c>, which older clients read.</summary>
-internal sealed record ApiError(
-    string Type,
-    string Title,
-    int Status,
-    string Detail,
-    string Message,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IDictionary<string, string[]>? Errors = null
-) : IResult
-{
-    internal static ApiError Create(int status, string detail, IDictionary<string, string[]>? errors = null) =>
-        new("about:blank", ReasonPhrases.GetReasonPhrase(status), status, detail, detail, errors);
-
-    public Task ExecuteAsync(HttpContext httpContext) => CompactJson.WriteAsync(httpContext, Status, this, CompactJson.ProblemMediaType);
-}
-
 /// <summary>Writes a body for error responses without one, such as unknown paths, unsupported methods and exceptions.</summary>
 internal static class ApiErrors
 {
+    /// <summary>Creates a problem that repeats its detail in <c>message</c>, which older clients read.</summary>
+    internal static ProblemResponse Create(int status, string detail, IDictionary<string, string[]>? errors = null) =>
+        new(status, detail, errors) { Message = detail };
+
     internal static void UseApiErrors(this WebApplication app)
     {
         // Do not return the exception message, because it can contain addresses and secrets. It is logged.
@@ -46,6 +33,6 @@ internal static class ApiErrors
             StatusCodes.Status503ServiceUnavailable => "The service is unavailable at the moment. Try again in a few seconds.",
             var other => ReasonPhrases.GetReasonPhrase(other),
         };
-        return ApiError.Create(context.Response.StatusCode, detail).ExecuteAsync(context);
+        return Create(context.Response.StatusCode, detail).ExecuteAsync(context);
     }
 }

@@ -6,7 +6,10 @@ namespace Main.Api.PythonPair.Likes;
 
 internal static class LikeEndpoints
 {
-    private static readonly ApiError AlreadyLiked = ApiError.Create(StatusCodes.Status400BadRequest, "You already liked this product.");
+    private static readonly ProblemResponse AlreadyLiked = ApiErrors.Create(
+        StatusCodes.Status400BadRequest,
+        "You already liked this product."
+    );
 
     // The body is not read, so its size is not limited.
     internal static void MapLikes(this IEndpointRouteBuilder app) =>
@@ -43,11 +46,11 @@ internal static class LikeEndpoints
         {
             LikeOutcome.Liked => new CompactJsonResult<LikeBody>(new LikeBody("success")),
             LikeOutcome.AlreadyLiked => AlreadyLiked,
-            LikeOutcome.NoUserAvailable => ApiError.Create(
+            LikeOutcome.NoUserAvailable => ApiErrors.Create(
                 StatusCodes.Status503ServiceUnavailable,
                 "No user is available. Try again later."
             ),
-            _ => ApiError.Create(StatusCodes.Status404NotFound, "Product not found"),
+            _ => ApiErrors.Create(StatusCodes.Status404NotFound, "Product not found"),
         };
     }
 

@@ -35,7 +35,7 @@ internal static class ProductEndpoints
         var page = PageQuery.Read(context.Request.Query, out var errors);
         if (errors.Count > 0)
         {
-            await ApiError.Create(StatusCodes.Status400BadRequest, "The query is not valid.", errors).ExecuteAsync(context);
+            await ApiErrors.Create(StatusCodes.Status400BadRequest, "The query is not valid.", errors).ExecuteAsync(context);
             return;
         }
 

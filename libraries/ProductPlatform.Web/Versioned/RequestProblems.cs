@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 
 namespace ProductPlatform.Web.Versioned;
@@ -13,7 +12,7 @@ public static partial class RequestProblems
     {
         // Otherwise, a request that can't be bound gets status 400 without the reason.
         services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
-        services.AddSingleton<IProblemDetailsService, ProblemWriter>();
+        services.AddSingleton<IProblemDetailsService, FrameworkProblems>();
     }
 
     public static void UseRequestProblems(this WebApplication app, PathString root) =>
@@ -67,8 +66,8 @@ public static partial class RequestProblems
     [GeneratedRegex("""parameter "(?:[^"]* )?(?<name>\w+)" """, RegexOptions.None, 5000)]
     private static partial Regex Parameter { get; }
 
-    /// <summary>Names invalid fields as the JSON does. The framework's validation uses the names of the C# properties.</summary>
-    private sealed class ProblemWriter : IProblemDetailsService
+    /// <summary>Passes the problems of the framework to <see cref="ProblemResponse"/>.</summary>
+    private sealed class FrameworkProblems : IProblemDetailsService
     {
         /// <summary>By default, this reports failure unless the response has started. The caller would then repeat a buffered body.</summary>
         public async ValueTask<bool> TryWriteAsync(ProblemDetailsContext context)
@@ -80,19 +79,15 @@ public static partial class RequestProblems
         public async ValueTask WriteAsync(ProblemDetailsContext context)
         {
             var problem = context.ProblemDetails;
-            problem.Type = "about:blank";
-            problem.Status ??= context.HttpContext.Response.StatusCode;
-            problem.Title = ReasonPhrases.GetReasonPhrase(problem.Status.Value);
-            if (problem is HttpValidationProblemDetails invalid)
-            {
-                invalid.Detail = "The request is not valid.";
-                invalid.Errors = invalid.Errors.ToDictionary(
-                    error => JsonNamingPolicy.CamelCase.ConvertName(error.Key),
-                    error => error.Value
-                );
-            }
-
-            await CompactJson.WriteAsync<object>(context.HttpContext, problem.Status.Value, problem, CompactJson.ProblemMediaType);
+            var status = problem.Status ?? context.HttpContext.Response.StatusCode;
+            var response = problem is HttpValidationProblemDetails invalid
+                ? new ProblemResponse(status, ProblemResponse.InvalidRequest, ToJsonNames(invalid.Errors))
+                : new ProblemResponse(status, problem.Detail);
+            await response.ExecuteAsync(context.HttpContext);
         }
+
+        /// <summary>The framework's validation uses the names of the C# properties.</summary>
+        private static Dictionary<string, string[]> ToJsonNames(IDictionary<string, string[]> errors) =>
+            errors.ToDictionary(error => JsonNamingPolicy.CamelCase.ConvertName(error.Key), error => error.Value);
     }
 }
