@@ -5,7 +5,9 @@ namespace Admin.Api.Http;
 /// <summary>The entity tag of a product, <c>"version-likes"</c>. Updates compare only the version.</summary>
 internal static class ProductTag
 {
-    internal static void Set(HttpResponse response, Product product) => response.Headers.ETag = $"\"{product.Version}-{product.Likes}\"";
+    internal static string Create(Product product) => $"\"{product.Version}-{product.Likes}\"";
+
+    internal static void Set(HttpResponse response, Product product) => response.Headers.ETag = Create(product);
 
     /// <summary>Whether the request has an <c>If-Match</c> header that requires certain versions.</summary>
     internal static bool HasCondition(HttpRequest request) =>

@@ -51,6 +51,21 @@ public sealed class ProductRequest : ProductFields
         get;
         init => field = SupplyTitle(value);
     } = "";
+
+    /// <summary>Returns the content after a PUT. As in an import, a product keeps its picture if none is supplied.</summary>
+    /// <param name="sku">The SKU of the path, which only a new product takes over.</param>
+    internal ProductContent Replace(ProductContent current, string sku)
+    {
+        // Don't add fields to this list. Clients that don't know them would erase them.
+        var cleared = current.Details with
+        {
+            Description = null,
+            Price = null,
+            Link = null,
+            Category = null,
+        };
+        return ProductRules.Sku.Write(ApplyTo(current with { Details = cleared }), Sku ?? current.Details.Sku ?? sku);
+    }
 }
 
 /// <summary>A JSON Merge Patch: an absent field keeps its value, and null clears it.</summary>

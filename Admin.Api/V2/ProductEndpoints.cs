@@ -8,6 +8,8 @@ namespace Admin.Api.V2;
 
 internal static class ProductEndpoints
 {
+    private const string BySku = "/by-sku/{**sku}";
+
     internal static void Map(RouteGroupBuilder api)
     {
         var products = api.MapGroup("/products").AddEndpointFilter(ReportSkuInUseAsync);
@@ -18,12 +20,6 @@ internal static class ProductEndpoints
             .WithDescription("Ordered by ID. Without `visible`, the list includes hidden products.")
             .ProducesValidationProblem();
         products
-            .MapGetAndHead("/{id:int}", GetAsync)
-            .WithName("getProductV2")
-            .WithSummary("Get a product")
-            .ProducesProblem(404)
-            .DescribeEntityTag();
-        products
             .MapPost("/", CreateAsync)
             .LimitWrites()
             .WithName("createProductV2")
@@ -32,18 +28,34 @@ internal static class ProductEndpoints
             .ProducesProblem(409)
             .DescribeLocation();
         products
-            .MapPatch("/{id:int}", PatchAsync)
-            .LimitWrites()
-            .WithName("changeProductV2")
-            .WithSummary("Change some fields of a product")
-            .Accepts<ProductPatchRequest>("application/merge-patch+json", CompactJson.MediaType)
-            .ProducesValidationProblem()
-            .ProducesProblem(404)
-            .ProducesProblem(409)
-            .ProducesProblem(412)
-            .DescribeIfMatch();
+            .MapGetAndHead("/{id:int}", (int id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db))
+            .DescribeGet("getProductV2", "Get a product");
         products
-            .MapPut("/by-sku/{**sku}", PutAsync)
+            .MapPatch(
+                "/{id:int}",
+                (int id, ProductPatchRequest body, HttpContext context, ProductStore store) => PatchAsync(id, body, context, store)
+            )
+            .LimitWrites()
+            .DescribePatch("changeProductV2", "Change some fields of a product");
+        products
+            .MapDelete("/{id:int}", (int id, HttpContext context, ProductStore store) => DeleteAsync(id, context, store))
+            .LimitWrites()
+            .DescribeDelete("deleteProductV2", "Delete a product");
+        products
+            .MapGetAndHead(BySku, (string sku, HttpContext context, AdminDbContext db) => GetAsync(ToKey(sku), context, db))
+            .DecodeRouteValue("sku")
+            .DescribeGet("getProductBySku", "Get a product by its SKU");
+        products
+            .MapPatch(
+                BySku,
+                (string sku, ProductPatchRequest body, HttpContext context, ProductStore store) =>
+                    PatchAsync(ToKey(sku), body, context, store)
+            )
+            .DecodeRouteValue("sku")
+            .LimitWrites()
+            .DescribePatch("changeProductBySku", "Change some fields of a product by its SKU");
+        products
+            .MapPut(BySku, PutAsync)
             .DecodeRouteValue("sku")
             .LimitWrites()
             .WithName("putProductBySku")
@@ -51,15 +63,13 @@ internal static class ProductEndpoints
             .WithDescription("Safe to repeat: equal content makes no change. Absent fields are cleared, except `image` and `visible`.")
             .ProducesProblem(412)
             .DescribeIfMatch()
+            .DescribeRequestHeader("If-None-Match", "Send * to only create the product. The status is 412 if the SKU exists.")
             .DescribeLocation();
         products
-            .MapDelete("/{id:int}", DeleteAsync)
+            .MapDelete(BySku, (string sku, HttpContext context, ProductStore store) => DeleteAsync(ToKey(sku), context, store))
+            .DecodeRouteValue("sku")
             .LimitWrites()
-            .WithName("deleteProductV2")
-            .WithSummary("Delete a product")
-            .ProducesProblem(404)
-            .ProducesProblem(412)
-            .DescribeIfMatch();
+            .DescribeDelete("deleteProductBySku", "Delete a product by its SKU");
     }
 
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
@@ -95,14 +105,14 @@ internal static class ProductEndpoints
     }
 
     private static async Task<Results<Ok<ProductResponse>, StatusCodeHttpResult, ProblemHttpResult>> GetAsync(
-        int id,
+        ProductKey key,
         HttpContext context,
         AdminDbContext db
     )
     {
-        var product = await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == id, context.RequestAborted);
+        var product = await key.Find(db.Products.AsNoTracking()).SingleOrDefaultAsync(context.RequestAborted);
         if (product is null)
-            return Refuse(ProductChangeOutcome.NotFound);
+            return Refuse(ProductChangeOutcome.NotFound, context);
 
         var response = Ok(context, product);
         return EntityTags.IsKnown(context.Request, context.Response.Headers.ETag!)
@@ -110,36 +120,26 @@ internal static class ProductEndpoints
             : response;
     }
 
-    private static async Task<Created<ProductResponse>> CreateAsync(ProductRequest body, HttpContext context, ProductStore store)
-    {
-        var actor = TokenPolicy.GetActor(context);
-        var product = await store.CreateAsync(
-            body.ApplyTo(ProductStore.Blank),
-            initialLikes: 0,
-            actor,
-            context.RequestAborted,
-            isHidden: !body.Visible
-        );
-        return Created(context, product);
-    }
+    private static Task<Created<ProductResponse>> CreateAsync(ProductRequest body, HttpContext context, ProductCreator creator) =>
+        SaveNewAsync(body.ApplyTo, body.Visible, context, creator);
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> PatchAsync(
-        int id,
+        ProductKey key,
         ProductPatchRequest body,
         HttpContext context,
         ProductStore store
     )
     {
-        var update = new ProductUpdate(body.ApplyTo, body.IsHidden, TokenPolicy.GetActor(context));
-        var change = await store.PatchAsync(id, update, ReadCondition(context.Request), context.RequestAborted);
-        return change.Outcome == ProductChangeOutcome.Done ? Ok(context, change.Product!) : Refuse(change.Outcome);
+        var change = await UpdateAsync(key, body.ApplyTo, body.IsHidden, context, store);
+        return change.Outcome == ProductChangeOutcome.Done ? Ok(context, change.Product!) : Refuse(change.Outcome, context);
     }
 
     private static async Task<Results<Ok<ProductResponse>, Created<ProductResponse>, ValidationProblem, ProblemHttpResult>> PutAsync(
         [Text(nameof(ProductRules.Sku))] string sku,
         ProductRequest body,
         HttpContext context,
-        ProductStore store
+        ProductStore store,
+        ProductCreator creator
     )
     {
         if (TextRule.Clean(sku) is not { } wanted)
@@ -147,39 +147,63 @@ internal static class ProductEndpoints
         if (body.Sku is not null && Skus.GetKey(body.Sku) != Skus.GetKey(wanted))
             return RequestProblems.FromField(nameof(sku), "The SKU differs from the one in the path. To change a SKU, use PATCH.");
 
-        var update = new ProductUpdate(Replace, body.IsHidden, TokenPolicy.GetActor(context));
-        var change = await store.PutAsync(wanted, update, ReadCondition(context.Request), context.RequestAborted);
-        return change.Outcome switch
+        ProductPatch replace = current => body.Replace(current, wanted);
+        while (true)
         {
-            ProductChangeOutcome.Created => Created(context, change.Product!),
-            ProductChangeOutcome.Done => Ok(context, change.Product!),
-            _ => Refuse(change.Outcome),
-        };
+            var change = await UpdateAsync(ProductKey.FromSku(wanted), replace, body.IsHidden, context, store);
+            if (change.Outcome == ProductChangeOutcome.Done)
+                return Ok(context, change.Product!);
+            if (change.Outcome == ProductChangeOutcome.Stale || Preconditions.NeedProduct(context.Request))
+                return Preconditions.Refuse(context.Request);
 
-        // As in an import, a product keeps its picture if none is supplied.
-        ProductContent Replace(ProductContent current)
-        {
-            // Don't add fields to this list. Clients that don't know them would erase them.
-            var cleared = current.Details with
+            try
             {
-                Description = null,
-                Price = null,
-                Link = null,
-                Category = null,
-            };
-            var content = body.ApplyTo(current with { Details = cleared });
-            return content with { Details = content.Details with { Sku = body.Sku ?? current.Details.Sku ?? wanted } };
+                return await SaveNewAsync(replace, body.Visible, context, creator);
+            }
+            catch (SkuInUseException)
+            {
+                // Another request has created the product in the meantime, so the next round replaces it.
+            }
         }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(int id, HttpContext context, ProductStore store)
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(ProductKey key, HttpContext context, ProductStore store)
     {
-        var change = await store.DeleteIfAsync(id, ReadCondition(context.Request), TokenPolicy.GetActor(context), context.RequestAborted);
-        return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome);
+        var change = await store.DeleteAsync(
+            key,
+            Preconditions.From(context.Request),
+            TokenPolicy.GetActor(context),
+            context.RequestAborted
+        );
+        return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome, context);
     }
 
-    private static Predicate<Product>? ReadCondition(HttpRequest request) =>
-        request.Headers.IfMatch.Count == 0 ? null : product => !ProductTag.HasCondition(request) || ProductTag.Matches(request, product);
+    private static async Task<Created<ProductResponse>> SaveNewAsync(
+        ProductPatch fields,
+        bool isVisible,
+        HttpContext context,
+        ProductCreator creator
+    )
+    {
+        var creation = new ProductCreation(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), !isVisible);
+        var product = await creator.CreateAsync(creation, context.RequestAborted);
+        ProductTag.Set(context.Response, product);
+        return TypedResults.Created($"{context.Request.PathBase}/api/v2/products/{product.Id}", ProductResponse.From(product));
+    }
+
+    private static Task<ProductChange> UpdateAsync(
+        ProductKey key,
+        ProductPatch patch,
+        bool? isHidden,
+        HttpContext context,
+        ProductStore store
+    )
+    {
+        var update = new ProductUpdate(patch, TokenPolicy.GetActor(context)) { IsHidden = isHidden, SkipsUnchanged = true };
+        return store.UpdateAsync(key, update, Preconditions.From(context.Request), context.RequestAborted);
+    }
+
+    private static ProductKey ToKey(string sku) => ProductKey.FromSku(TextRule.Clean(sku) ?? "");
 
     private static Ok<ProductResponse> Ok(HttpContext context, Product product)
     {
@@ -187,15 +211,9 @@ internal static class ProductEndpoints
         return TypedResults.Ok(ProductResponse.From(product));
     }
 
-    private static Created<ProductResponse> Created(HttpContext context, Product product)
-    {
-        ProductTag.Set(context.Response, product);
-        return TypedResults.Created($"{context.Request.PathBase}/api/v2/products/{product.Id}", ProductResponse.From(product));
-    }
-
-    private static ProblemHttpResult Refuse(ProductChangeOutcome outcome) =>
+    private static ProblemHttpResult Refuse(ProductChangeOutcome outcome, HttpContext context) =>
         outcome == ProductChangeOutcome.Stale
-            ? TypedResults.Problem("The product has changed. Read it again.", statusCode: StatusCodes.Status412PreconditionFailed)
+            ? Preconditions.Refuse(context.Request)
             : TypedResults.Problem("The product doesn't exist.", statusCode: StatusCodes.Status404NotFound);
 
     private static async ValueTask<object?> ReportSkuInUseAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
@@ -209,10 +227,4 @@ internal static class ProductEndpoints
             return TypedResults.Problem(exception.Message, statusCode: StatusCodes.Status409Conflict);
         }
     }
-
-    private static RouteHandlerBuilder LimitWrites(this RouteHandlerBuilder route) =>
-        route.RequireRateLimiting(RateLimits.Writes).ProducesProblem(429).DescribeRetryAfter(429);
-
-    private static RouteHandlerBuilder DescribeLocation(this RouteHandlerBuilder route) =>
-        route.DescribeResponseHeader("Location", "The product's path.", "/api/v2/products/1", 201);
 }

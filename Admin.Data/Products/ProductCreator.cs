@@ -27,8 +27,13 @@ public sealed class ProductCreator(IServiceScopeFactory scopes, TimeProvider tim
         (drafts, token) => CreateAsync(scopes, drafts, token),
         MaxBatchSize,
         time
-    );
+    )
+    {
+        // A SKU that is in use or locked fails only the products that have it.
+        GetKey = draft => draft.Content.Details.Sku is { } sku ? Skus.GetKey(sku).GetHashCode(StringComparison.Ordinal) : 0,
+    };
 
+    /// <exception cref="SkuInUseException">Another product has the SKU.</exception>
     public Task<Product> CreateAsync(ProductCreation product, CancellationToken cancellationToken) =>
         _commits.WriteAsync(product, cancellationToken);
 
@@ -39,8 +44,6 @@ public sealed class ProductCreator(IServiceScopeFactory scopes, TimeProvider tim
     )
     {
         await using var scope = scopes.CreateAsyncScope();
-        return await scope
-            .ServiceProvider.GetRequiredService<ProductStore>()
-            .CreateAsync(drafts, cancellationToken, TransactionOptions.Group);
+        return await scope.ServiceProvider.GetRequiredService<ProductStore>().CreateAsync(drafts, cancellationToken);
     }
 }

@@ -1,30 +1,4 @@
-using ProductPlatform.Catalogue;
-
 namespace Admin.Data.Products;
-
-/// <summary>
-/// Returns the content with the fields that a client has supplied. It runs while the product is locked, so a client never erases or
-/// overwrites a field that it doesn't know.
-/// </summary>
-public delegate ProductContent ProductPatch(ProductContent current);
-
-/// <param name="IsHidden">Whether the shop hides the product. Null keeps the visibility; a new product is then visible.</param>
-public sealed record ProductUpdate(ProductPatch Patch, bool? IsHidden, string Actor);
-
-public enum ProductChangeOutcome
-{
-    Done,
-    NotFound,
-
-    /// <summary>The product has changed since the caller read it.</summary>
-    Stale,
-
-    /// <summary>No product had the SKU, so one was created.</summary>
-    Created,
-}
-
-/// <summary>The outcome of a change and the current product; null if it doesn't exist.</summary>
-public sealed record ProductChange(ProductChangeOutcome Outcome, Product? Product);
 
 /// <summary>
 /// Changes products. All changes are made here or, for many products at once, in <see cref="ProductBatches"/>. A change writes the product,
@@ -32,24 +6,14 @@ public sealed record ProductChange(ProductChangeOutcome Outcome, Product? Produc
 /// </summary>
 public sealed class ProductStore(AdminDbContext db, TimeProvider time)
 {
-    /// <summary>The content to which the supplied fields of a new product are applied.</summary>
-    public static readonly ProductContent Blank = new("", ProductContent.NoPicture);
+    private static readonly ProductChange NotFound = new(ProductChangeOutcome.NotFound, null);
 
     private DateTime Now => ProductJournal.GetNow(time);
 
-    public async Task<Product> CreateAsync(
-        ProductContent content,
-        ulong initialLikes,
-        string actor,
-        CancellationToken cancellationToken,
-        bool isHidden = false
-    ) => (await CreateAsync([new ProductCreation(content, initialLikes, actor, isHidden)], cancellationToken))[0];
+    public static Predicate<Product> HasVersion(long version) => product => product.Version == version;
 
-    internal Task<List<Product>> CreateAsync(
-        IReadOnlyList<ProductCreation> drafts,
-        CancellationToken cancellationToken,
-        TransactionOptions? options = null
-    ) =>
+    /// <summary>Creates products in one transaction. Callers use <see cref="ProductCreator"/>, which collects them.</summary>
+    internal Task<List<Product>> CreateAsync(IReadOnlyList<ProductCreation> drafts, CancellationToken cancellationToken) =>
         db.InProductTransactionAsync(
             async _ =>
             {
@@ -64,117 +28,64 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 return products;
             },
             cancellationToken,
-            options
+            TransactionOptions.Group
         );
 
-    /// <param name="expectedVersion">The version that the caller has read; null to change any version.</param>
-    /// <param name="isHidden">Whether the shop hides the product; null to keep the visibility.</param>
-    public Task<ProductChange> UpdateAsync(
-        int id,
-        ProductPatch patch,
-        long? expectedVersion,
-        string actor,
-        CancellationToken cancellationToken,
-        bool? isHidden = null
-    ) =>
-        ChangeAsync(
-            id,
-            HasVersion(expectedVersion),
-            product => new ProductJournal(db, actor, Now).Update(product, patch(product.Content), isHidden),
-            cancellationToken
-        );
-
-    /// <summary>Changes a product only if a value differs. Otherwise, it gets no version, history entry or event.</summary>
     /// <param name="condition">What the locked product must satisfy; null to change it in any state.</param>
-    public Task<ProductChange> PatchAsync(
-        int id,
+    public Task<ProductChange> UpdateAsync(
+        ProductKey key,
         ProductUpdate update,
         Predicate<Product>? condition,
         CancellationToken cancellationToken
     ) =>
         ChangeAsync(
-            id,
+            key,
             condition,
             product =>
             {
                 var content = update.Patch(product.Content);
                 var isHidden = update.IsHidden ?? product.IsHidden;
-                if (content != product.Content || isHidden != product.IsHidden)
+                var differs = content != product.Content || isHidden != product.IsHidden;
+                if (differs || !update.SkipsUnchanged)
                     new ProductJournal(db, update.Actor, Now).Update(product, content, isHidden);
             },
             cancellationToken
         );
 
-    /// <summary>Patches the product with a SKU, or creates it. The patch must result in this SKU.</summary>
-    /// <param name="condition">What the locked product must satisfy. With a condition, no product is created.</param>
-    public async Task<ProductChange> PutAsync(
-        string sku,
-        ProductUpdate update,
+    /// <summary>Deletes a product. Its ID is never used again.</summary>
+    /// <param name="condition">What the locked product must satisfy; null to delete it in any state.</param>
+    public Task<ProductChange> DeleteAsync(
+        ProductKey key,
         Predicate<Product>? condition,
+        string actor,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(key, condition, product => new ProductJournal(db, actor, Now).Delete(product), cancellationToken);
+
+    private async Task<ProductChange> ChangeAsync(
+        ProductKey key,
+        Predicate<Product>? condition,
+        Action<Product> change,
         CancellationToken cancellationToken
     )
     {
-        var key = Skus.GetKey(sku);
-
-        // Repeats only if another transaction has given the SKU to a product, or taken it away, since the search.
-        while (true)
+        // Repeats only if another transaction has taken the SKU from the product between the search and the lock.
+        while (await FindIdAsync(key, cancellationToken) is { } id)
         {
-            if (await db.Products.WithSkus(sku).Select(product => (int?)product.Id).SingleOrDefaultAsync(cancellationToken) is { } id)
-            {
-                var change = await PatchAsync(
-                    id,
-                    update,
-                    product => product.SkuKey == key && (condition is null || condition(product)),
-                    cancellationToken
-                );
-                if (change.Product?.SkuKey == key)
-                    return change;
-            }
-            else if (condition is not null)
-            {
-                return new ProductChange(ProductChangeOutcome.Stale, null);
-            }
-            else if (await TryCreateAsync(update, cancellationToken) is { } created)
-            {
-                return new ProductChange(ProductChangeOutcome.Created, created);
-            }
+            var result = await TryChangeAsync(id, key, condition, change, cancellationToken);
+            if (result.Outcome != ProductChangeOutcome.NotFound || key.Id is not null)
+                return result;
         }
+
+        return NotFound;
     }
 
-    /// <summary>Shows or hides a product in the shop. If it is so already, nothing changes.</summary>
-    /// <param name="expectedVersion">The version that the caller has read; null to change any version.</param>
-    public Task<ProductChange> SetVisibilityAsync(
+    /// <summary>Rows are locked only by ID. A lock through the index of SKUs could deadlock with a change of that SKU.</summary>
+    private async Task<int?> FindIdAsync(ProductKey key, CancellationToken cancellationToken) =>
+        key.Id ?? await key.Find(db.Products).Select(product => (int?)product.Id).SingleOrDefaultAsync(cancellationToken);
+
+    private Task<ProductChange> TryChangeAsync(
         int id,
-        bool isHidden,
-        long? expectedVersion,
-        string actor,
-        CancellationToken cancellationToken
-    ) => PatchAsync(id, new ProductUpdate(content => content, isHidden, actor), HasVersion(expectedVersion), cancellationToken);
-
-    /// <summary>Deletes a product. Its ID is never used again.</summary>
-    public Task<ProductChange> DeleteAsync(int id, long? expectedVersion, string actor, CancellationToken cancellationToken) =>
-        DeleteIfAsync(id, HasVersion(expectedVersion), actor, cancellationToken);
-
-    /// <param name="condition">What the locked product must satisfy; null to delete it in any state.</param>
-    public Task<ProductChange> DeleteIfAsync(int id, Predicate<Product>? condition, string actor, CancellationToken cancellationToken) =>
-        ChangeAsync(id, condition, product => new ProductJournal(db, actor, Now).Delete(product), cancellationToken);
-
-    private async Task<Product?> TryCreateAsync(ProductUpdate update, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await CreateAsync(update.Patch(Blank), initialLikes: 0, update.Actor, cancellationToken, update.IsHidden ?? false);
-        }
-        catch (SkuInUseException)
-        {
-            return null;
-        }
-    }
-
-    private static Predicate<Product> HasVersion(long? expected) => product => expected is null || product.Version == expected;
-
-    private Task<ProductChange> ChangeAsync(
-        int id,
+        ProductKey key,
         Predicate<Product>? condition,
         Action<Product> change,
         CancellationToken cancellationToken
@@ -186,8 +97,8 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 var product = await db
                     .Products.FromSql($"SELECT * FROM product WHERE id = {id} FOR UPDATE")
                     .SingleOrDefaultAsync(cancellationToken);
-                if (product is null)
-                    return new ProductChange(ProductChangeOutcome.NotFound, null);
+                if (product is null || !key.Matches(product))
+                    return NotFound;
 
                 if (condition is not null && !condition(product))
                     return new ProductChange(ProductChangeOutcome.Stale, product);

@@ -4,7 +4,7 @@ namespace Admin.Data.Seeding;
 public sealed record DemoDataResult(int Users, int Products, int Deleted);
 
 /// <summary>The demonstration data for development: 100 users and 12 products.</summary>
-public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBatches batches, TimeProvider time)
+public sealed class DemoData(AdminDbContext db, ProductCreator products, ProductBatches batches, TimeProvider time)
 {
     /// <summary>The author of the sample products in the product history.</summary>
     public const string Actor = Samples.Actor;
@@ -70,7 +70,7 @@ public sealed class DemoData(AdminDbContext db, ProductStore products, ProductBa
             .Products.Where(sample => !present.Contains(sample.Title) && !taken.Contains(Skus.GetKey(sample.Sku)))
             .ToList();
         foreach (var sample in missing)
-            await products.CreateAsync(sample.Content, 0, Samples.Actor, cancellationToken);
+            await products.CreateAsync(new ProductCreation(sample.Content, InitialLikes: 0, Samples.Actor), cancellationToken);
 
         return missing.Count;
     }

@@ -19,7 +19,7 @@ public sealed partial class ChangesTests(DashboardFixture dashboard)
     public async Task A_product_change_shows_the_previous_values_and_links_the_product()
     {
         var product = await AddAsync("old");
-        await WithStoreAsync(store => store.UpdateAsync(product.Id, _ => new($"{_who} new", "i"), null, _who, CancellationToken.None));
+        await WithStoreAsync(store => store.UpdateAsync(product.Id, new(_ => new($"{_who} new", "i"), _who), null, CancellationToken.None));
         using var visitor = await dashboard.VisitAsync("products.view");
 
         var rows = await RowsAsync(visitor, $"who={_who}");
@@ -35,7 +35,7 @@ public sealed partial class ChangesTests(DashboardFixture dashboard)
     public async Task A_renamed_product_is_found_by_its_previous_title()
     {
         var product = await AddAsync("teapot");
-        await WithStoreAsync(store => store.UpdateAsync(product.Id, _ => new($"{_who} mug", "i"), null, _who, CancellationToken.None));
+        await WithStoreAsync(store => store.UpdateAsync(product.Id, new(_ => new($"{_who} mug", "i"), _who), null, CancellationToken.None));
         using var visitor = await dashboard.VisitAsync("products.view");
 
         Assert.Equal(2, (await RowsAsync(visitor, $"who={_who}&q=teapot")).Count);

@@ -58,7 +58,7 @@ public sealed class OneDatabaseTests : IAsyncLifetime
         var backup = await BackupScript.CreateAsync(_platform.Scenario, _folder);
 
         await _platform.ChangeAsync(store =>
-            store.UpdateAsync(_edited, _ => new("edited", "picture"), null, "test", CancellationToken.None)
+            store.UpdateAsync(_edited, new(_ => new("edited", "picture"), "test"), null, CancellationToken.None)
         );
         await _platform.ChangeAsync(store => store.DeleteAsync(_deleted, null, "test", CancellationToken.None));
         _made = await _platform.CreateProductAsync("made");

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 
@@ -57,7 +58,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
         var lamp = await store.CreateAsync(new("Green lamp", ""), 0, "test", CancellationToken.None);
         Assert.Equal([lamp.Id], await FindAsync("lamp green"));
 
-        await store.UpdateAsync(lamp.Id, _ => new("Green table", ""), null, "test", CancellationToken.None);
+        await store.UpdateAsync(lamp.Id, new(_ => new("Green table", ""), "test"), null, CancellationToken.None);
         Assert.Equal([], await FindAsync("lamp"));
         Assert.Equal([lamp.Id], await FindAsync("table"));
 

@@ -99,7 +99,7 @@ internal sealed class Traffic : IAsyncDisposable
             var product = products[step * 7 % products.Count];
             var edit = _edits[product] + 1;
             await _platform.ChangeAsync(store =>
-                store.UpdateAsync(product, _ => new(Title(edit), "picture"), null, "test", CancellationToken.None)
+                store.UpdateAsync(product, new(_ => new(Title(edit), "picture"), "test"), null, CancellationToken.None)
             );
             _edits[product] = edit;
         }

@@ -102,7 +102,7 @@ public sealed class PikaTests : IAsyncLifetime
         {
             var store = scope.ServiceProvider.GetRequiredService<ProductStore>();
             var product = await store.CreateAsync(new("t", "i"), 0, "test", CancellationToken.None);
-            await store.UpdateAsync(product.Id, _ => new("u", "i"), null, "test", CancellationToken.None);
+            await store.UpdateAsync(product.Id, new(_ => new("u", "i"), "test"), null, CancellationToken.None);
             await store.DeleteAsync(product.Id, null, "test", CancellationToken.None);
         }
 

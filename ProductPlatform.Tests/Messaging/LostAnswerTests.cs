@@ -46,9 +46,14 @@ public sealed class LostAnswerTests : IAsyncLifetime, IAsyncDisposable
             .Services.GetRequiredService<ProductCreator>()
             .CreateAsync(new(new("kettle", "i"), 0, "test"), CancellationToken.None);
         _proxy.LoseNextCommit();
-        var updated = await store.UpdateAsync(product.Id, _ => new("pot", "i"), expectedVersion: 1, "test", CancellationToken.None);
+        var updated = await store.UpdateAsync(
+            product.Id,
+            new(_ => new("pot", "i"), "test"),
+            ProductStore.HasVersion(1),
+            CancellationToken.None
+        );
         _proxy.LoseNextCommit();
-        var deleted = await store.DeleteAsync(product.Id, expectedVersion: 2, "test", CancellationToken.None);
+        var deleted = await store.DeleteAsync(product.Id, ProductStore.HasVersion(2), "test", CancellationToken.None);
 
         Assert.Equal(3, _proxy.LostCommits);
         Assert.Equal((ProductChangeOutcome.Done, ProductChangeOutcome.Done), (updated.Outcome, deleted.Outcome));

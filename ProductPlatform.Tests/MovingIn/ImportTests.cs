@@ -68,7 +68,9 @@ public sealed class ImportTests : IAsyncLifetime
         Assert.Contains("users: 3 read, 0 added, 3 unchanged", second.StandardOutput, StringComparison.Ordinal);
         Assert.Contains("products: 2 read, 2 added", second.StandardOutput, StringComparison.Ordinal);
         await _platform.WaitUntilProductsMatchAsync();
-        await _platform.ChangeAsync(store => store.UpdateAsync(3, _ => new("Red lamp", "lamp.png"), null, "test", CancellationToken.None));
+        await _platform.ChangeAsync(store =>
+            store.UpdateAsync(3, new(_ => new("Red lamp", "lamp.png"), "test"), null, CancellationToken.None)
+        );
         await _platform.ChangeAsync(store => store.DeleteAsync(8, null, "test", CancellationToken.None));
         await ImportAsync("Main.Worker");
 

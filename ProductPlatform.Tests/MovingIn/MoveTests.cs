@@ -58,7 +58,7 @@ public sealed class MoveTests : IAsyncLifetime
         // Stop Flask's consumer.
         await ChangeAsync(
             adminApi,
-            store => store.UpdateAsync(vase.Id, _ => new("Tall vase", "vase.png"), null, "test", CancellationToken.None)
+            store => store.UpdateAsync(vase.Id, new(_ => new("Tall vase", "vase.png"), "test"), null, CancellationToken.None)
         );
         await using var mainWorker = FullPlatform.BuildMainWorker(_scenario, Shared);
         await mainWorker.StartAsync();

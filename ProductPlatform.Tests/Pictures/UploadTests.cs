@@ -182,7 +182,7 @@ public sealed class UploadTests : IAsyncLifetime
         var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
         await products.CreateAsync(new("Chair", used), 0, "test", CancellationToken.None);
         var changed = await products.CreateAsync(new("Table", earlier), 0, "test", CancellationToken.None);
-        await products.UpdateAsync(changed.Id, _ => new("Table", "/pictures/lamp.svg"), null, "test", CancellationToken.None);
+        await products.UpdateAsync(changed.Id, new(_ => new("Table", "/pictures/lamp.svg"), "test"), null, CancellationToken.None);
 
         var logo = await UploadAsync(77);
         var shop = scope.ServiceProvider.GetRequiredService<ShopStore>();

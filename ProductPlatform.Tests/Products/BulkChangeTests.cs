@@ -203,7 +203,7 @@ public sealed partial class BulkChangeTests(DashboardFixture dashboard)
 
     private Task EditAsync(int id, string title) =>
         dashboard.WithAsync(services =>
-            services.GetRequiredService<ProductStore>().UpdateAsync(id, _ => new(title, "i"), null, "seed", CancellationToken.None)
+            services.GetRequiredService<ProductStore>().UpdateAsync(id, new(_ => new(title, "i"), "seed"), null, CancellationToken.None)
         );
 
     private Task<Product> FindAsync(int id) =>

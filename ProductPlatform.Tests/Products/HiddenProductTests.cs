@@ -109,7 +109,7 @@ public sealed class HiddenProductTests : IAsyncLifetime
 
     private Task UpdateAsync(int product, string title, bool? isHidden) =>
         _platform.ChangeAsync(store =>
-            store.UpdateAsync(product, _ => new(title, "picture"), null, "test", CancellationToken.None, isHidden)
+            store.UpdateAsync(product, new(_ => new(title, "picture"), "test") { IsHidden = isHidden }, null, CancellationToken.None)
         );
 
     private async Task RestoreAsync(int product)

@@ -140,7 +140,7 @@ public sealed class ProductVersionTests : IAsyncLifetime
                 .Range(1, Changes)
                 .Select(number =>
                     _platform.ChangeAsync(store =>
-                        store.UpdateAsync(product, _ => new($"title {number}", "picture"), null, "test", CancellationToken.None)
+                        store.UpdateAsync(product, new(_ => new($"title {number}", "picture"), "test"), null, CancellationToken.None)
                     )
                 )
         );
@@ -188,7 +188,7 @@ public sealed class ProductVersionTests : IAsyncLifetime
         {
             case < 3:
                 await _platform.ChangeAsync(store =>
-                    store.UpdateAsync(id, _ => new(title, "picture"), null, "test", CancellationToken.None)
+                    store.UpdateAsync(id, new(_ => new(title, "picture"), "test"), null, CancellationToken.None)
                 );
                 break;
             case < 5:
@@ -216,7 +216,7 @@ public sealed class ProductVersionTests : IAsyncLifetime
             case < 12:
                 var hide = random.Next(2) == 0;
                 await _platform.ChangeAsync(store =>
-                    store.UpdateAsync(id, _ => new(title, "hidden"), null, "test", CancellationToken.None, hide)
+                    store.UpdateAsync(id, new(_ => new(title, "hidden"), "test") { IsHidden = hide }, null, CancellationToken.None)
                 );
                 break;
             default:

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 

@@ -75,7 +75,7 @@ public sealed class ResyncTests : IAsyncLifetime
         await ResyncAsync();
 
         await _platform.ChangeAsync(store =>
-            store.UpdateAsync(product, _ => new("changed", "picture"), null, "test", CancellationToken.None)
+            store.UpdateAsync(product, new(_ => new("changed", "picture"), "test"), null, CancellationToken.None)
         );
 
         await _platform.WaitUntilProductsMatchAsync();
@@ -168,9 +168,8 @@ public sealed class ResyncTests : IAsyncLifetime
                 await _platform.ChangeAsync(store =>
                     store.UpdateAsync(
                         products[edit % products.Count],
-                        _ => new($"edit {edit}", "picture"),
+                        new(_ => new($"edit {edit}", "picture"), "test"),
                         null,
-                        "test",
                         CancellationToken.None
                     )
                 );

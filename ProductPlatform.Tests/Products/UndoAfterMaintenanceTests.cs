@@ -6,6 +6,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Retention;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
@@ -23,7 +24,7 @@ public sealed class UndoAfterMaintenanceTests
         await using var db = scenario.OpenAdmin();
         var past = new ProductStore(db, new FakeTimeProvider(DateTimeOffset.UtcNow.AddYears(-2)));
         var product = await past.CreateAsync(new("First", "i"), 0, "ann", CancellationToken.None);
-        await past.UpdateAsync(product.Id, _ => new("Right", "i"), null, "ann", CancellationToken.None);
+        await past.UpdateAsync(product.Id, new(_ => new("Right", "i"), "ann"), null, CancellationToken.None);
         await retention.DeleteExpiredAsync(CancellationToken.None);
         Assert.Equal("Right", (await db.ProductHistory.SingleAsync()).Title);
         if (hasLostHistory)

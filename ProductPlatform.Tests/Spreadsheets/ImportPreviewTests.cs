@@ -120,7 +120,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard)
         await dashboard.WithAsync(services =>
             services
                 .GetRequiredService<ProductStore>()
-                .UpdateAsync(changed.Id, _ => new($"{word} zwei", "i"), null, "seed", CancellationToken.None)
+                .UpdateAsync(changed.Id, new(_ => new($"{word} zwei", "i"), "seed"), null, CancellationToken.None)
         );
 
         using var response = await visitor.PostAsync(WebUtility.HtmlDecode(UndoAddress(message)));

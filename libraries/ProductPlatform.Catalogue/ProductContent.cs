@@ -12,5 +12,8 @@ public sealed record ProductContent(string Title, string Image)
 
     public static readonly ProductContent Empty = new("", "");
 
+    /// <summary>The content to which a program applies the fields of a new product. It needs no picture.</summary>
+    public static readonly ProductContent Blank = new("", NoPicture);
+
     public ProductDetails Details { get; init; } = ProductDetails.None;
 }

@@ -159,18 +159,18 @@ internal static class ProductEndpoints
     private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
     {
         // As in the Python service, check first whether the product exists, then the client's condition, then the body.
-        var (key, version) = await FindForChangeAsync(id, context, db);
+        var (key, condition) = await FindForChangeAsync(id, context, db);
         var input = await ProductInput.ReadAsync(context.Request, withLikes: false, context.RequestAborted);
-        var actor = TokenPolicy.GetActor(context);
-        var product = GetChanged(await store.UpdateAsync(key, input.ApplyTo, version, actor, context.RequestAborted));
+        var update = new ProductUpdate(input.ApplyTo, TokenPolicy.GetActor(context));
+        var product = GetChanged(await store.UpdateAsync(key, update, condition, context.RequestAborted));
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<ProductBody>(ProductBody.From(product), StatusCodes.Status202Accepted);
     }
 
     private static async Task<IResult> DeleteAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
     {
-        var (key, version) = await FindForChangeAsync(id, context, db);
-        GetChanged(await store.DeleteAsync(key, version, TokenPolicy.GetActor(context), context.RequestAborted));
+        var (key, condition) = await FindForChangeAsync(id, context, db);
+        GetChanged(await store.DeleteAsync(key, condition, TokenPolicy.GetActor(context), context.RequestAborted));
         return TypedResults.NoContent();
     }
 
@@ -184,15 +184,21 @@ internal static class ProductEndpoints
         return TypedResults.StatusCode(StatusCodes.Status405MethodNotAllowed);
     }
 
-    /// <summary>Returns the ID of a product, and the version that the client requires; null without a condition.</summary>
+    /// <summary>Returns the ID of a product, and the condition of the client, if it has one.</summary>
     /// <exception cref="ApiException">The product doesn't exist, or it has another version.</exception>
-    internal static async Task<(int Id, long? Version)> FindForChangeAsync(string id, HttpContext context, AdminDbContext db)
+    internal static async Task<(int Id, Predicate<Product>? Condition)> FindForChangeAsync(
+        string id,
+        HttpContext context,
+        AdminDbContext db
+    )
     {
         var product = await FindAsync(id, context, db) ?? throw new ApiException(NotFound);
         if (!ProductTag.HasCondition(context.Request))
             return (product.Id, null);
 
-        return ProductTag.Matches(context.Request, product) ? (product.Id, product.Version) : throw new ApiException(Stale);
+        return ProductTag.Matches(context.Request, product)
+            ? (product.Id, ProductStore.HasVersion(product.Version))
+            : throw new ApiException(Stale);
     }
 
     /// <exception cref="ApiException">Another request has changed or deleted the product first.</exception>

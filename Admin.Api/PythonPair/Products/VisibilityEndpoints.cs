@@ -41,10 +41,11 @@ internal static class VisibilityEndpoints
 
     private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
     {
-        var (key, version) = await ProductEndpoints.FindForChangeAsync(id, context, db);
+        var (key, condition) = await ProductEndpoints.FindForChangeAsync(id, context, db);
         var data = await RequestBody.ReadAsync(context.Request, context.RequestAborted);
         var isVisible = BooleanField.Read(data["visible"], out var errors) ?? throw new ApiException(ApiError.FromField("visible", errors));
-        var change = await store.SetVisibilityAsync(key, !isVisible, version, TokenPolicy.GetActor(context), context.RequestAborted);
+        var update = new ProductUpdate(content => content, TokenPolicy.GetActor(context)) { IsHidden = !isVisible, SkipsUnchanged = true };
+        var change = await store.UpdateAsync(key, update, condition, context.RequestAborted);
         var product = ProductEndpoints.GetChanged(change);
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<VisibilityBody>(VisibilityBody.From(product));

@@ -1,5 +1,6 @@
 using Admin.Data.Products;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 

@@ -70,7 +70,7 @@ public sealed class BrowserFixture : IAsyncLifetime
 
     internal Task<ProductChange> ChangeAsync(Product product, string title, string actor) =>
         WithAsync<ProductStore, ProductChange>(store =>
-            store.UpdateAsync(product.Id, _ => new(title, product.Image), null, actor, CancellationToken.None)
+            store.UpdateAsync(product.Id, new(_ => new(title, product.Image), actor), null, CancellationToken.None)
         );
 
     internal Task<ProductChange> DeleteAsync(Product product) =>

@@ -5,7 +5,7 @@ namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.AddProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUploads pictures) : PageModel
+internal sealed class AddModel(AdminDbContext db, ProductCreator creator, PictureUploads pictures) : PageModel
 {
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
@@ -35,11 +35,8 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
         if (!ModelState.IsValid)
             return Page();
 
-        var product = await Form.TrySaveAsync(
-            this,
-            db,
-            () => store.CreateAsync(patch(ProductContent.Empty), likes, User.Name(), cancellationToken, Form.Visible == false)
-        );
+        var creation = new ProductCreation(patch(ProductContent.Empty), likes, User.Name(), IsHidden: Form.Visible == false);
+        var product = await Form.TrySaveAsync(this, db, () => creator.CreateAsync(creation, cancellationToken));
         if (product is null)
             return Page();
 

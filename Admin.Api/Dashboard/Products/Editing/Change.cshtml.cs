@@ -64,10 +64,11 @@ internal sealed class ChangeModel(
         if (!ModelState.IsValid)
             return Page();
 
+        var update = new ProductUpdate(patch, User.Name()) { IsHidden = !Form.Visible };
         var change = await Form.TrySaveAsync(
             this,
             db,
-            () => store.UpdateAsync(id, patch, Form.Version, User.Name(), cancellationToken, isHidden: !Form.Visible)
+            () => store.UpdateAsync(id, update, ProductStore.HasVersion(Form.Version), cancellationToken)
         );
         if (change is null)
             return Page();

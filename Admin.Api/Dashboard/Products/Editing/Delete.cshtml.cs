@@ -21,7 +21,7 @@ internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageM
 
     public async Task<IActionResult> OnPostAsync(int id, long version, CancellationToken cancellationToken)
     {
-        var change = await store.DeleteAsync(id, version, User.Name(), cancellationToken);
+        var change = await store.DeleteAsync(id, ProductStore.HasVersion(version), User.Name(), cancellationToken);
         if (change.Outcome == ProductChangeOutcome.Stale)
         {
             TempData.Add(Flash.Warn(T("Another user has changed this product. Look at it again before you delete it.")));

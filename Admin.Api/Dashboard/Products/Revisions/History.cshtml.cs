@@ -52,7 +52,8 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
             return NotFound();
 
         await db.CompleteDetailsAsync([entry], cancellationToken);
-        var change = await store.UpdateAsync(id, _ => entry.Content, version, User.Name(), cancellationToken);
+        var update = new ProductUpdate(_ => entry.Content, User.Name());
+        var change = await store.UpdateAsync(id, update, ProductStore.HasVersion(version), cancellationToken);
         TempData.Add(
             change.Outcome switch
             {
