@@ -10,7 +10,7 @@ internal static class ApiDescription
         Use `/api/v2` for new clients:
 
         - **Authenticate** with `Authorization: Bearer <token>`. Create the token in the dashboard, under **API tokens**.
-        - **Synchronize** from another system with `PUT /api/v2/products/by-sku/{sku}`, which is safe to repeat.
+        - **Synchronize** from another system with `PATCH` and `PUT /api/v2/products/by-sku/{sku}`, which are safe to repeat.
         - **Follow changes**, including deletions, with `GET /api/v2/changes`.
         - **Read lists** page by page: pass `next` of a page as `after`.
         - **Errors** are RFC 9457 problem details, with invalid fields in `errors`.

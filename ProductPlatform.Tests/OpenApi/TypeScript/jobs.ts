@@ -22,7 +22,12 @@ function read<T>(result: { data?: T; error?: unknown }): T {
 async function synchronize(): Promise<number[]> {
   const statuses = [];
   for (const [sku, body] of Object.entries(catalogue)) {
-    const { response } = await admin.PUT('/api/v2/products/by-sku/{sku}', { params: { path: { sku } }, body });
+    const path = { sku };
+    let { response } = await admin.PATCH('/api/v2/products/by-sku/{sku}', { params: { path }, body });
+    if (response.status === 404) {
+      const header = { 'If-None-Match': '*' };
+      ({ response } = await admin.PUT('/api/v2/products/by-sku/{sku}', { params: { path, header }, body }));
+    }
     statuses.push(response.status);
   }
   return statuses;
