@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Microsoft.AspNetCore.Cors.Infrastructure;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -12,7 +11,6 @@ namespace ProductPlatform.Web;
 public static class HttpDefaults
 {
     private const long MaxBodyBytes = 16 * 1024 * 1024;
-    private static readonly string[] ExposedHeaders = ["Retry-After", "Link", "ETag", "Location"];
 
     /// <summary>Configures the server limits, the proxies (<c>Proxy</c>) and the CORS policy (<c>Cors:Origins</c>).</summary>
     /// <param name="isShop">Whether <c>Storefront:Address</c> is the address of this service.</param>
@@ -42,8 +40,7 @@ public static class HttpDefaults
         // It must precede the host's filter for AllowedHosts, which responds without calling the next middleware.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, CacheRules>());
         builder.AddProxies(isShop);
-        var origins = ReadOrigins(builder.Configuration.GetSection("Cors:Origins"));
-        builder.Services.AddCors(cors => cors.AddDefaultPolicy(policy => Allow(policy, origins)));
+        builder.AddCrossOriginAccess();
     }
 
     public static void UseStrictTransport(this WebApplication app)
@@ -55,15 +52,7 @@ public static class HttpDefaults
     public static void UseHttpDefaults(this WebApplication app)
     {
         app.Use(HandleOptionsAsync);
-        // The dashboard uses cookies for authentication, so other origins must not access it.
-        app.UseWhen(
-            context => !context.Request.Path.StartsWithSegments("/admin"),
-            api =>
-            {
-                api.Use(VaryByOriginAsync);
-                api.UseCors();
-            }
-        );
+        app.UseCrossOriginAccess();
     }
 
     /// <summary>Maps a route for GET and HEAD requests. The framework's <c>MapGet</c> rejects HEAD.</summary>
@@ -107,41 +96,10 @@ public static class HttpDefaults
         }
     }
 
-    /// <summary>Adds "Vary: Origin" to every response. The framework adds it only for allowed origins.</summary>
-    private static Task VaryByOriginAsync(HttpContext context, RequestDelegate next)
-    {
-        context.Response.OnStarting(() =>
-        {
-            context.Response.AddVary(HeaderNames.Origin);
-            return Task.CompletedTask;
-        });
-        return next(context);
-    }
-
-    private static string[] ReadOrigins(IConfigurationSection section)
-    {
-        var origins = section.ReadList();
-        // Browsers send the origin "null" for local files and sandboxed pages.
-        return origins.FirstOrDefault(origin => origin is not ("*" or "null") && !HttpOrigin.TryParseAny(origin, out _)) is { } wrong
-            ? throw new ConfigurationException(
-                $"{section.Path}: '{wrong}' is not an origin such as https://shop.example. Use * for any origin."
-            )
-            : [.. origins.Select(origin => origin.TrimEnd('/'))];
-    }
-
     /// <summary>Adds a request header to the Vary header, on which the response depends.</summary>
     public static void AddVary(this HttpResponse response, string name)
     {
         if (!response.Headers.GetCommaSeparatedValues(HeaderNames.Vary).Contains(name, StringComparer.OrdinalIgnoreCase))
             response.Headers.Append(HeaderNames.Vary, name);
-    }
-
-    private static void Allow(CorsPolicyBuilder policy, string[] origins)
-    {
-        policy.AllowAnyHeader().AllowAnyMethod().WithExposedHeaders(ExposedHeaders).SetPreflightMaxAge(TimeSpan.FromMinutes(10));
-        if (origins.Length == 0 || origins.Contains("*"))
-            policy.AllowAnyOrigin();
-        else
-            policy.WithOrigins(origins);
     }
 }

@@ -1,0 +1,61 @@
+using Microsoft.AspNetCore.Cors.Infrastructure;
+using Microsoft.Net.Http.Headers;
+using ProductPlatform.Web.Proxies;
+
+namespace ProductPlatform.Web;
+
+/// <summary>The CORS policy of both APIs, from the setting <c>Cors:Origins</c>.</summary>
+internal static class CrossOriginAccess
+{
+    private static readonly string[] ExposedHeaders = ["Retry-After", "Link", "ETag", "Location"];
+
+    internal static void AddCrossOriginAccess(this WebApplicationBuilder builder)
+    {
+        var origins = ReadOrigins(builder.Configuration.GetSection("Cors:Origins"));
+        builder.Services.AddCors(cors => cors.AddDefaultPolicy(policy => Allow(policy, origins)));
+    }
+
+    internal static void UseCrossOriginAccess(this WebApplication app)
+    {
+        // The dashboard uses cookies for authentication, so other origins must not access it.
+        app.UseWhen(
+            context => !context.Request.Path.StartsWithSegments("/admin"),
+            api =>
+            {
+                api.Use(VaryByOriginAsync);
+                api.UseCors();
+            }
+        );
+    }
+
+    /// <summary>Adds "Vary: Origin" to every response. The framework adds it only for allowed origins.</summary>
+    private static Task VaryByOriginAsync(HttpContext context, RequestDelegate next)
+    {
+        context.Response.OnStarting(() =>
+        {
+            context.Response.AddVary(HeaderNames.Origin);
+            return Task.CompletedTask;
+        });
+        return next(context);
+    }
+
+    private static string[] ReadOrigins(IConfigurationSection section)
+    {
+        var origins = section.ReadList();
+        // Browsers send the origin "null" for local files and sandboxed pages.
+        return origins.FirstOrDefault(origin => origin is not ("*" or "null") && !HttpOrigin.TryParseAny(origin, out _)) is { } wrong
+            ? throw new ConfigurationException(
+                $"{section.Path}: '{wrong}' is not an origin such as https://shop.example. Use * for any origin."
+            )
+            : [.. origins.Select(origin => origin.TrimEnd('/'))];
+    }
+
+    private static void Allow(CorsPolicyBuilder policy, string[] origins)
+    {
+        policy.AllowAnyHeader().AllowAnyMethod().WithExposedHeaders(ExposedHeaders).SetPreflightMaxAge(TimeSpan.FromMinutes(10));
+        if (origins.Length == 0 || origins.Contains("*"))
+            policy.AllowAnyOrigin();
+        else
+            policy.WithOrigins(origins);
+    }
+}
