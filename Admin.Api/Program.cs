@@ -12,40 +12,60 @@ if (args is [Probe.Argument, .. var path])
 
 var builder = WebApplication.CreateBuilder(args);
 
+// Host and data
 builder.AddServiceDefaults("admin");
 builder.AddWebDefaults();
 builder.AddAdminData();
 builder.AddUsers();
 builder.AddAdminPublishing();
+builder.AddProductSearch();
 builder.AddHttpDefaults();
-builder.AddProducts();
+
+// The current API
+builder.AddPictures();
 builder.AddApiV2();
+builder.AddApiDescription();
+
+// Access
 builder.AddApiAccess();
 builder.AddDashboardAccess();
 builder.AddRateLimits();
-builder.AddApiDescription();
+
+// Dashboard
 builder.AddDashboard();
+
+// Routes of the Django service
+builder.AddProducts();
 
 var app = builder.Build();
 
+// Every request
 app.UseProxies();
 app.UseRepeatedSlashes("/api");
 app.UseSecurityHeaders();
+
+// Cached lists, which need the endpoint but none of the following middleware
+app.UseRouting();
 app.UseListCopies();
+
+// Redirects, error responses and the signed-in user
 app.UseDashboardRedirects();
 app.UseApiErrors();
 app.UseDashboardPages();
 app.UseAuthentication();
 
-// Call this after adding the error pages, because the request is routed again to produce an error page.
+// An error page executes the request again with another path, which needs routing again. Other requests keep their endpoint.
 app.UseRouting();
 app.UseHttpDefaults();
 app.UseNegotiation();
 app.UsePictures();
+
+// Limits and permissions come before the request is read
 app.UseRateLimiter();
 app.UseAuthorization();
 app.UseApiV2();
 
+// The APIs: version 2, the routes of the Django service, and pictures
 app.MapApiV2();
 app.MapProducts();
 app.MapPictures();
@@ -54,9 +74,11 @@ app.MapInternal().MapUserBatches();
 app.MapServiceStatus("/api/health", "admin");
 app.MapApiDescription("Admin API", credentials: TokenHandler.Bearer);
 
-// Before the dashboard, whose pages link to the assets.
+// The assets precede the dashboard, whose pages link to them
 app.MapStaticAssets();
 app.MapDashboard();
+
+// Health and metrics
 app.MapDefaultEndpoints();
 
 app.Run();

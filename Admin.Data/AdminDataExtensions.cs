@@ -24,6 +24,15 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ShopStore>();
     }
 
+    /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>
+    public static void AddProductSearch(this IHostApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<VersionReader<AdminDbContext>>();
+        builder.Services.AddSingleton<ProductTitles>();
+        builder.Services.AddSingleton<TitlesWithoutDetails>();
+        builder.Services.AddSingleton<DeletedTitles>();
+    }
+
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>
         builder.AddPublishing<AdminDbContext>(Topology.MainQueue, Topology.ShopBinding);
 }

@@ -1,3 +1,4 @@
+using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Likes;
 using Main.Api.OpenApi;
@@ -16,53 +17,78 @@ if (args is [Probe.Argument, .. var path])
 
 var builder = WebApplication.CreateBuilder(args);
 
+// Host and data
 builder.AddServiceDefaults("main");
 builder.AddWebDefaults();
 builder.AddMainData();
 builder.AddMainPublishing();
 builder.AddMainKeys();
-builder.AddAdminUsers();
 builder.AddHttpDefaults(isShop: true);
 builder.AddPictureStorage();
-builder.AddProducts();
+builder.AddCatalogue();
+
+// Likes
+builder.AddVisitorLikes();
 builder.AddLikeLimits();
+
+// The shop and its API
 builder.AddApiDescription();
 builder.AddStorefrontApi();
 builder.AddStorefront();
 builder.AddPageCache();
 
+// Routes of the Flask service
+builder.AddAdminUsers();
+builder.AddProducts();
+builder.AddLikes();
+
 var app = builder.Build();
 
+// Every request
 app.UseProxies();
 app.UseRepeatedSlashes("/flask", redirect: true);
 app.UseStrictTransport();
+
+// Cached lists and pages, which need the endpoint but none of the following middleware
+app.UseRouting();
 app.UseListCopies();
 app.UsePageCache();
+
+// Error responses, headers, pictures and cookies
 app.UseApiErrors();
 app.UseHttpDefaults();
 app.UsePictures();
 app.UseStorefront();
 
-// Must follow the error pages, because they execute the request again and it needs new routing.
+// An error page executes the request again with another path, which needs routing again. Other requests keep their endpoint.
 app.UseRouting();
 
 // Razor Pages needs these services. Without the calls, ASP.NET Core would execute the middleware first, for each request.
 app.UseAuthentication();
 app.UseAuthorization();
+
+// Limits come before the request is read
 app.UseRateLimiter();
 app.UseStorefrontApi();
 
+// The shop's API
 app.MapStorefrontApi();
+app.MapApiDescription("Main API", credentials: ApiKeys.Scheme);
+
+// Routes of the Flask service
 app.MapProducts();
 app.MapLikes();
 app.MapServiceStatus("/flask/api/health", "main");
-app.MapApiDescription("Main API", credentials: ApiKeys.Scheme);
+
+// The shop
 app.MapLikeButton();
 app.MapHearts();
 app.MapSitemap();
 app.MapBrandFiles();
 app.MapStaticAssets();
 app.MapRazorPages().WithStaticAssets();
+
+// Health and metrics
 app.MapDefaultEndpoints();
 
 app.Run();

@@ -2,6 +2,7 @@ using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.DeadLetters;
 using Admin.Api.Dashboard.Likes;
+using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Api.Importing;
@@ -37,6 +38,7 @@ internal static class DashboardExtensions
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
         builder.Services.AddSingleton<BackupStatusFile>();
         builder.AddMail();
+        builder.Services.AddSingleton<ProductCounter>();
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();

@@ -1,8 +1,8 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.Likes;
+using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.SignIn;
-using Admin.Api.PythonPair.Products;
 using Admin.Data.Seeding;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;
@@ -13,7 +13,7 @@ namespace Admin.Api.Dashboard;
 
 internal sealed class IndexModel(
     AdminDbContext db,
-    ProductList products,
+    ProductCounter products,
     LikesOverTime likes,
     HealthCheckService checks,
     QueueDepth depth,

@@ -1,3 +1,4 @@
+using Admin.Api.Languages;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
@@ -8,7 +9,7 @@ internal static class FieldErrors
     internal static string Missing(string label) => T("{0} is missing.", label);
 
     internal static string TooLong(string label, int length, int limit) =>
-        T("{0} is too long: {1} of {2} characters.", label, Times.Count(length), Times.Count(limit));
+        T("{0} is too long: {1} of {2} characters.", label, Numbers.Format(length), Numbers.Format(limit));
 
     internal static string Unprintable(string label) => T("{0} contains characters that cannot be saved.", label);
 
@@ -52,7 +53,7 @@ internal static class FieldErrors
         fault switch
         {
             FieldFault.Negative => Negative(label),
-            FieldFault.TooLarge => TooLarge(label, Times.Count(LikesRule.Max)),
+            FieldFault.TooLarge => TooLarge(label, Numbers.Format(LikesRule.Max)),
             _ => T("{0} must be a whole number.", label),
         };
 }

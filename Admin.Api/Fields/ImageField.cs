@@ -6,6 +6,8 @@ namespace Admin.Api.Fields;
 
 internal sealed partial class ImageField : ContentField
 {
+    private static readonly string[] Prefixes = ["/", "https://", "http://"];
+
     internal override string Name => "image";
 
     internal override string Label => T("Picture");
@@ -22,6 +24,12 @@ internal sealed partial class ImageField : ContentField
 
     /// <summary>Returns the first picture of a cell. Other programs list several.</summary>
     internal static string GetFirst(string text) => Separator.Split(text, 2)[0].Trim();
+
+    /// <summary>Returns a warning for a URL that pages don't show. The form accepts any text, as the API does.</summary>
+    internal static string? FindWarning(string address) =>
+        Prefixes.Any(prefix => address.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
+            ? null
+            : T("The picture’s address does not begin with https:// or a slash.");
 
     internal override string Format(ProductContent content) => content.Image;
 
@@ -44,7 +52,7 @@ internal sealed partial class ImageField : ContentField
             return draft with { Content = draft.Content with { Image = stored ?? ProductContent.NoPicture } };
 
         var image = row.Photos.GetValueOrDefault(text) ?? base.Import(input with { Text = text }, draft).Content.Image;
-        if (image != stored && Picture.Warning(image) is { } warning)
+        if (image != stored && FindWarning(image) is { } warning)
         {
             var isFileName = Path.HasExtension(image) && !image.Contains('/');
             row.Warnings.Add(isFileName ? warning + " " + T("If it is the name of a photo, upload the photo first.") : warning);

@@ -39,7 +39,7 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
 
         var fileNames = rows.Select(row => table.Map.Read(row, ProductField.Image))
             .SelectMany(text => new[] { text, ImageField.GetFirst(text) })
-            .Where(text => text.Length > 0 && Picture.Warning(text) is not null);
+            .Where(text => text.Length > 0 && ImageField.FindWarning(text) is not null);
         var photos = await pictures.FindByFileNamesAsync(fileNames.Distinct(), cancellationToken);
         return new KnownProducts(
             [.. found.DistinctBy(product => product.Id).OrderBy(product => product.Id)],

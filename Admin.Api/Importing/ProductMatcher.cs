@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
@@ -17,7 +18,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
     private IEnumerable<Product> FreeProducts => known.Products.Where(product => !_taken.Contains(product.Id));
 
-    internal static int? ReadId(ColumnMap map, SheetRow row) => ListQuery.ParseNumber(map.Read(row[map.IdColumn], ProductField.Id));
+    internal static int? ReadId(ColumnMap map, SheetRow row) => Numbers.ParsePositive(map.Read(row[map.IdColumn], ProductField.Id));
 
     internal IReadOnlyDictionary<SheetRow, ProductMatch> Match(bool onlyById)
     {

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
@@ -55,7 +56,7 @@ internal sealed record ProductTable(
             }
 
             if (products.Count == MaxProducts)
-                throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Times.Count(MaxProducts)));
+                throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Numbers.Format(MaxProducts)));
 
             columns.UnionWith(row.Cells.Select(cell => cell.Column));
             var used = Array.FindAll(

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Spreadsheets;
 
 /// <summary>Converts addresses such as <c>B7</c>. Columns begin with 0, rows with 1.</summary>
@@ -17,7 +19,7 @@ internal static class CellAddress
         return number - 1;
     }
 
-    internal static int? FindRow(string address) => ListQuery.ParseNumber(string.Concat(address.Where(char.IsAsciiDigit)));
+    internal static int? FindRow(string address) => Numbers.ParsePositive(string.Concat(address.Where(char.IsAsciiDigit)));
 
     internal static string GetColumnName(int column) =>
         (column < Letters ? "" : GetColumnName(column / Letters - 1)) + (char)('A' + column % Letters);

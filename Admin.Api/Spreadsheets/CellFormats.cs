@@ -1,3 +1,4 @@
+using Admin.Api.Languages;
 using ExcelNumberFormat;
 
 namespace Admin.Api.Spreadsheets;
@@ -25,7 +26,7 @@ internal sealed class CellFormats
                 var element in reader.ReadChildren().Where(list => list is "numFmts" or "cellXfs").SelectMany(_ => reader.ReadChildren())
             )
             {
-                var id = ListQuery.ParseNumber(reader["numFmtId"]) ?? 0;
+                var id = Numbers.ParsePositive(reader["numFmtId"]) ?? 0;
                 if (element == "numFmt")
                     custom[id] = reader["formatCode"];
                 else

@@ -32,13 +32,6 @@ internal static partial class Csv
             await writer.WriteRowAsync(row, cancellationToken);
     }
 
-    /// <summary>Sets the headers of a file whose name contains the time.</summary>
-    internal static void StartDownload(this HttpResponse response, string name, string format)
-    {
-        var time = response.HttpContext.UtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
-        response.Headers.ContentDisposition = $"attachment; filename=\"{name}-{time}.{format}\"";
-    }
-
     internal static async Task WriteRowAsync(this CsvWriter writer, IEnumerable<string> cells, CancellationToken cancellationToken)
     {
         foreach (var cell in cells)

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Spreadsheets;
 
 /// <summary>Bounds the time and the memory for reading a file. A file above a limit is refused, never cut.</summary>
@@ -22,7 +24,7 @@ internal static class SheetLimits
     internal static void CheckCharacters(long count)
     {
         if (count > MaxCharacters)
-            throw new SpreadsheetException(T("The file has more than {0} characters. Import it in parts.", Times.Count(MaxCharacters)));
+            throw new SpreadsheetException(T("The file has more than {0} characters. Import it in parts.", Numbers.Format(MaxCharacters)));
     }
 
     internal static void CheckColumns(int count, int limit = MaxColumns)
@@ -52,7 +54,7 @@ internal static class SheetLimits
             CheckColumns(columns.Count);
             CheckCharacters(characters);
             if (++count > MaxRows)
-                throw new SpreadsheetException(T("There are more than {0} rows. Import them in parts.", Times.Count(MaxRows)));
+                throw new SpreadsheetException(T("There are more than {0} rows. Import them in parts.", Numbers.Format(MaxRows)));
 
             yield return row;
         }

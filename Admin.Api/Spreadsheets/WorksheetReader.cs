@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Spreadsheets;
 
 /// <summary>Reads the cells that a worksheet contains. It ignores the size that the sheet declares, which is often wrong.</summary>
@@ -14,7 +16,7 @@ internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats
         foreach (var _ in reader.ReadChildren())
         {
             // A row or a cell without an address follows the previous one.
-            number = ListQuery.ParseNumber(reader["r"]) ?? number + 1;
+            number = Numbers.ParsePositive(reader["r"]) ?? number + 1;
             yield return ReadRow(reader, number, links);
         }
     }
@@ -39,7 +41,7 @@ internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats
     private Cell ReadCell(PartReader reader, int column)
     {
         var type = reader["t"];
-        var style = ListQuery.ParseNumber(reader["s"]) ?? 0;
+        var style = Numbers.ParsePositive(reader["s"]) ?? 0;
         var value = "";
         string? formula = null;
         foreach (var child in reader.ReadChildren())

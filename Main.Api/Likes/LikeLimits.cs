@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Threading.RateLimiting;
-using Main.Api.PythonPair.Likes;
 
 namespace Main.Api.Likes;
 
@@ -38,7 +37,6 @@ internal static class LikeLimits
         builder
             .AddSettings<LikeLimitOptions>(LikeLimitOptions.SectionName)
             .PostConfigure(limits => limits.ApiPerSecond ??= builder.Environment.IsDevelopment() ? 0 : DefaultApiPerSecond);
-        builder.Services.AddScoped<LikeService>();
         builder.Services.AddRateLimiter(limiter =>
         {
             limiter.RejectWithRetryAfter();

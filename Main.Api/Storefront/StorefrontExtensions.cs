@@ -1,4 +1,3 @@
-using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Languages;
 using Main.Api.Likes;
@@ -26,12 +25,6 @@ internal static class StorefrontExtensions
             mvc.Filters.Add<IdentityFilter>();
         });
         builder.Services.AddFormCookies(HeartCookies.Message);
-        builder.Services.AddSingleton<CurrentShop>();
-        builder.Services.AddSingleton<CurrentSummary>();
-        builder.Services.AddSingleton<NewVisitorLimit>();
-        builder.Services.AddScoped<VisitorCookie>();
-        builder.Services.AddScoped<Hearts>();
-        builder.Services.AddScoped<VisitorLikes>();
     }
 
     /// <summary>Adds cookies and headers for pages, and error pages for browsers.</summary>

@@ -1,3 +1,5 @@
+using ProductPlatform.Testing;
+
 namespace ProductPlatform.Tests.Architecture;
 
 /// <summary>Tests the dependencies between projects and namespaces.</summary>
@@ -12,6 +14,7 @@ public sealed class ArchitectureTests
         "Main.Data",
         "Main.Worker",
         "ProductPlatform.AppHost",
+        "ProductPlatform.Catalogue",
         "ProductPlatform.Database",
         "ProductPlatform.Hosting",
         "ProductPlatform.Messaging",
@@ -35,6 +38,10 @@ public sealed class ArchitectureTests
             { "Main.Api", "Admin." },
             { "Main.Worker", "Admin." },
             { "Main.Data", "Admin." },
+            { "ProductPlatform.Catalogue", "Admin." },
+            { "ProductPlatform.Catalogue", "Main." },
+            { "ProductPlatform.Catalogue", "ProductPlatform." },
+            { "ProductPlatform.Catalogue", "Microsoft.AspNetCore" },
             { "ProductPlatform.Messaging", "Admin." },
             { "ProductPlatform.Messaging", "Main." },
             { "ProductPlatform.Messaging", "ProductPlatform.Web" },
@@ -74,6 +81,29 @@ public sealed class ArchitectureTests
             )
         );
     }
+
+    /// <summary>The frozen routes and the dashboard use the rest of their API, never the other way round.</summary>
+    [Theory]
+    [InlineData("Admin.Api", "PythonPair")]
+    [InlineData("Admin.Api", "Dashboard")]
+    [InlineData("Main.Api", "PythonPair")]
+    public void Only_the_program_uses_an_outer_folder(string project, string folder)
+    {
+        var uses = ProductAssembly.All.Single(assembly => assembly.Name == project).NamespaceUses();
+
+        Assert.Contains(uses.Keys, use => IsInFolder(use.From));
+        Assert.Empty(uses.Where(use => IsInFolder(use.Key.To) && !IsInFolder(use.Key.From)).Select(use => use.Value).ToList());
+
+        bool IsInFolder(string space) => $"{space}.".StartsWith($"{project}.{folder}.", StringComparison.Ordinal);
+    }
+
+    /// <summary>The check of compiled types leaves out views.</summary>
+    [Fact]
+    public void No_view_uses_the_routes_of_the_Python_services() =>
+        Assert.DoesNotContain(
+            Repository.Files("*.cshtml"),
+            view => File.ReadAllText(view).Contains("PythonPair", StringComparison.Ordinal)
+        );
 
     [Theory]
     [MemberData(nameof(Forbidden))]

@@ -88,7 +88,7 @@ public sealed class UserTests(AdminApiFixture admin)
     }
 
     private async Task<List<int>> PickAsync(int count) =>
-        await admin.WithDatabaseAsync(db => Admin.Api.PythonPair.Users.RandomUsers.PickAsync(db, count, CancellationToken.None));
+        await admin.WithDatabaseAsync(db => Admin.Data.Users.RandomUsers.PickAsync(db, count, CancellationToken.None));
 
     private Task<int> ClearAsync() => admin.WithDatabaseAsync(db => db.Users.ExecuteDeleteAsync());
 }

@@ -97,7 +97,7 @@ public sealed class LikeTests(MainApiFixture main) : IDisposable
     }
 
     [Fact]
-    public async Task A_like_is_stored_together_with_its_event()
+    public async Task A_like_belongs_to_the_user_that_Admin_picks()
     {
         var id = await main.AddProductAsync();
         main.Admin.Answer = AdminStub.User(11);

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 
 namespace Admin.Api.Dashboard.Audit;
 
@@ -41,8 +42,8 @@ internal sealed record Change(DateTime At, string Actor)
     internal string Subject =>
         Product is { } product ? product.Revision.Title
         : !IsBatch ? EntryText.TranslateSubject(Entry!)
-        : Total > ProductCount ? T("{0} of {1} products", Times.Count(ProductCount), Times.Count(Total))
-        : T("{0} products", Times.Count(ProductCount));
+        : Total > ProductCount ? T("{0} of {1} products", Numbers.Format(ProductCount), Numbers.Format(Total))
+        : T("{0} products", Numbers.Format(ProductCount));
 
     internal string Details =>
         Products.Count == 0 ? EntryText.TranslateDetails(Entry!)

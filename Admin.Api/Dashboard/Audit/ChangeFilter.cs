@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.Audit;
 
 /// <summary>The filter of the changes on a page. The URL contains all of its values, so that users can save and share it.</summary>
@@ -57,7 +59,7 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
             Search,
             word =>
             {
-                var id = ListQuery.ParseNumber(word.TrimStart('#'));
+                var id = Numbers.ParsePositive(word.TrimStart('#'));
                 // A change of the title is found by the previous title, too.
                 return entry =>
                     entry.Title.Contains(word)

@@ -1,3 +1,4 @@
+using Admin.Api.Languages;
 using ProductPlatform.Messaging.DeadLetters;
 
 namespace Admin.Api.Dashboard.DeadLetters;
@@ -27,7 +28,7 @@ internal sealed class DeadLetterSelection
         return Ids is [var only] ? only : AuditPhrase.Selected.With(Ids.Count);
     }
 
-    internal static AuditText Describe(int count) => count == 1 ? AuditPhrase.OneMessage : AuditPhrase.Messages.With(Times.Count(count));
+    internal static AuditText Describe(int count) => count == 1 ? AuditPhrase.OneMessage : AuditPhrase.Messages.With(Numbers.Format(count));
 
     internal Predicate<DeadLetter> CreateFilter()
     {

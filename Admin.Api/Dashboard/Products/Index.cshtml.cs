@@ -1,12 +1,12 @@
 using Admin.Api.Dashboard.Lists;
-using Admin.Api.PythonPair.Products;
+using Admin.Api.Languages;
 using Admin.Data.Lists;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Admin.Api.Dashboard.Products;
 
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(AdminDbContext db, ProductList products, ProductTitles titles, IMemoryCache cache, SavedFilters saved)
+internal sealed class IndexModel(AdminDbContext db, ProductCounter products, ProductTitles titles, IMemoryCache cache, SavedFilters saved)
     : PageModel
 {
     private static readonly TimeSpan MaxCountAge = TimeSpan.FromSeconds(10);
@@ -75,9 +75,9 @@ internal sealed class IndexModel(AdminDbContext db, ProductList products, Produc
     private string DescribeTotal(int total, int? all) =>
         (Filter.Deleted, all) switch
         {
-            (true, { } rows) => Counted(rows, "{1} of {0} deleted product", "{1} of {0} deleted products", Times.Count(total)),
+            (true, { } rows) => Counted(rows, "{1} of {0} deleted product", "{1} of {0} deleted products", Numbers.Format(total)),
             (true, null) => Counted(total, "{0} deleted product", "{0} deleted products"),
-            (false, { } rows) => Counted(rows, "{1} of {0} product", "{1} of {0} products", Times.Count(total)),
+            (false, { } rows) => Counted(rows, "{1} of {0} product", "{1} of {0} products", Numbers.Format(total)),
             (false, null) => Counted(total, "{0} product", "{0} products"),
         };
 }

@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using Admin.Api.Dashboard.Lists;
+using Admin.Api.Languages;
 
 namespace Admin.Api.Dashboard.Products;
 
@@ -64,7 +65,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States.Select(state => state.Value));
 
     /// <summary>A number also finds the product with this ID.</summary>
-    private TitleQuery Query => field ??= new TitleQuery(Search, word => ListQuery.ParseNumber(word.TrimStart('#')));
+    private TitleQuery Query => field ??= new TitleQuery(Search, word => Numbers.ParsePositive(word.TrimStart('#')));
 
     internal bool Deleted => State == DeletedState;
 

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.Shared;
 
 /// <summary>
@@ -19,11 +21,7 @@ internal static class ListQuery
     internal static TValue? Value<TValue>(this IQueryCollection query, string name, Func<string, TValue?> parse)
         where TValue : struct => query.Text(name) is { Length: > 0 } text ? parse(text) ?? throw new InvalidFilterException(name) : null;
 
-    internal static int? Number(this IQueryCollection query, string name) => query.Value(name, ParseNumber);
-
-    /// <summary>Parses a positive number, such as an ID; null for another text.</summary>
-    internal static int? ParseNumber(string? text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;
+    internal static int? Number(this IQueryCollection query, string name) => query.Value(name, Numbers.ParsePositive);
 
     internal static string Choice(this IQueryCollection query, string name, IEnumerable<string> choices)
     {

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.Shared;
 
 /// <summary>The links to the pages of a list, rendered by <c>_Pages</c>. The query parameter <c>page</c> has the page number.</summary>
@@ -22,7 +24,7 @@ internal sealed record PageLinks(int Current, int Size, int Total, string Text)
 
     /// <summary>Creates the links for the page number in the query string. After the last page, it is the last page.</summary>
     internal static PageLinks Create(IQueryCollection query, int size, int total, string text) =>
-        new(Math.Min(ListQuery.ParseNumber(query.Raw(Key)) ?? 1, CountPages(total, size)), size, total, text);
+        new(Math.Min(Numbers.ParsePositive(query.Raw(Key)) ?? 1, CountPages(total, size)), size, total, text);
 
     internal IQueryable<T> TakePage<T>(IQueryable<T> rows) => rows.Skip(RowsBefore).Take(Size);
 

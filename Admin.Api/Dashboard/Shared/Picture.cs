@@ -17,12 +17,4 @@ internal sealed record Picture(string? Image, bool Large = false)
 
     /// <summary>The URL of the product if <see cref="Address"/> is a path of this host instead.</summary>
     internal string? Original => PictureAddress.Parse(Image) is { } original && original != Address && original[0] != '/' ? original : null;
-
-    /// <summary>Returns a warning for a URL that pages don't show. The form accepts any text, as the API does.</summary>
-    internal static string? Warning(string address) =>
-        Prefixes.Any(prefix => address.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
-            ? null
-            : T("The picture’s address does not begin with https:// or a slash.");
-
-    private static readonly string[] Prefixes = ["/", "https://", "http://"];
 }

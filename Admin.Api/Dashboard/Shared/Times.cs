@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Mvc.Rendering;
 
 namespace Admin.Api.Dashboard.Shared;
 
-/// <summary>Formats times, dates and numbers in the culture (<see cref="ViewerCulture"/>) and the time zone of the user.</summary>
+/// <summary>Formats times and dates in the culture (<see cref="ViewerCulture"/>) and the time zone of the user.</summary>
 internal static class Times
 {
     internal static DateTime UtcNow(this HttpContext context) =>
@@ -46,9 +46,6 @@ internal static class Times
         );
         return time;
     }
-
-    internal static string Count<TNumber>(TNumber number)
-        where TNumber : IFormattable => number.ToString("#,0", PageCulture.Current);
 
     internal static string Date(DateTime local) => local.ToString("d", PageCulture.Current);
 

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.SignIn;
 
 /// <summary>Checks the password or a code of a known user. Failures count toward the limits of the sign-in.</summary>
@@ -21,9 +23,9 @@ internal sealed class CredentialCheck(
     internal static string DescribePause(SignInLimits limits)
     {
         var (count, time) = (limits.Failures, limits.Window);
-        return time.TotalMinutes < 2 ? T("After {0} failed attempts, wait {1} seconds.", count, Times.Count(time.TotalSeconds))
-            : time.TotalHours < 2 ? T("After {0} failed attempts, wait {1} minutes.", count, Times.Count(time.TotalMinutes))
-            : T("After {0} failed attempts, wait {1} hours.", count, Times.Count(time.TotalHours));
+        return time.TotalMinutes < 2 ? T("After {0} failed attempts, wait {1} seconds.", count, Numbers.Format(time.TotalSeconds))
+            : time.TotalHours < 2 ? T("After {0} failed attempts, wait {1} minutes.", count, Numbers.Format(time.TotalMinutes))
+            : T("After {0} failed attempts, wait {1} hours.", count, Numbers.Format(time.TotalHours));
     }
 
     /// <summary>Checks the current password of a signed-in user. Returns the message for its field; null if it is right.</summary>

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Lists;
+using Admin.Api.Languages;
 using Admin.Data.Lists;
 
 namespace Admin.Api.Dashboard.Users;
@@ -24,7 +25,7 @@ internal sealed class IndexModel(AdminDbContext db, SavedFilters saved) : PageMo
         var found = Filter.Apply(db);
         var total = await found.CountAsync(cancellationToken);
         var text = Filter.IsActive
-            ? Counted(await db.Users.CountAsync(cancellationToken), "{1} of {0} user", "{1} of {0} users", Times.Count(total))
+            ? Counted(await db.Users.CountAsync(cancellationToken), "{1} of {0} user", "{1} of {0} users", Numbers.Format(total))
             : Counted(total, "{0} user", "{0} users");
         Links = Filter.CreateLinks(total, text);
         Rows = await Links.TakePage(found.Include(user => user.Groups)).ToListAsync(cancellationToken);

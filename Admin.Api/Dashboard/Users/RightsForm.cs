@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.Users;
 
 internal sealed class RightsForm
@@ -24,7 +26,7 @@ internal sealed class RightsForm
     /// <summary>Replaces the other values by those of a new role. With the same role, the details can be different.</summary>
     internal void ApplyRole(string? current)
     {
-        if (Role == current || ListQuery.ParseNumber(Role) is not { } group)
+        if (Role == current || Numbers.ParsePositive(Role) is not { } group)
             return;
 
         IsStaff = true;

@@ -1,7 +1,6 @@
 using Admin.Api.OpenApi;
 using Admin.Api.PythonPair.Input;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.Changes;
 
 namespace Admin.Api.PythonPair.Products;
 
@@ -11,15 +10,7 @@ internal static class ProductEndpoints
     private static readonly ApiError Stale = new(StatusCodes.Status412PreconditionFailed, "The product has changed since you read it.");
     private static readonly ProductBody Example = new(1, "Teapot", "/pictures/teapot.svg", 3);
 
-    internal static void AddProducts(this WebApplicationBuilder builder)
-    {
-        builder.Services.AddSingleton<VersionReader<AdminDbContext>>();
-        builder.Services.AddSingleton<ProductTitles>();
-        builder.Services.AddSingleton<TitlesWithoutDetails>();
-        builder.Services.AddSingleton<DeletedTitles>();
-        builder.Services.AddSingleton<ProductList>();
-        builder.AddPictures();
-    }
+    internal static void AddProducts(this WebApplicationBuilder builder) => builder.Services.AddSingleton<ProductList>();
 
     internal static void MapProducts(this IEndpointRouteBuilder app)
     {

@@ -2,7 +2,7 @@ using ProductPlatform.Database.Changes;
 
 namespace Admin.Api.PythonPair.Products;
 
-/// <summary>Caches the whole product list while it is short, and its length.</summary>
+/// <summary>Caches the whole product list while it is short.</summary>
 internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimeProvider time)
 {
     private readonly CachedList<ProductBody> _list = new(
@@ -17,15 +17,7 @@ internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimePr
         time
     );
 
-    private readonly VersionedCopy<int> _length = new(
-        versions.ReadAsync,
-        () => versions.ReadWithVersionAsync(db => db.Products.CountAsync()),
-        time
-    );
-
     internal ValueTask<ListCopy?> GetAsync() => _list.GetAsync();
 
     internal ValueTask<ListCopy?> GetVisibleAsync() => _visible.GetAsync();
-
-    internal ValueTask<int> CountAsync() => _length.GetAsync();
 }

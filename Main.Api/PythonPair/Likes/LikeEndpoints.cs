@@ -11,6 +11,8 @@ internal static class LikeEndpoints
         "You already liked this product."
     );
 
+    internal static void AddLikes(this WebApplicationBuilder builder) => builder.Services.AddScoped<LikeService>();
+
     // The body is not read, so its size is not limited.
     internal static void MapLikes(this IEndpointRouteBuilder app) =>
         app.MapPost("/flask/api/products/{id}/like", LikeAsync)

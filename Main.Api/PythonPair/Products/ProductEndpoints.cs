@@ -1,16 +1,10 @@
 using Main.Api.Http;
-using ProductPlatform.Database.Changes;
 
 namespace Main.Api.PythonPair.Products;
 
 internal static class ProductEndpoints
 {
-    internal static void AddProducts(this WebApplicationBuilder builder)
-    {
-        builder.Services.AddSingleton<VersionReader<MainDbContext>>();
-        builder.Services.AddSingleton<ProductTitles>();
-        builder.Services.AddSingleton<ProductList>();
-    }
+    internal static void AddProducts(this WebApplicationBuilder builder) => builder.Services.AddSingleton<ProductList>();
 
     internal static void MapProducts(this IEndpointRouteBuilder app) =>
         app.MapGetAndHead("/flask/api/products", ListAsync)

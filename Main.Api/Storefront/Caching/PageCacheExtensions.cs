@@ -31,7 +31,7 @@ internal static class PageCacheExtensions
         builder.Services.Configure<GzipCompressionProviderOptions>(gzip => gzip.Level = CompressionLevel.Optimal);
     }
 
-    /// <summary>Call it directly after routing, so that a cached response needs no other middleware.</summary>
+    /// <summary>Call it after routing and before other middleware, which a cached response then doesn't need.</summary>
     internal static void UsePageCache(this WebApplication app) =>
         app.UseWhen(
             context => context.GetEndpoint()?.Metadata.GetMetadata<SharedResponseAttribute>() is not null,

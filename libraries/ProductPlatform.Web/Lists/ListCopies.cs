@@ -9,18 +9,14 @@ public sealed record ListCopySource(Func<IServiceProvider, ValueTask<ListCopy?>>
 /// <summary>Responds to simple list requests before the other middleware, which would take half of their processor time.</summary>
 public static class ListCopies
 {
-    /// <summary>Call it after middleware that sets headers for all responses. If errors are re-executed as other requests, add routing
-    /// again after the error handler.</summary>
-    public static void UseListCopies(this WebApplication app)
-    {
-        app.UseRouting();
+    /// <summary>Call it after routing, and after middleware that sets headers for all responses.</summary>
+    public static void UseListCopies(this WebApplication app) =>
         app.Use(
             static (context, next) =>
                 context.GetEndpoint()?.Metadata.GetMetadata<ListCopySource>() is { } source && IsSimple(context.Request)
                     ? RespondAsync(context, source, next)
                     : next(context)
         );
-    }
 
     /// <summary>Returns the cached copy of the endpoint's list, which is read only once in a request.</summary>
     public static ValueTask<ListCopy?> GetListCopyAsync(this HttpContext context) =>

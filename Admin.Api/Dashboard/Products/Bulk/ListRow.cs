@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
@@ -34,7 +35,7 @@ internal sealed record ListRow(ProductEdit Before, ProductContent Content)
     internal static List<ListRow> Read(IFormCollection form, int maxRows) =>
         [
             .. form["id"]
-                .Select(ListQuery.ParseNumber)
+                .Select(Numbers.ParsePositive)
                 .OfType<int>()
                 .Distinct()
                 .Take(maxRows)

@@ -1,3 +1,5 @@
+using Admin.Api.Languages;
+
 namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Restores one product, the products of a bulk deletion, or the selected products.</summary>
@@ -31,7 +33,7 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
                     only.Title,
                     Url.Page("/Products/Editing/Change", new { only.Id })
                 ),
-                _ => Flash.Done(T("{0} products were restored.", Times.Count(restored.Count))),
+                _ => Flash.Done(T("{0} products were restored.", Numbers.Format(restored.Count))),
             }
         );
         if (skusInUse.Count > 0)

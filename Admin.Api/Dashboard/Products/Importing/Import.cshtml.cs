@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Api.Fields;
 using Admin.Api.Importing;
+using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 using Admin.Data.Uploads;
 
@@ -209,7 +210,7 @@ internal sealed class ImportModel(StoredUploads uploads, KnownProductsReader cat
         [
             result.Created > 0 ? Counted(result.Created, "{0} product added", "{0} products added") : null,
             result.Updated > 0 ? Counted(result.Updated, "{0} changed", "{0} changed") : null,
-            result.Unchanged > 0 ? T("{0} unchanged", Times.Count(result.Unchanged)) : null,
+            result.Unchanged > 0 ? T("{0} unchanged", Numbers.Format(result.Unchanged)) : null,
             skipped > 0 ? Counted(skipped, "{0} row skipped", "{0} rows skipped") : null,
         ];
         return string.Join(", ", parts.OfType<string>()) + ".";
@@ -219,7 +220,7 @@ internal sealed class ImportModel(StoredUploads uploads, KnownProductsReader cat
     {
         List<AuditText> details = [AuditPhrase.Added.With(result.Created), AuditPhrase.Changed.With(result.Updated)];
         if (Plan!.Wrong > 0)
-            details.Add(AuditPhrase.LeftOut.With(Times.Count(Plan.Wrong)));
+            details.Add(AuditPhrase.LeftOut.With(Numbers.Format(Plan.Wrong)));
         audit.Add(HttpContext, AuditKind.Imported, AuditPhrase.Products, AuditText.FromList(details), result.At);
     }
 }

@@ -1,10 +1,10 @@
-namespace Admin.Api.PythonPair.Users;
+namespace Admin.Data.Users;
 
 /// <summary>
 /// Picks random users with equal probability, usually without reading the whole index. The method draws random numbers between the lowest
 /// and the highest ID and keeps those that are user IDs. Numbers in gaps are discarded, so a user after a gap is not picked more often.
 /// </summary>
-internal static class RandomUsers
+public static class RandomUsers
 {
     private const int SpareDraws = 7;
 
@@ -12,7 +12,7 @@ internal static class RandomUsers
     private const double MinDensity = 1.0 / 16;
 
     /// <summary>Returns <paramref name="count"/> users, which can repeat. The result is empty only if there are no users.</summary>
-    internal static async Task<List<int>> PickAsync(AdminDbContext db, int count, CancellationToken cancellationToken)
+    public static async Task<List<int>> PickAsync(AdminDbContext db, int count, CancellationToken cancellationToken)
     {
         var range = await db
             .Users.OrderBy(user => user.Id)
