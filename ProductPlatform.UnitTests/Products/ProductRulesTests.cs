@@ -16,6 +16,18 @@ public sealed class ProductRulesTests
 
     public static TheoryData<string> TextFields => ["title", .. ProductRules.Details.Select(rule => rule.Name)];
 
+    [Fact]
+    public void Each_text_of_the_details_has_a_rule() =>
+        Assert.All(
+            typeof(ProductDetails).GetProperties().Where(property => property.PropertyType == typeof(string)),
+            property =>
+            {
+                var rule = (DetailRule)ProductRules.Find(property.Name);
+                var details = rule.Write(Mug, "text").Details;
+                Assert.Equal(("text", "text"), (property.GetValue(details), rule.Read(details)));
+            }
+        );
+
     [Theory]
     [MemberData(nameof(TextFields))]
     public void The_form_and_the_API_accept_and_store_the_same_texts(string name)
