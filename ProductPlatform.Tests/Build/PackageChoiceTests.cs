@@ -67,6 +67,15 @@ public sealed class PackageChoiceTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
+    public async Task A_program_of_one_file_runs_before_the_choice()
+    {
+        _checkout.Write("hello.cs", "#:property PublishAot=false\nConsole.WriteLine(\"Hello\");\n");
+
+        Assert.EndsWith("Hello", await _checkout.SucceedAsync("dotnet", "run", "hello.cs"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_unavailable_source_is_reported_and_no_choice_is_stored()
     {
         _checkout.UseSources(packages: $"http://127.0.0.1:{LoopbackPort.Find()}/index.json");
