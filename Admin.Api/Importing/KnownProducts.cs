@@ -1,5 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Data.Pictures;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing;
 
@@ -12,7 +13,12 @@ internal sealed record KnownProducts(IReadOnlyList<Product> Products, IReadOnlyD
         .DistinctBy(product => Skus.GetKey(product.Sku!))
         .ToDictionary(product => Skus.GetKey(product.Sku!));
 
-    internal Product? FindBySku(string sku) => sku.Length == 0 ? null : _bySku.GetValueOrDefault(Skus.GetKey(sku));
+    internal Product? FindBySku(string sku) =>
+        GetStoredForms(sku).Select(form => _bySku.GetValueOrDefault(Skus.GetKey(form))).FirstOrDefault(product => product is not null);
+
+    /// <summary>Returns the texts as which a cell can be stored. The routes of the Python services don't change line breaks.</summary>
+    internal static IEnumerable<string> GetStoredForms(string text) =>
+        TextRule.Clean(text) is { } cleaned ? new[] { text, cleaned }.Distinct() : [];
 }
 
 internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads)
@@ -29,12 +35,12 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
             found.AddRange(await all.Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken));
 
         var skus = table.Products.SelectMany(product => new[] { table.Map.Read(product.Row, ProductField.Sku), product.OtherSku });
-        foreach (var chunk in skus.Where(sku => sku.Length > 0).Distinct().Chunk(ValuesPerQuery))
+        foreach (var chunk in skus.SelectMany(KnownProducts.GetStoredForms).Distinct().Chunk(ValuesPerQuery))
             found.AddRange(await all.WithSkus(chunk).ToListAsync(cancellationToken));
 
         // A code point has up to two characters.
         var titles = rows.Select(row => table.Map.Read(row, ProductField.Title)).Where(title => title.Length <= 2 * Product.MaxTextLength);
-        foreach (var chunk in titles.Distinct().Chunk(ValuesPerQuery))
+        foreach (var chunk in titles.SelectMany(KnownProducts.GetStoredForms).Distinct().Chunk(ValuesPerQuery))
             found.AddRange(await all.Where(product => chunk.Contains(product.Title)).ToListAsync(cancellationToken));
 
         var fileNames = rows.Select(row => table.Map.Read(row, ProductField.Image))

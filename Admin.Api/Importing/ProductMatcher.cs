@@ -1,6 +1,7 @@
 using Admin.Api.Fields;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing;
 
@@ -115,9 +116,11 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
     private Product? FindById(SheetRow row) => ReadId(_map, row) is { } id ? _byId.GetValueOrDefault(id) : null;
 
-    private static string GetTitle(Product product) => product.Title.Trim().ToUpperInvariant();
+    private static string GetTitle(Product product) => GetTitleKey(product.Title);
 
-    private string GetTitle(SheetRow row) => _map.Read(row, ProductField.Title).ToUpperInvariant();
+    private static string GetTitleKey(string title) => TextRule.Clean(title)?.ToUpperInvariant() ?? "";
+
+    private string GetTitle(SheetRow row) => GetTitleKey(_map.Read(row, ProductField.Title));
 
     private string GetSku(SheetRow row) => _map.Read(row, ProductField.Sku);
 

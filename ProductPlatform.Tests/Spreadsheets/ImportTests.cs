@@ -28,6 +28,18 @@ public sealed class ImportTests(DashboardFixture dashboard)
     }
 
     [Fact]
+    public async Task A_title_with_a_carriage_return_is_found_again()
+    {
+        var word = Guid.NewGuid().ToString("N");
+        await AddAsync($"Old\r\n{word}");
+        var file = Encoding.UTF8.GetBytes($"Name,Price\n\"Old\r\n{word}\",\n\"New\r\n{word}\",5\n");
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        Assert.Contains("1 product added", await ImportSteps.ImportAsync(visitor, file), StringComparison.Ordinal);
+        Assert.Contains("2 unchanged", await ImportSteps.PreviewAsync(visitor, file), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Importing_an_export_of_an_earlier_version_changes_nothing()
     {
         var word = Guid.NewGuid().ToString("N");
