@@ -28,7 +28,10 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 return products;
             },
             cancellationToken,
-            TransactionOptions.Group
+            // A product that is alone in its transaction delays no other one, so it can wait as long as any change.
+            drafts.Count > 1
+                ? TransactionOptions.Group
+                : null
         );
 
     /// <param name="condition">What the locked product must satisfy; null to change it in any state.</param>

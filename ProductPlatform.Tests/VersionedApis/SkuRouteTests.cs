@@ -1,6 +1,6 @@
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
-using MySqlConnector;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Fixtures;
 
@@ -120,24 +120,42 @@ public sealed class SkuRouteTests(VersionedApiFixture apis)
         await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {second}");
 
         var patch = Http.ExpectAsync(200, "PATCH", BySku, """{"price":3}""");
-        await Eventually.IsTrueAsync(IsLockingAsync, "the request waits for the first product");
+        await WaitForStatementAsync("%FROM product WHERE id = % FOR UPDATE%", seconds: 0);
         await moving.CommitAsync();
 
         Assert.Equal(second, (int)(await patch)["id"]!);
         Assert.Null((await Http.ExpectAsync(200, "GET", $"{Products}/{first}"))["price"]);
     }
 
-    private async Task<bool> IsLockingAsync()
+    [Fact]
+    public async Task A_put_waits_for_a_slow_transaction_that_adds_its_SKU()
     {
-        await using var connection = new MySqlConnection(apis.Scenario.AdminDatabase);
-        await connection.OpenAsync();
-        await using var command = new MySqlCommand(
-            """
-            SELECT COUNT(*) FROM information_schema.processlist
-            WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE '%FROM product WHERE id = % FOR UPDATE%'
-            """,
-            connection
-        );
-        return (long)(await command.ExecuteScalarAsync())! > 0;
+        var id = await apis.CreateAsync(new { title = "Imported" });
+        await using var db = apis.Scenario.OpenAdmin();
+        await using var import = await db.Database.BeginTransactionAsync();
+        await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {id}");
+
+        var put = Http.ExpectAsync(200, "PUT", BySku, Mug);
+        await WaitForStatementAsync("%INSERT INTO%product%", (int)TransactionOptions.Group.LockTimeout.TotalSeconds + 2);
+        await import.CommitAsync();
+
+        Assert.Equal(id, (int)(await put)["id"]!);
     }
+
+    private Task WaitForStatementAsync(string pattern, int seconds) =>
+        Eventually.IsTrueAsync(
+            async () =>
+            {
+                await using var db = apis.Scenario.OpenAdmin();
+                return await db
+                    .Database.SqlQuery<int>(
+                        $"""
+                        SELECT 1 AS Value FROM information_schema.processlist
+                        WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE {pattern} AND time >= {seconds}
+                        """
+                    )
+                    .AnyAsync();
+            },
+            "the request waits for a lock"
+        );
 }
