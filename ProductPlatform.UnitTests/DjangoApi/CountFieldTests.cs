@@ -54,6 +54,10 @@ public sealed class CountFieldTests
     }
 
     [Fact]
+    public void A_JSON_number_of_any_length_is_parsed() =>
+        Assert.Equal(["Ensure this value is less than or equal to 4294967295."], Refuse(new(FieldKind.Number, new string('1', 1001))));
+
+    [Fact]
     public void A_boolean_a_list_or_an_object_is_not_an_integer()
     {
         Assert.Equal([NotAnInteger], Refuse(FieldValue.Other));

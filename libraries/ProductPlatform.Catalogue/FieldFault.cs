@@ -8,9 +8,6 @@ public enum FieldFault
     LoneSurrogate,
     NotLink,
     NotInteger,
-
-    /// <summary>The text of a number is too long to be parsed.</summary>
-    TooManyCharacters,
     Negative,
     TooLarge,
     TooManyDecimals,

@@ -7,15 +7,12 @@ public static class LikesRule
 {
     public const uint Max = uint.MaxValue;
 
-    private const int MaxTextLength = 1000;
-
     /// <returns>0 if the text has a fault.</returns>
     public static ulong Parse(string text, out FieldFault? fault)
     {
         var number = ParseInteger(WithoutZeroFraction(text));
         fault = number switch
         {
-            _ when UnicodeText.Length(text) > MaxTextLength => FieldFault.TooManyCharacters,
             null => FieldFault.NotInteger,
             < 0 => FieldFault.Negative,
             > Max => FieldFault.TooLarge,

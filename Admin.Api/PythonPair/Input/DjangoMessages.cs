@@ -10,6 +10,7 @@ internal static class DjangoMessages
     internal const string NotText = "Not a valid string.";
     internal const string Blank = "This field may not be blank.";
     internal const string NotInteger = "A valid integer is required.";
+    internal const string NumberTooLong = "String value too large.";
     internal const string NotBoolean = "Must be a valid boolean.";
 
     internal static string TooLong(int maxLength) => $"Ensure this field has no more than {maxLength} characters.";
@@ -26,7 +27,6 @@ internal static class DjangoMessages
     internal static string ForLikes(FieldFault fault) =>
         fault switch
         {
-            FieldFault.TooManyCharacters => "String value too large.",
             FieldFault.Negative => "Ensure this value is greater than or equal to 0.",
             FieldFault.TooLarge => $"Ensure this value is less than or equal to {LikesRule.Max}.",
             _ => NotInteger,

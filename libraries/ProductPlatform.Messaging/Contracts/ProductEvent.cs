@@ -102,8 +102,8 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         if (details.Price is not { } price)
             return;
 
-        var isRounded = member.TryGetProperty("price", out var written) && !Prices.HasAllDigits(price, written.ToString());
-        if (isRounded || !Prices.IsValid(price))
+        var written = member.EnumerateObject().Last(property => property.Name.Equals("price", StringComparison.OrdinalIgnoreCase));
+        if (!Prices.IsValid(price) || !Prices.HasAllDigits(price, written.Value.ToString()))
             throw new InvalidMessageException($"'details.price' is not 0 to {Prices.Max} with up to {Prices.Decimals} decimal places.");
     }
 

@@ -20,8 +20,8 @@ public sealed class TextAttribute : MaxLengthAttribute
         : base(rule.MaxLength) => _rule = rule;
 
     protected override ValidationResult? IsValid(object? value, ValidationContext validationContext) =>
-        value is string text && _rule.Check(text).Select(Describe).ToList() is [_, ..] errors
-            ? new ValidationResult(string.Join(' ', errors))
+        value is string text && _rule.Check(text).ToList() is [var fault, ..]
+            ? new ValidationResult(Describe(fault))
             : ValidationResult.Success;
 
     private string Describe(FieldFault fault) =>

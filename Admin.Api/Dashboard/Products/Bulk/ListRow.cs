@@ -55,7 +55,7 @@ internal sealed record ListRow(ProductEdit Before, ProductContent Content)
             && Value("image-was") is { } imageWas
             ? new ListRow(
                 new ProductEdit(id, version, new ProductContent(titleWas, imageWas)),
-                new ProductContent(title.Trim(), image.Trim())
+                new ProductContent(TextRule.Clean(title) ?? "", TextRule.Clean(image) ?? "")
             )
             : null;
     }
