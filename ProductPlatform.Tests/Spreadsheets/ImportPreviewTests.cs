@@ -98,7 +98,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard)
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
-        var page = await ImportSteps.PreviewAsync(visitor, $"title,image\nt,{picture}\n");
+        var page = await ImportSteps.PreviewAsync(visitor, $"title,image\n{Guid.NewGuid():N},{picture}\n");
 
         Assert.Equal(warned, page.Contains("1 with a warning", StringComparison.Ordinal));
         Assert.Equal(warned, page.Contains("does not begin with https:// or a slash.", StringComparison.Ordinal));
@@ -160,7 +160,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard)
     [InlineData("Title,IMAGE\nt,\n", "IMAGE is missing.")]
     [InlineData("title;image;Likes\nt;i;-1\n", "Likes cannot be less than 0.")]
     [InlineData("title;image;Likes\nt;i;x\n", "Likes must be a whole number.")]
-    [InlineData("title;image;Likes\nt;i;4294967296\n", "Likes cannot be more than 4,294,967,295.")]
+    [InlineData("title;image;Likes\nToo popular;i;4294967296\n", "Likes cannot be more than 4,294,967,295.")]
     [InlineData("ID\ttitle\timage\n999999999\tt\ti\n", "ID: There is no product 999999999.")]
     public async Task An_error_shows_the_column_name_of_the_file(string file, string error)
     {

@@ -160,7 +160,8 @@ public sealed class ProductFormTests(BrowserFixture dashboard)
         await tab.GoAsync($"/admin/products/{product.Id}");
 
         await Expect(tab.Heading).ToHaveTextAsync(product.Title);
-        await Expect(tab.Page.Locator("main img")).ToHaveCountAsync(0);
+        // The list of uploaded pictures has those of other tests.
+        await Expect(tab.Page.Locator("main img:not(.existing img)")).ToHaveCountAsync(0);
         await Expect(tab.Page.Locator("[name=image]")).ToHaveValueAsync(image);
         tab.AssertNoErrors();
     }
