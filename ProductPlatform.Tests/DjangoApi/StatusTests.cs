@@ -101,6 +101,7 @@ public sealed class StatusTests(AdminApiFixture admin)
         Assert.Equal(
             [
                 "DELETE /api/products/{id}",
+                "DELETE /api/v2/products/by-sku/{sku}",
                 "DELETE /api/v2/products/{id}",
                 "GET /api/health",
                 "GET /api/products",
@@ -109,8 +110,10 @@ public sealed class StatusTests(AdminApiFixture admin)
                 "GET /api/user",
                 "GET /api/v2/changes",
                 "GET /api/v2/products",
+                "GET /api/v2/products/by-sku/{sku}",
                 "GET /api/v2/products/{id}",
                 "GET /ready",
+                "PATCH /api/v2/products/by-sku/{sku}",
                 "PATCH /api/v2/products/{id}",
                 "POST /api/pictures",
                 "POST /api/products",

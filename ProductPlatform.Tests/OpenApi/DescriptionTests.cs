@@ -45,7 +45,8 @@ public sealed class DescriptionTests(DescriptionFixture apis)
         {
             var responses = operation["responses"]!.AsObject();
             Assert.True(responses.ContainsKey("412") == HasParameter(operation, "If-Match"), $"{name}: If-Match");
-            Assert.True(responses.ContainsKey("304") == HasParameter(operation, "If-None-Match"), $"{name}: If-None-Match");
+            var usesIfNoneMatch = responses.ContainsKey("304") || operation["operationId"]!.ToString() == "putProductBySku";
+            Assert.True(usesIfNoneMatch == HasParameter(operation, "If-None-Match"), $"{name}: If-None-Match");
             Assert.True(!responses.ContainsKey("304") || HasHeader(responses, "200", "ETag"), $"{name}: ETag");
             Assert.True(!responses.ContainsKey("201") || HasHeader(responses, "201", "Location"), $"{name}: Location");
             Assert.True(IsVersioned(name) || !HasParameter(operation, "limit") || HasHeader(responses, "200", "Link"), $"{name}: Link");
