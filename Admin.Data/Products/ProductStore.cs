@@ -28,10 +28,7 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 return products;
             },
             cancellationToken,
-            // A product that is alone in its transaction delays no other one, so it can wait as long as any change.
-            drafts.Count > 1
-                ? TransactionOptions.Group
-                : null
+            GetCreationOptions(drafts.Count)
         );
 
     /// <param name="condition">What the locked product must satisfy; null to change it in any state.</param>
@@ -63,6 +60,9 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
         string actor,
         CancellationToken cancellationToken
     ) => ChangeAsync(key, condition, product => new ProductJournal(db, actor, Now).Delete(product), cancellationToken);
+
+    /// <summary>A product that is alone in its transaction can wait for a lock as long as any other change.</summary>
+    private static TransactionOptions? GetCreationOptions(int products) => products > 1 ? TransactionOptions.Group : null;
 
     private async Task<ProductChange> ChangeAsync(
         ProductKey key,

@@ -4,7 +4,7 @@ using RabbitMQ.Client;
 
 namespace ProductPlatform.Load.Bench.Clients;
 
-/// <summary>Creates events with the same format as the relay (see ProductPlatform.Tests/Wire).</summary>
+/// <summary>Creates events with the same format as the relay (see ProductPlatform.UnitTests/Wire).</summary>
 internal static class Events
 {
     internal static (BasicProperties Properties, byte[] Body) ProductSaved(string type, int product, string title, long version) =>
