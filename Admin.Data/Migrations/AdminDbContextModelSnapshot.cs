@@ -1018,6 +1018,26 @@ namespace Admin.Data.Migrations
                     b.ToTable("user_logins", (string)null);
                 });
 
+            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Identity")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("identity");
+
+                    b.Property<long>("Version")
+                        .HasColumnType("bigint")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("shop", (string)null);
+                });
+
             modelBuilder.Entity("ProductPlatform.Database.Changes.ChangeCount", b =>
                 {
                     b.Property<int>("Slot")
@@ -1074,26 +1094,6 @@ namespace Admin.Data.Migrations
                         .HasDatabaseName("ix_committed_transactions_started_at");
 
                     b.ToTable("committed_transactions", (string)null);
-                });
-
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("int")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Identity")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("identity");
-
-                    b.Property<long>("Version")
-                        .HasColumnType("bigint")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("shop", (string)null);
                 });
 
             modelBuilder.Entity("ProductPlatform.Messaging.Publishing.OutboxMessage", b =>

@@ -181,6 +181,26 @@ namespace Main.Data.Migrations
                     b.ToTable("product", (string)null);
                 });
 
+            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Identity")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("identity");
+
+                    b.Property<long>("Version")
+                        .HasColumnType("bigint")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("shop", (string)null);
+                });
+
             modelBuilder.Entity("ProductPlatform.Database.Changes.ChangeCount", b =>
                 {
                     b.Property<int>("Slot")
@@ -237,26 +257,6 @@ namespace Main.Data.Migrations
                         .HasDatabaseName("ix_committed_transactions_started_at");
 
                     b.ToTable("committed_transactions", (string)null);
-                });
-
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
-                {
-                    b.Property<int>("Id")
-                        .HasColumnType("int")
-                        .HasColumnName("id");
-
-                    b.Property<string>("Identity")
-                        .IsRequired()
-                        .HasColumnType("text")
-                        .HasColumnName("identity");
-
-                    b.Property<long>("Version")
-                        .HasColumnType("bigint")
-                        .HasColumnName("version");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("shop", (string)null);
                 });
 
             modelBuilder.Entity("ProductPlatform.Messaging.Publishing.OutboxMessage", b =>
