@@ -56,9 +56,10 @@ public sealed class RunTests
         Directory.Delete(data, recursive: true);
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData("Ports:AdminApi")]
     [InlineData("Ports:RabbitMQ")]
+    [Trait("Category", "Long")]
     public async Task A_configured_port_that_is_in_use_is_reported_with_its_option(string option)
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);

@@ -68,6 +68,7 @@ public sealed class BackupFailureTests : IAsyncLifetime
     [Theory]
     [InlineData(false, "its checksum differs")]
     [InlineData(true, "the end of the dump is missing")]
+    [Trait("Category", "Long")]
     public async Task A_truncated_dump_is_detected(bool isChecksumValid, string reason)
     {
         var backup = await BackupScript.CreateAsync(_scenario, _folder);

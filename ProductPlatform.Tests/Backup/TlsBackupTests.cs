@@ -16,6 +16,7 @@ public sealed class TlsBackupTests(TlsServers tls) : IDisposable
     [InlineData("localhost", true, true)]
     [InlineData("127.0.0.1", true, false)]
     [InlineData("localhost", false, false)]
+    [Trait("Category", "Long")]
     public async Task The_certificate_must_match_the_CA_and_the_host_name(string host, bool knownCa, bool expected)
     {
         var scenario = await ScenarioAsync(host);

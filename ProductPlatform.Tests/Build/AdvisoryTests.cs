@@ -42,6 +42,7 @@ public sealed class AdvisoryTests : IAsyncLifetime, IDisposable
     public void Dispose() => _checkout.Dispose();
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task An_advisory_is_a_warning_of_the_build()
     {
         var output = await _checkout.SucceedAsync("dotnet", "build", SmallCheckout.Project);

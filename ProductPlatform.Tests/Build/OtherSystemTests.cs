@@ -7,6 +7,7 @@ using ProductPlatform.Tests.Fixtures;
 namespace ProductPlatform.Tests.Build;
 
 /// <summary>Runs <c>./run</c> and <c>./test</c> without apt-get, flock and the servers. The SDK and the engines are simulated.</summary>
+[Trait("Category", "Long")]
 public sealed class OtherSystemTests : IDisposable
 {
     private const string SystemPrograms = "bash cat dirname env grep id mkdir mktemp paste perl rm sed sleep sort uname uniq";

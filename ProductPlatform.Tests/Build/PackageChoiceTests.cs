@@ -76,6 +76,7 @@ public sealed class PackageChoiceTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task An_unavailable_source_is_reported_and_no_choice_is_stored()
     {
         _checkout.UseSources(packages: $"http://127.0.0.1:{LoopbackPort.Find()}/index.json");

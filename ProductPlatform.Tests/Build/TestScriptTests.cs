@@ -6,6 +6,7 @@ using ProductPlatform.Tests.Backup;
 namespace ProductPlatform.Tests.Build;
 
 /// <summary>Tests what each form of <c>./test</c> installs, builds and checks. The SDK and the installer only record their calls.</summary>
+[Trait("Category", "Long")]
 public sealed class TestScriptTests : IDisposable
 {
     // Each test project writes its own result file. One test is skipped until the installer has been asked for the program in NEEDS.

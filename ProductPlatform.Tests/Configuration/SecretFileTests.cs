@@ -24,6 +24,7 @@ public sealed class SecretFileTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_changed_file_is_read_again()
     {
         var file = Path.Combine(_directory.FullName, "ConnectionStrings__maindb");

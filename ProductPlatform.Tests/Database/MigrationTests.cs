@@ -13,7 +13,6 @@ using ProductPlatform.Database.Transactions;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 
@@ -81,9 +80,10 @@ public sealed class MigrationTests
     }
 
     /// <summary>Takes two minutes if <paramref name="every"/> is 1.</summary>
-    [SampledTheory]
+    [Theory]
     [InlineData(null, 9)]
     [InlineData(Oldest, 10)]
+    [Trait("Category", "Long")]
     public async Task The_next_run_completes_an_interrupted_migration(string? version, int every)
     {
         await using var database = await MigrationScenario<AdminDbContext>.CreateAsync(version);
@@ -147,6 +147,7 @@ public sealed class MigrationTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_schema_change_that_waits_for_a_reader_does_not_block_others()
     {
         await using var old = await MigrationScenario<MainDbContext>.CreateAsync(Oldest);

@@ -29,6 +29,9 @@ public sealed class LongestFirst : ITestCollectionOrderer
         nameof(Releases.ReleasedDataTests),
         nameof(Messaging.RelayTests),
         MainApiTests.Name,
+        VersionedApiTests.Name,
+        nameof(Shop.Browser.StorefrontPageTests),
+        nameof(Shop.Browser.StorefrontDetailsTests),
         nameof(Security.KeyRingTests),
         nameof(ServerPairTests),
     ];

@@ -138,6 +138,7 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Unacknowledged_messages_are_counted_once_after_the_broker_closed_the_channel()
     {
         var product = await AddProductAsync();

@@ -33,6 +33,7 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard)
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Filter_counts_are_omitted_for_very_many_products_and_shown_for_a_search()
     {
         await AddManyAsync(100_001);

@@ -40,6 +40,7 @@ public sealed class ProductVersionTests : IAsyncLifetime
     public async Task DisposeAsync() => await _platform.DisposeAsync();
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task After_random_changes_and_resyncs_Main_has_the_same_products_as_Admin()
     {
         List<int> products = [];

@@ -9,6 +9,7 @@ namespace ProductPlatform.Tests.DeadLetters.Browser;
 public sealed class DeadLetterTests(BrowserFixture dashboard)
 {
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_dead_letter_is_shown_replayed_and_recorded_in_the_audit_log()
     {
         var id = await dashboard.AddDeadLetterAsync("""{"id":"not a number"}""");

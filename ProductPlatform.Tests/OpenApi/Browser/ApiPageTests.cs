@@ -11,6 +11,7 @@ public sealed class ApiPageTests(BrowserFixture browser)
     private static readonly string[] OthersServices = ["Ask AI", "Generate SDK", "Share", "Deploy", "Developer Tools", "Open API Client"];
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task The_page_has_a_field_for_the_token_and_no_external_services()
     {
         await using var tab = await browser.OpenAsync();

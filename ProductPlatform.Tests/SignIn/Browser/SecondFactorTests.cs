@@ -9,6 +9,7 @@ namespace ProductPlatform.Tests.SignIn.Browser;
 public sealed class SecondFactorTests(AccountsFixture accounts)
 {
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_user_sets_up_an_app_on_a_phone_and_signs_in_with_it_and_with_a_recovery_code()
     {
         var user = await accounts.Dashboard.AddUserAsync();
