@@ -11,7 +11,7 @@ internal sealed class CellFormats
 
     private static readonly CultureInfo Culture = CultureInfo.InvariantCulture;
 
-    private readonly List<NumberFormat?> _byStyle;
+    private readonly List<Lazy<Format>> _byStyle;
     private readonly bool _countsFrom1904;
 
     internal CellFormats(ArchivePart? styles, bool countsFrom1904)
@@ -34,7 +34,7 @@ internal sealed class CellFormats
             }
         }
 
-        var formats = ids.Distinct().ToDictionary(id => id, id => Parse(custom.GetValueOrDefault(id) ?? FindBuiltIn(id)));
+        var formats = ids.Distinct().ToDictionary(id => id, id => new Lazy<Format>(() => Parse(id, custom.GetValueOrDefault(id))));
         _byStyle = ids.ConvertAll(id => formats[id]);
     }
 
@@ -44,20 +44,25 @@ internal sealed class CellFormats
             return new Cell(column, stored);
 
         var plain = stored.TrimStart('-').All(char.IsAsciiDigit) ? stored : ToPlain(value);
-        var format = _byStyle.ElementAtOrDefault(style);
+        var (format, amounts) = GetFormat(style);
+        decimal? amount = amounts is not null && decimal.TryParse(plain, NumberStyles.Float, Culture, out var number) ? number : null;
         return new Cell(column, format is null ? plain : Show(value, plain, format))
         {
             Number = plain,
             IsDate = format is { IsDateTimeFormat: true },
+            ShownNumber = amount is null ? null : amounts?.Round(amount.Value),
+            Currency = amount is null ? null : amounts?.FindCurrency(amount.Value),
         };
     }
 
     /// <summary>Shows a date that is stored as ISO 8601 text.</summary>
     internal string ShowDate(string stored, int style) =>
-        _byStyle.ElementAtOrDefault(style) is { IsDateTimeFormat: true } format
+        GetFormat(style).Text is { IsDateTimeFormat: true } format
         && DateTime.TryParse(stored, Culture, DateTimeStyles.RoundtripKind, out var date)
             ? format.Format(date, Culture)
             : stored;
+
+    private Format GetFormat(int style) => style < _byStyle.Count ? _byStyle[style].Value : Format.General;
 
     private string Show(double value, string plain, NumberFormat format)
     {
@@ -84,8 +89,22 @@ internal sealed class CellFormats
 
     private static string GetDigits(string text) => string.Concat(text.Where(char.IsAsciiDigit));
 
-    private static NumberFormat? Parse(string? code) =>
-        code is { Length: <= MaxFormatLength } and not "General" ? new NumberFormat(code) : null;
+    private static Format Parse(int id, string? custom) =>
+        (custom ?? FindBuiltIn(id)) switch
+        {
+            null => new Format(null, FindBuiltInAmount(id) is { } code ? new AmountFormat(code) : null),
+            "General" or { Length: > MaxFormatLength } => Format.General,
+            var code => new Format(new NumberFormat(code), new AmountFormat(code)),
+        };
+
+    /// <summary>Returns the digits of the built-in formats whose text is the plain number. Their currency is that of the viewer's region.</summary>
+    private static string? FindBuiltInAmount(int id) =>
+        id switch
+        {
+            1 or 5 or 6 or 41 or 42 => "0",
+            7 or 8 or 43 or 44 => "0.00",
+            _ => null,
+        };
 
     /// <summary>Returns a format that files name only by number (ECMA-376, numFmt). Dates that depend on the viewer's region get ISO 8601.</summary>
     private static string? FindBuiltIn(int id) =>
@@ -112,4 +131,9 @@ internal sealed class CellFormats
             47 => "mm:ss.0",
             _ => null,
         };
+
+    private sealed record Format(NumberFormat? Text, AmountFormat? Amounts)
+    {
+        internal static readonly Format General = new(null, null);
+    }
 }

@@ -10,7 +10,19 @@ internal sealed record Sheet(string? Name, IEnumerable<SheetRow> Rows);
 internal sealed record SheetRow(int Number, Cell[] Cells, int? ValueCount = null)
 {
     /// <summary>Returns the cell of a column, or an empty one.</summary>
-    internal Cell this[int? column] => Array.Find(Cells, cell => cell.Column == column) ?? Cell.Empty;
+    internal Cell this[int? column]
+    {
+        get
+        {
+            foreach (var cell in Cells)
+            {
+                if (cell.Column == column)
+                    return cell;
+            }
+
+            return Cell.Empty;
+        }
+    }
 }
 
 /// <param name="Column">The index of the column, beginning with 0.</param>
@@ -19,8 +31,28 @@ internal sealed record Cell(int Column, string Text)
 {
     internal static readonly Cell Empty = new(-1, "");
 
+    // One reference for both values keeps the other cells small.
+    private readonly Amount? _amount;
+
     /// <summary>The stored number without its format, such as <c>1250.5</c>; null for other values.</summary>
     internal string? Number { get; init; }
+
+    /// <summary>
+    /// The number, rounded to the decimal places that its format shows. Null for General, text, dates, times, percentages, fractions,
+    /// exponents and thousands as the unit.
+    /// </summary>
+    internal decimal? ShownNumber
+    {
+        get => _amount?.Number;
+        init => _amount = Amount.Create(value, Currency);
+    }
+
+    /// <summary>The symbol or the code that the number's format shows, such as <c>€</c> or <c>CHF</c>.</summary>
+    internal string? Currency
+    {
+        get => _amount?.Currency;
+        init => _amount = Amount.Create(ShownNumber, value);
+    }
 
     /// <summary>Whether the sheet shows the number as a date or a time.</summary>
     internal bool IsDate { get; init; }
@@ -32,4 +64,10 @@ internal sealed record Cell(int Column, string Text)
     internal bool IsError { get; init; }
 
     internal bool IsEmpty => string.IsNullOrWhiteSpace(Text);
+
+    private sealed record Amount(decimal? Number, string? Currency)
+    {
+        internal static Amount? Create(decimal? number, string? currency) =>
+            number is null && currency is null ? null : new(number, currency);
+    }
 }

@@ -15,8 +15,11 @@ internal sealed class TestWorkbook
 
     private readonly List<(string Name, string State, string Kind, string Xml)> _sheets = [];
 
-    /// <summary>The number format of style 1. Style 2 is the built-in date.</summary>
+    /// <summary>The number format of style 1.</summary>
     internal string Format { get; init; } = "General";
+
+    /// <summary>The number format of style 2. The default is a date.</summary>
+    internal int BuiltInFormat { get; init; } = 14;
 
     internal bool CountsFrom1904 { get; init; }
 
@@ -53,8 +56,8 @@ internal sealed class TestWorkbook
     internal byte[] Build()
     {
         var styles = $"""
-            <numFmts><numFmt numFmtId='164' formatCode='{Format}'/></numFmts>
-            <cellXfs><xf/><xf numFmtId='164'/><xf numFmtId='14'/></cellXfs>
+            <numFmts><numFmt numFmtId='164' formatCode='{Format.Replace("<", "&lt;", StringComparison.Ordinal)}'/></numFmts>
+            <cellXfs><xf/><xf numFmtId='164'/><xf numFmtId='{BuiltInFormat}'/></cellXfs>
             """;
         List<(string Name, string Kind, string Root, string Xml)> parts =
         [
