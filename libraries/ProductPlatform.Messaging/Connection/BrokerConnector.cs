@@ -26,7 +26,7 @@ public sealed class BrokerConnector(ConnectionFactory factory, IReadOnlyList<Uri
     internal async Task<IConnection> ConnectAsync(string name, CancellationToken cancellationToken)
     {
         if (nodes.Count == 1)
-            return await factory.CreateConnectionAsync(name, cancellationToken);
+            return await WaitAsync(factory.CreateConnectionAsync(name, cancellationToken), Timeout.InfiniteTimeSpan, cancellationToken);
 
         List<Exception> failures = [];
         foreach (var node in Enumerable.Range(_preferred, nodes.Count).Select(number => number % nodes.Count))
@@ -36,13 +36,12 @@ public sealed class BrokerConnector(ConnectionFactory factory, IReadOnlyList<Uri
             var connecting = factory.CreateConnectionAsync([GetEndpoint(nodes[node])], name, cancellationToken);
             try
             {
-                var connection = await connecting.WaitAsync(NodeTimeout, cancellationToken);
+                var connection = await WaitAsync(connecting, NodeTimeout, cancellationToken);
                 _preferred = node;
                 return connection;
             }
             catch (Exception exception) when (exception is BrokerUnreachableException or TimeoutException or OperationCanceledException)
             {
-                _ = CloseLateAsync(connecting);
                 cancellationToken.ThrowIfCancellationRequested();
                 failures.Add(exception);
             }
@@ -67,6 +66,20 @@ public sealed class BrokerConnector(ConnectionFactory factory, IReadOnlyList<Uri
                     + $"Start it, or set ConnectionStrings__{MessagingExtensions.ConnectionName} or RABBIT_MQ_URL to its address.",
                 exception
             );
+        }
+    }
+
+    /// <summary>The client ignores the token during most of the handshake, and then waits for the connection to close.</summary>
+    private static async Task<IConnection> WaitAsync(Task<IConnection> connecting, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await connecting.WaitAsync(timeout, cancellationToken);
+        }
+        catch (Exception exception) when (exception is TimeoutException or OperationCanceledException)
+        {
+            _ = CloseLateAsync(connecting);
+            throw;
         }
     }
 

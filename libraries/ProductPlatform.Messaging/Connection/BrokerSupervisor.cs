@@ -87,6 +87,18 @@ internal sealed partial class BrokerSupervisor(
     {
         var connection = await ConnectAsync(role, stopping);
         using var lost = new CancellationTokenSource();
+        await connection.CloseAfterAsync(UseConnectionAsync(connection, role, health, work, lost, stopping), time, stopping);
+    }
+
+    private async Task UseConnectionAsync(
+        IConnection connection,
+        BrokerRole role,
+        ConnectionHealth health,
+        Func<BrokerSession, Task> work,
+        CancellationTokenSource lost,
+        CancellationToken stopping
+    )
+    {
         try
         {
             connection.ConnectionShutdownAsync += (_, _) => lost.CancelAsync();
@@ -131,7 +143,6 @@ internal sealed partial class BrokerSupervisor(
         finally
         {
             health.State = ConnectionState.Disconnected;
-            await connection.CloseWithTimeoutAsync();
         }
     }
 
