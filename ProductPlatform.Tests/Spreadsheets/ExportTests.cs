@@ -1,5 +1,8 @@
+using System.Net;
 using System.Text;
+using System.Text.Json.Nodes;
 using Admin.Data.Products;
+using AngleSharp.Html.Parser;
 using CsCheck;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
@@ -13,6 +16,9 @@ namespace ProductPlatform.Tests.Spreadsheets;
 [Collection(DashboardTests.Name)]
 public sealed class ExportTests(DashboardFixture dashboard)
 {
+    private const string Basic = "id,title,image,likes";
+    private const string All = $"{Basic},visible,description,price,link,sku,category";
+
     private readonly string _word = Guid.NewGuid().ToString("N");
 
     [Theory]
@@ -93,8 +99,67 @@ public sealed class ExportTests(DashboardFixture dashboard)
         Assert.Contains("Becomes visible", page, StringComparison.Ordinal);
     }
 
-    private Task<byte[]> ExportAsync(Visitor visitor, string format) =>
-        visitor.Http.GetByteArrayAsync($"/admin/products/export?format={format}&q={_word}");
+    [Theory]
+    [InlineData("csv", Basic, All)]
+    [InlineData("xlsx", All, All)]
+    [InlineData("json", Basic, $"{Basic},description,price,link,sku,category")]
+    public async Task Chosen_columns_do_not_depend_on_the_products(string format, string usual, string usualWithDetails)
+    {
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+        await AddAsync(new ProductDraft(null, new(_word, "/i"), 0));
+        Assert.Equal([usual, All, Basic], await ReadColumnsAsync());
+
+        await AddAsync(new ProductDraft(null, new($"{_word} 2", "/i") { Details = new() { Price = 5 } }, 0) { IsHidden = true });
+        Assert.Equal([usualWithDetails, All, Basic], await ReadColumnsAsync());
+
+        async Task<List<string>> ReadColumnsAsync()
+        {
+            List<string> headers = [];
+            foreach (var argument in (string[])["", "&columns=all", "&columns=basic"])
+                headers.Add(string.Join(',', GetColumns(format, await ExportAsync(visitor, format, argument))));
+            return headers;
+        }
+    }
+
+    [Fact]
+    public async Task Unknown_columns_are_an_error_that_names_the_choices()
+    {
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        using var response = await visitor.GetAsync("/admin/products/export?format=csv&columns=title");
+
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains("Use all or basic", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_buttons_of_the_list_export_all_columns()
+    {
+        await AddAsync(new ProductDraft(null, new(_word, "/i"), 0));
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        var page = new HtmlParser().ParseDocument(await visitor.ReadAsync($"/admin/products?q={_word}"));
+
+        foreach (var format in (string[])["csv", "xlsx", "json"])
+        {
+            var address = page.QuerySelector($"a[href*='format={format}']")!.GetAttribute("href");
+            Assert.Equal(All.Split(','), GetColumns(format, await visitor.Http.GetByteArrayAsync(address)));
+        }
+    }
+
+    /// <summary>In JSON, these are the members of the first product and of its details.</summary>
+    private static IEnumerable<string> GetColumns(string format, byte[] file) =>
+        format switch
+        {
+            "csv" => new StreamReader(new MemoryStream(file)).ReadLine()!.Split(','),
+            "xlsx" => MiniExcel.Query(new MemoryStream(file)).Cast<IDictionary<string, object>>().First().Values.Cast<string>(),
+            _ => JsonNode.Parse(file)![0]!
+                .AsObject()
+                .SelectMany(member => member.Value is JsonObject details ? details.Select(detail => detail.Key) : [member.Key]),
+        };
+
+    private Task<byte[]> ExportAsync(Visitor visitor, string format, string arguments = "") =>
+        visitor.Http.GetByteArrayAsync($"/admin/products/export?format={format}&q={_word}{arguments}");
 
     private Task AddAsync(params ProductDraft[] drafts) =>
         dashboard.WithAsync(services => services.GetRequiredService<ProductBatches>().ImportAsync(drafts, "seed", CancellationToken.None));

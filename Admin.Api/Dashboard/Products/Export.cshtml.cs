@@ -10,28 +10,38 @@ namespace Admin.Api.Dashboard.Products;
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
 {
-    public async Task<IActionResult> OnGetAsync(string? format, CancellationToken cancellationToken)
+    internal const string AllColumns = "all";
+    private const string BasicColumns = "basic";
+
+    private static readonly ProductField[] BasicFields = [ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes];
+
+    /// <param name="columns">Without it, the columns of a CSV or JSON file depend on its products.</param>
+    public async Task<IActionResult> OnGetAsync(string? format, string? columns, CancellationToken cancellationToken)
     {
         if (format is not ("csv" or "json" or "xlsx"))
             return NotFound();
+        if (columns is not (null or AllColumns or BasicColumns))
+            return BadRequest($"The value of 'columns' is not valid. Use {AllColumns} or {BasicColumns}, or omit it.");
 
         var filter = new ProductFilter(HttpContext, Request.Query);
         await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Products, $"{format}{Request.QueryString}");
         var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);
+        ProductField[] fields = columns == BasicColumns ? BasicFields : [.. ProductField.All];
         if (format == "json")
         {
-            await new JsonRows<JsonProduct>(products.Select(JsonProduct.From)).ExecuteAsync(HttpContext);
+            await new JsonRows<JsonProduct>(products.Select(product => JsonProduct.From(product, columns))).ExecuteAsync(HttpContext);
         }
         else if (format == "xlsx")
         {
-            var rows = products.Select(product => ProductField.All.Select(field => field.Export(product)).ToArray());
-            await WorkbookWriter.SendAsync(Response, "products", [.. ProductField.All.Select(field => field.Name)], rows);
+            var rows = products.Select(product => fields.Select(field => field.Export(product)).ToArray());
+            await WorkbookWriter.SendAsync(Response, "products", [.. fields.Select(field => field.Name)], rows);
         }
         else
         {
-            var fields = await FindCsvFieldsAsync(filter, ids, cancellationToken);
+            if (columns is null)
+                fields = await FindCsvFieldsAsync(filter, ids, cancellationToken);
             var rows = products.Select(product => Array.ConvertAll(fields, field => ToText(field.Export(product))));
             await Csv.SendAsync(Response, Array.ConvertAll(fields, field => field.Name), rows);
         }
@@ -75,10 +85,19 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         string Title,
         string Image,
         ulong Likes,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Visible,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ProductDetails? Details
     )
     {
-        internal static JsonProduct From(Product product) =>
-            new(product.Id, product.Title, product.Image, product.Likes, product.HadDetails ? product.Content.Details : null);
+        internal static JsonProduct From(Product product, string? columns)
+        {
+            var basic = new JsonProduct(product.Id, product.Title, product.Image, product.Likes, Visible: null, Details: null);
+            return columns switch
+            {
+                AllColumns => basic with { Visible = product.HiddenAt is null, Details = product.Content.Details },
+                null when product.HadDetails => basic with { Details = product.Content.Details },
+                _ => basic,
+            };
+        }
     }
 }
