@@ -39,6 +39,7 @@ internal static class DashboardExtensions
         builder.Services.AddSingleton<BackupStatusFile>();
         builder.AddMail();
         builder.Services.AddSingleton<ProductCounter>();
+        builder.Services.AddSingleton<CategoryChoices>();
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();

@@ -86,7 +86,7 @@ internal static class ProductEndpoints
         var lastId = after?.Position ?? 0;
         var products = db.Products.AsNoTracking().OrderBy(product => product.Id).Where(product => product.Id > lastId);
         if (TextRule.Clean(category) is { } name)
-            products = products.Where(product => product.Category == name);
+            products = products.InCategory(await db.Products.FindCategoryAsync(name, cancellationToken));
         if (visible == true)
             products = products.Where(product => product.HiddenAt == null);
         if (visible == false)

@@ -1,4 +1,5 @@
 using Main.Data.Browsing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Catalogue;
@@ -34,16 +35,14 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
         CancellationToken cancellationToken
     )
     {
+        var category = query.Category is null ? null : await summary.FindAsync(db, query.Category, cancellationToken);
+        var canonical = query with { Category = category?.Name };
         if (query.Search.Length > 0)
-            return await SearchAsync(db, titles, query, cancellationToken);
+            return await SearchAsync(db, titles, canonical, category, cancellationToken);
 
         titles.Prepare();
-        var selection = new ProductSelection(db, query.Sort, query.Category);
-        var category = query.Category is null ? null : summary.Find(query.Category);
-        var counted = query.Category is null ? summary.Total : category?.Products;
-        // The summary of a large catalogue can lack a new category.
-        var total = counted ?? await selection.CountAsync(cancellationToken);
-        var canonical = query with { Category = category?.Name ?? query.Category };
+        var selection = new ProductSelection(db, query.Sort, category);
+        var total = category?.Products ?? summary.Total;
         return await ReadPageAsync(db, canonical, total, skip => selection.ListAsync(skip, PageSize, cancellationToken), cancellationToken);
     }
 
@@ -59,13 +58,14 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
         MainDbContext db,
         ProductTitles titles,
         CatalogueQuery query,
+        Category? category,
         CancellationToken cancellationToken
     )
     {
         var search = new TitleQuery(query.Search);
         var exact = await titles.FindAsync(search, cancellationToken);
         var matches = exact.Count > 0 ? exact : await titles.FindSimilarAsync(search, cancellationToken);
-        var selection = new ProductSelection(db, query.Sort, query.Category, matches);
+        var selection = new ProductSelection(db, query.Sort, category, matches);
         var total = await selection.CountAsync(cancellationToken);
         var page = await ReadPageAsync(db, query, total, skip => selection.ListAsync(skip, PageSize, cancellationToken), cancellationToken);
         return page with { IsSimilar = exact.Count == 0 && total > 0 };

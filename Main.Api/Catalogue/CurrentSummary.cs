@@ -1,4 +1,5 @@
 using Main.Data.Browsing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;
@@ -25,4 +26,7 @@ internal sealed class CurrentSummary(VersionReader<MainDbContext> versions, Time
         _copy.RenewInBackground();
         return large;
     }
+
+    internal async ValueTask<Category> FindCategoryAsync(MainDbContext db, string name, CancellationToken cancellationToken) =>
+        await (await GetAsync()).FindAsync(db, name, cancellationToken);
 }

@@ -1,6 +1,6 @@
 using Main.Api.Catalogue;
 using Main.Api.Storefront.Caching;
-using Main.Data.Browsing;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 

@@ -2,11 +2,12 @@ using Main.Api.Catalogue;
 using Main.Api.Likes;
 using Main.Api.Storefront.Caching;
 using Main.Data.Browsing;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 
 [SharedResponse]
-internal sealed class ProductModel(MainDbContext db, Hearts hearts) : PageModel
+internal sealed class ProductModel(MainDbContext db, CurrentSummary summary, Hearts hearts) : PageModel
 {
     private const int MaxOthers = 4;
 
@@ -29,8 +30,8 @@ internal sealed class ProductModel(MainDbContext db, Hearts hearts) : PageModel
             return NotFound();
 
         Item = item;
-        if (item.Details.Category is { } category)
-            Others = await FindOthersAsync(category, cancellationToken);
+        if (item.Details.Category is { } name)
+            Others = await FindOthersAsync(await summary.FindCategoryAsync(db, name, cancellationToken), cancellationToken);
         AreOthersRelated = Others.Count > 0;
         if (!AreOthersRelated)
             Others = await FindOthersAsync(category: null, cancellationToken);
@@ -40,7 +41,7 @@ internal sealed class ProductModel(MainDbContext db, Hearts hearts) : PageModel
         return Page();
     }
 
-    private async Task<IReadOnlyList<Item>> FindOthersAsync(string? category, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Item>> FindOthersAsync(Category? category, CancellationToken cancellationToken)
     {
         var products = new ProductSelection(db, Sorting.Newest, category);
         var ids = await products.ListAfterAsync(Item.Position, MaxOthers, cancellationToken);

@@ -47,6 +47,7 @@ internal static class CatalogueEndpoints
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
         MainDbContext db,
         ProductTitles titles,
+        CurrentSummary summary,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
         Cursor<ProductPosition>? after,
@@ -56,7 +57,8 @@ internal static class CatalogueEndpoints
     )
     {
         var matches = string.IsNullOrWhiteSpace(search) ? null : await titles.FindAsync(new TitleQuery(search), cancellationToken);
-        var selection = new ProductSelection(db, ProductOrder.Parse(sort)!.Value, category is "" ? null : category, matches);
+        var found = string.IsNullOrEmpty(category) ? null : await summary.FindCategoryAsync(db, category, cancellationToken);
+        var selection = new ProductSelection(db, ProductOrder.Parse(sort)!.Value, found, matches);
 
         // The cursor needs the values by which the IDs were sorted. A newer price would make the next page skip other products.
         var items = await db.InSnapshotAsync(

@@ -1,32 +1,21 @@
-using System.Globalization;
+using ProductPlatform.Catalogue;
 
 namespace Main.Data.Browsing;
-
-public sealed record Category(string Name, int Products);
 
 /// <summary>The number of visible products and their categories. Reading it takes a time that grows with the catalogue.</summary>
 public sealed class CatalogueSummary
 {
     private const int MaxLargest = 12;
 
-    /// <summary>Ignores case and accents, as the database does.</summary>
-    private static readonly StringComparer Names = StringComparer.Create(
-        CultureInfo.InvariantCulture,
-        CompareOptions.IgnoreCase | CompareOptions.IgnoreNonSpace
-    );
+    private readonly Dictionary<string, Category> _byKey;
 
-    private readonly ILookup<string, Category> _byName;
-
-    private CatalogueSummary(int total, bool hasPrices, IEnumerable<Category> categories)
+    private CatalogueSummary(int total, bool hasPrices, List<Category> categories)
     {
         Total = total;
         HasPrices = hasPrices;
-        Categories = [.. categories.OrderBy(category => category.Name, Names)];
-        Largest =
-        [
-            .. Categories.OrderByDescending(category => category.Products).Take(MaxLargest).OrderBy(category => category.Name, Names),
-        ];
-        _byName = Categories.ToLookup(category => category.Name, Names);
+        Categories = categories;
+        Largest = [.. categories.Intersect(categories.OrderByDescending(category => category.Products).Take(MaxLargest))];
+        _byKey = categories.ToDictionary(category => Category.GetKey(category.Name));
     }
 
     public int Total { get; }
@@ -39,25 +28,20 @@ public sealed class CatalogueSummary
     /// <summary>The few categories with the most products, sorted by name.</summary>
     public IReadOnlyList<Category> Largest { get; }
 
-    public Category? Find(string name) => _byName[name].FirstOrDefault(category => category.Name == name) ?? _byName[name].FirstOrDefault();
+    /// <summary>Returns the category to which a name leads. The database finds similar names, and categories that are newer than the summary.</summary>
+    public async ValueTask<Category> FindAsync(MainDbContext db, string name, CancellationToken cancellationToken) =>
+        _byKey.GetValueOrDefault(Category.GetKey(name)) ?? await ByCategory(db).FindCategoryAsync(name, cancellationToken);
 
     public static async Task<CatalogueSummary> ReadAsync(MainDbContext db)
     {
-        var groups = await db
-            .Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_category_price)")
-            .Where(product => product.DeletedAt == null)
-            .GroupBy(product => product.Category)
-            .Select(group => new
-            {
-                Name = group.Key,
-                Products = group.Count(),
-                HighestPrice = group.Max(product => product.Price),
-            })
-            .ToListAsync();
-        return new CatalogueSummary(
-            groups.Sum(group => group.Products),
-            groups.Exists(group => group.HighestPrice is not null),
-            groups.Where(group => group.Name is not null).Select(group => new Category(group.Name!, group.Products))
-        );
+        var categories = await ByCategory(db).ReadCategoriesAsync(CancellationToken.None);
+        var withoutCategory = await ByCategory(db).CountAsync(product => product.Category == null);
+        var hasPrices = await db
+            .Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_price)")
+            .AnyAsync(product => product.DeletedAt == null && product.Price != null);
+        return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, categories);
     }
+
+    private static IQueryable<Product> ByCategory(MainDbContext db) =>
+        db.Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_category)").Where(product => product.DeletedAt == null);
 }

@@ -1,11 +1,12 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
 
 namespace Main.Data.Browsing;
 
 /// <summary>Lists the IDs of visible products, by page number or after a position.</summary>
-/// <param name="category">Null for all products. Case and accents are ignored.</param>
+/// <param name="category">Null for all products.</param>
 /// <param name="matches">The result of a search in <see cref="ProductTitles"/>; null for all products.</param>
-public sealed class ProductSelection(MainDbContext db, Sorting sort, string? category = null, TitleMatches? matches = null)
+public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? category = null, TitleMatches? matches = null)
 {
     /// <summary>Without a search, the time grows with the result.</summary>
     public async Task<int> CountAsync(CancellationToken cancellationToken)
@@ -73,6 +74,6 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, string? cat
         // Without the hint, the servers can choose an index that has the order but not the filter. A search may need the primary key.
         var indexed = $"SELECT * FROM product FORCE INDEX ({ProductOrder.GetIndex(sort, category is not null)})";
         var visible = (matches is null ? db.Products.FromSqlRaw(indexed) : db.Products).Where(product => product.DeletedAt == null);
-        return category is null ? visible : visible.Where(product => product.Category == category);
+        return category is null ? visible : visible.InCategory(category);
     }
 }

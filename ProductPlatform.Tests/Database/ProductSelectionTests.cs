@@ -3,6 +3,7 @@ using Main.Data;
 using Main.Data.Browsing;
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Testing;
@@ -26,7 +27,12 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
         foreach (var search in (string[])["", "1", "77"])
         {
             var expected = Sort(sort, category).FindAll(product => product.Title.Contains(search, StringComparison.Ordinal));
-            var selection = new ProductSelection(shop.Db, sort, category, search == "" ? null : titles.Find(new TitleQuery(search)));
+            var selection = new ProductSelection(
+                shop.Db,
+                sort,
+                await FindAsync(category),
+                search == "" ? null : titles.Find(new TitleQuery(search))
+            );
             Assert.Equal(expected.Count, await selection.CountAsync(default));
 
             var size = expected.Count / 7;
@@ -44,21 +50,27 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
     public async Task The_server_reads_few_rows_at_every_position(Sorting sort, string? category)
     {
         var sorted = Sort(sort, category);
+        var found = await FindAsync(category);
         for (var skip = 0; skip < sorted.Count; skip += sorted.Count / 11)
         {
             var before = await CountReadRowsAsync();
-            await new ProductSelection(shop.Db, sort, category).ListAfterAsync(GetPositionBefore(sorted, skip), 24, default);
+            await new ProductSelection(shop.Db, sort, found).ListAfterAsync(GetPositionBefore(sorted, skip), 24, default);
             var read = await CountReadRowsAsync() - before;
             Assert.True(read < 100, $"The server read {read} rows after {GetPositionBefore(sorted, skip)}.");
         }
     }
+
+    private async Task<Category?> FindAsync(string? name) =>
+        name is null ? null : await (await CatalogueSummary.ReadAsync(shop.Db)).FindAsync(shop.Db, name, default);
 
     private static ProductPosition? GetPositionBefore(List<Product> products, int index) =>
         products.ElementAtOrDefault(index - 1) is { } last ? new(last.Id, last.Likes, last.Price) : null;
 
     private List<Product> Sort(Sorting sort, string? category)
     {
-        var newest = shop.Visible.Where(product => category is null || product.Category == category).Reverse();
+        var newest = shop
+            .Visible.Where(product => category is null || category.Equals(product.Category, StringComparison.OrdinalIgnoreCase))
+            .Reverse();
         var sorted = sort switch
         {
             Sorting.MostLiked => newest.OrderByDescending(product => product.Likes),
@@ -94,7 +106,7 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
                 """
                 INSERT INTO product (id, title, image, version, likes, price, category, deleted_at)
                 WITH RECURSIVE hundred (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM hundred WHERE n < 99)
-                SELECT id, id, '', 1, id % 5, NULLIF(id % 3, 2) * 9.5, IF(id % 2, 'Mugs', NULL), IF(id % 13, NULL, NOW())
+                SELECT id, id, '', 1, id % 5, NULLIF(id % 3, 2) * 9.5, IF(id % 2, ELT(id % 7 + 1, 'Mugs', 'Mugs', 'Mugs', 'Mugs', 'MUGS', 'mugs', 'Mügs'), NULL), IF(id % 13, NULL, NOW())
                 FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids;
                 ANALYZE TABLE product
                 """

@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Lists;
 using Admin.Api.Languages;
 using Admin.Data.Lists;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Admin.Api.Dashboard.Products;
@@ -32,6 +33,7 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
     {
         Filter = new ProductFilter(HttpContext, Request.Query);
         View = await ListView.ReadAsync(saved, HttpContext, cancellationToken);
+        await Filter.FindCategoryAsync(db, cancellationToken);
         var matches = await Filter.FindMatchesAsync(cancellationToken);
         var all = await CountAllAsync(cancellationToken);
         if (all <= ProductFacets.MaxRows || matches is { AreFew: true })
@@ -67,6 +69,17 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
                 return Filter.CountAsync(db, cancellationToken);
             }
         );
+    }
+
+    /// <summary>Returns the filter for a bulk action, which needs the exact name of the category that the list shows.</summary>
+    internal string? GetBulkFilter()
+    {
+        if (Filter.Category == Request.Query.Raw("category"))
+            return Request.QueryString.Value;
+
+        var arguments = QueryHelpers.ParseQuery(Request.QueryString.Value);
+        arguments["category"] = Filter.Category;
+        return QueryString.Create(arguments).Value;
     }
 
     internal string Address(int id) =>

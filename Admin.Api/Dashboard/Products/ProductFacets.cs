@@ -12,7 +12,7 @@ internal sealed record ProductFacets(int Total, IReadOnlyDictionary<string, int>
         var ((from, to), since) = (filter.LikeRange, filter.UpdatedSince);
         var ages = ProductFilter.Ages.Select(age => filter.GetStart(age.Days)).ToArray();
         var (today, week, month, year) = (ages[0], ages[1], ages[2], ages[3]);
-        var found = filter.ApplyUncountedChoices(db);
+        var found = await filter.ApplyUncountedChoicesAsync(db, cancellationToken);
         if (await filter.FindMatchesAsync(cancellationToken) is { } matches)
         {
             var ids = matches.Ascending().ToList();

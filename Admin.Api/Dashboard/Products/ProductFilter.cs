@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using Admin.Api.Dashboard.Lists;
 using Admin.Api.Languages;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;
 
@@ -50,13 +51,21 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     ];
 
     internal const string Hidden = "hidden";
-    private const int MaxCategories = 2000;
     private const string Visible = "visible";
     private const string DeletedState = "deleted";
 
     private TitleMatches? _matches;
+    private Category? _category;
 
-    internal string Category { get; } = query.Text("category");
+    /// <summary>
+    /// Whether the category must have the name. Otherwise, a bulk action that is sent again after it has emptied its category would
+    /// continue with a similar one.
+    /// </summary>
+    internal bool NeedsExactCategory { get; init; }
+
+    /// <summary>The name in the address; after <see cref="FindCategoryAsync"/>, that of the category to which it leads.</summary>
+    internal string Category { get; private set; } = query.Text("category");
+
     internal string Likes { get; } = query.Choice("likes", LikeRanges.Select(range => range.Value));
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
 
@@ -85,16 +94,29 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal async Task<TitleMatches?> FindMatchesAsync(CancellationToken cancellationToken) =>
         Search.Length == 0 ? null : _matches ??= await GetTitles(Deleted).FindAsync(Query, cancellationToken);
 
-    internal async Task<int> CountAsync(AdminDbContext db, CancellationToken cancellationToken) =>
-        await FindMatchesAsync(cancellationToken) switch
+    /// <summary>Returns null if the list has all categories.</summary>
+    internal async Task<Category?> FindCategoryAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        if (Category.Length == 0)
+            return null;
+
+        _category ??= NeedsExactCategory
+            ? await Rows(db).ReadCategoryAsync(Category, cancellationToken)
+            : await Rows(db).FindCategoryAsync(Category, cancellationToken);
+        Category = _category.Name;
+        return _category;
+    }
+
+    internal async Task<int> CountAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var rows = await ApplyChoicesAsync(db, cancellationToken);
+        return await FindMatchesAsync(cancellationToken) switch
         {
-            null => await ApplyChoices(db).CountAsync(cancellationToken),
-            var matches when HasChoices || matches.AreFew => await matches.CountAsync(
-                ApplyChoices(db).Select(row => row.Id),
-                cancellationToken
-            ),
+            null => await rows.CountAsync(cancellationToken),
+            var matches when HasChoices || matches.AreFew => await matches.CountAsync(rows.Select(row => row.Id), cancellationToken),
             var matches => matches.Count,
         };
+    }
 
     /// <summary>Counts the deleted products that the search finds in the chosen period.</summary>
     internal async Task<int> CountDeletedAsync(AdminDbContext db, CancellationToken cancellationToken)
@@ -110,7 +132,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal async Task<List<Product>> ReadAsync(AdminDbContext db, int skip, int take, CancellationToken cancellationToken)
     {
         if (Search.Length == 0)
-            return await ApplySort(ApplyChoices(db)).Skip(skip).Take(take).ToListAsync(cancellationToken);
+            return await ApplySort(await ApplyChoicesAsync(db, cancellationToken)).Skip(skip).Take(take).ToListAsync(cancellationToken);
 
         var ids = await FindIdsAsync(db, skip, take, cancellationToken);
         return await ApplySort(Rows(db).Where(row => ids.Contains(row.Id))).ToListAsync(cancellationToken);
@@ -118,7 +140,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     private async Task<List<int>> FindIdsAsync(AdminDbContext db, int skip, int take, CancellationToken cancellationToken)
     {
-        var sorted = ApplySort(ApplyChoices(db)).Select(row => row.Id);
+        var sorted = ApplySort(await ApplyChoicesAsync(db, cancellationToken)).Select(row => row.Id);
         return await FindMatchesAsync(cancellationToken) switch
         {
             null => await sorted.Skip(skip).Take(take).ToListAsync(cancellationToken),
@@ -131,9 +153,9 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         deleted ? context.RequestServices.GetRequiredService<DeletedTitles>() : context.RequestServices.GetRequiredService<ProductTitles>();
 
     /// <summary>Applies everything except the search, which the database can't.</summary>
-    private IQueryable<Product> ApplyChoices(AdminDbContext db)
+    private async Task<IQueryable<Product>> ApplyChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
-        var rows = ApplyUncountedChoices(db);
+        var rows = await ApplyUncountedChoicesAsync(db, cancellationToken);
         if (Likes.Length > 0)
         {
             var (from, to) = LikeRange;
@@ -150,21 +172,11 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     }
 
     /// <summary>Applies the choices whose options show no counts: state, period and category.</summary>
-    internal IQueryable<Product> ApplyUncountedChoices(AdminDbContext db)
+    internal async Task<IQueryable<Product>> ApplyUncountedChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
         var rows = ApplyPeriod(RowsInState(db));
-        return Category.Length == 0 ? rows : rows.Where(row => row.Category == Category);
+        return await FindCategoryAsync(db, cancellationToken) is { } category ? rows.InCategory(category) : rows;
     }
-
-    /// <summary>Returns the categories for a choice. If there are more than a menu can show, the search finds the others.</summary>
-    internal static Task<List<string>> ReadCategoriesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
-        db
-            .Products.Where(row => row.Category != null)
-            .Select(row => row.Category!)
-            .Distinct()
-            .OrderBy(name => name)
-            .Take(MaxCategories)
-            .ToListAsync(cancellationToken);
 
     private IQueryable<Product> ApplyPeriod(IQueryable<Product> rows) =>
         On?.ToUtc(context.Zone()) is var (start, end) ? rows.Where(row => row.UpdatedAt >= start && row.UpdatedAt < end) : rows;

@@ -16,7 +16,7 @@ internal sealed class Selection
         if (!Everything)
             return [.. Ids.Distinct()];
 
-        var filter = new ProductFilter(context, new QueryCollection(QueryHelpers.ParseQuery(Filter)));
+        var filter = new ProductFilter(context, new QueryCollection(QueryHelpers.ParseQuery(Filter))) { NeedsExactCategory = true };
         return await filter.FindIdsAsync(db, cancellationToken);
     }
 }

@@ -1,0 +1,54 @@
+using System.Text;
+
+namespace ProductPlatform.Catalogue;
+
+/// <summary>
+/// The products whose categories are equal except for case. Accents, width, and ß instead of ss make another category, although the
+/// collation of the database ignores them.
+/// </summary>
+public sealed class Category
+{
+    /// <param name="name">The name if no product has the category.</param>
+    internal Category(string name, IEnumerable<CategorySpelling> spellings)
+    {
+        Spellings =
+        [
+            .. spellings.OrderByDescending(spelling => spelling.Products).ThenBy(spelling => spelling.Text, StringComparer.Ordinal),
+        ];
+        Name = Spellings is [var usual, ..] ? usual.Text : name;
+        Products = Spellings.Sum(spelling => spelling.Products);
+    }
+
+    /// <summary>The spelling that most products have.</summary>
+    public string Name { get; }
+
+    public int Products { get; }
+
+    internal IReadOnlyList<CategorySpelling> Spellings { get; }
+
+    /// <summary>Returns a text that is equal for all names of one category.</summary>
+    public static string GetKey(string name) =>
+        // Upper case unites σ and ς, and lower case ẞ and ß. The invariant culture leaves out the Turkish İ.
+        Normalize(
+            Normalize(name, NormalizationForm.FormC).Replace('İ', 'I').ToUpperInvariant().ToLowerInvariant(),
+            NormalizationForm.FormC
+        );
+
+    public bool HasName(string name) => GetKey(name) == GetKey(Name);
+
+    /// <summary>
+    /// Returns the forms of a name that a server may take for different texts. MySQL separates й from и with a combining accent, and
+    /// doesn't know the case of recent letters.
+    /// </summary>
+    internal static IEnumerable<string> GetForms(string name) =>
+        new[] { name, name.ToUpperInvariant(), name.ToLowerInvariant() }
+            .SelectMany(text => new[] { text, Normalize(text, NormalizationForm.FormC), Normalize(text, NormalizationForm.FormD) })
+            .Distinct();
+
+    private static string Normalize(string text, NormalizationForm form) =>
+        text.Contains('\uFFFE') || UnicodeText.FindLoneSurrogate(text) is not null ? text : text.Normalize(form);
+}
+
+/// <summary>A text that products have as their category.</summary>
+/// <param name="IndexKey">One text for all spellings that are equal in the collation of the database.</param>
+internal sealed record CategorySpelling(string Text, int Products, string IndexKey);
