@@ -97,6 +97,7 @@ internal static partial class Shortcodes
               | (?>[a-z][a-z0-9_-]+\s+)(?>[a-z][a-z0-9_-]+)=\S              # [gallery ids=1,2]
               | (?>[\w-]+)\s.*?[A-Za-z0-9]=(?:["'“”″]|&quot;|&\#8221;)      # [Table wide id="3"]
               | (?>[a-z][a-z0-9-]{2,}\s*)/\]                                # [divider /]
+              | (?:audio|video|youtube|vimeo)[\s=]https?:                   # [audio https://…]
               | (?:gallery|embed|playlist)\]                                # part of WordPress
             )
             """,

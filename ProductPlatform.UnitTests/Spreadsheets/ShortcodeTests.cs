@@ -10,7 +10,7 @@ public sealed class ShortcodeTests
     [InlineData("[row]\n[col span=\"6\"]\nOak\n\n[/col]\n[col]\nAsh\n[/col]\n[/row]", "Oak\n\nAsh")]
     [InlineData("[caption id=attachment_7 width=300]<img src=a> Front[/caption]Oak", "<img src=a> Front\nOak")]
     [InlineData("See [gallery ids=1,2] here [new]", "See here [new]")]
-    [InlineData("Oak[/x]", "Oak")]
+    [InlineData("Oak[/x] [audio https://example.org/a.mp3]", "Oak")]
     [InlineData("Oak[divider /]Ash[vc_separator]Elm [gallery]", "Oak\nAsh\nElm")]
     [InlineData("Oak [contact-form-7 id=&quot;5&quot;]", "Oak")]
     [InlineData("Ask [button link=\"/a\"]us[/button].", "Ask us.")]
