@@ -28,9 +28,12 @@ internal sealed class CellFormats
             {
                 var id = Numbers.ParsePositive(reader["numFmtId"]) ?? 0;
                 if (element == "numFmt")
-                    custom[id] = reader["formatCode"];
+                    custom[id] = reader["formatCode"] is { Length: > MaxFormatLength } ? "General" : reader["formatCode"];
                 else
                     ids.Add(id);
+
+                WorkbookLimits.Check(custom.Count, WorkbookLimits.MaxNumberFormats);
+                WorkbookLimits.Check(ids.Count, WorkbookLimits.MaxStyles);
             }
         }
 
@@ -43,7 +46,7 @@ internal sealed class CellFormats
         if (!double.TryParse(stored, NumberStyles.Float, Culture, out var value) || !double.IsFinite(value))
             return new Cell(column, stored);
 
-        var plain = stored.TrimStart('-').All(char.IsAsciiDigit) ? stored : ToPlain(value);
+        var plain = stored.AsSpan().TrimStart('-').ContainsAnyExceptInRange('0', '9') ? ToPlain(value) : stored;
         var (format, amounts) = GetFormat(style);
         decimal? amount = amounts is not null && decimal.TryParse(plain, NumberStyles.Float, Culture, out var number) ? number : null;
         return new Cell(column, format is null ? plain : Show(value, plain, format))
@@ -93,7 +96,7 @@ internal sealed class CellFormats
         (custom ?? FindBuiltIn(id)) switch
         {
             null => new Format(null, FindBuiltInAmount(id) is { } code ? new AmountFormat(code) : null),
-            "General" or { Length: > MaxFormatLength } => Format.General,
+            "General" => Format.General,
             var code => new Format(new NumberFormat(code), new AmountFormat(code)),
         };
 

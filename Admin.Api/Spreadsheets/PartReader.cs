@@ -1,15 +1,27 @@
+using System.IO.Compression;
 using System.Xml;
 
 namespace Admin.Api.Spreadsheets;
 
 /// <summary>Reads the XML of a part of a workbook from start to end. It ignores namespaces, because the Strict format has others.</summary>
-internal sealed class PartReader(Stream part, CancellationToken cancellationToken) : IDisposable
+internal sealed class PartReader : IDisposable
 {
-    private readonly XmlReader _xml = XmlReader.Create(part, new XmlReaderSettings { CloseInput = true, CheckCharacters = false });
-
+    private readonly ZipArchiveEntry _entry;
+    private readonly WorkbookLimits _limits;
+    private readonly PartStream _stream;
+    private readonly XmlReader _xml;
     private readonly char[] _buffer = new char[4096];
     private readonly StringBuilder _text = new();
     private long _characters;
+    private bool _isAccepted;
+
+    internal PartReader(ZipArchiveEntry entry, WorkbookLimits limits)
+    {
+        _entry = entry;
+        _limits = limits;
+        _stream = new PartStream(limits.Open(entry), limits);
+        _xml = XmlReader.Create(_stream, new XmlReaderSettings { CheckCharacters = false, NameTable = new LimitedNameTable() });
+    }
 
     internal bool IsEmptyElement => _xml.IsEmptyElement;
 
@@ -26,6 +38,10 @@ internal sealed class PartReader(Stream part, CancellationToken cancellationToke
         {
             if (_xml.NodeType == XmlNodeType.Element && _xml.LocalName == name)
                 return true;
+
+            // A long text would otherwise count as one large node.
+            while (_xml.NodeType == XmlNodeType.Text && _xml.ReadValueChunk(_buffer, 0, _buffer.Length) > 0)
+                _stream.StartNode();
         }
 
         return false;
@@ -63,7 +79,11 @@ internal sealed class PartReader(Stream part, CancellationToken cancellationToke
         return WorkbookText.Unescape(_text.ToString());
     }
 
-    public void Dispose() => _xml.Dispose();
+    public void Dispose()
+    {
+        _xml.Dispose();
+        _stream.Dispose();
+    }
 
     /// <summary>Reads in pieces, so that a text above the limit is refused before it is in memory.</summary>
     private void AppendText()
@@ -74,7 +94,9 @@ internal sealed class PartReader(Stream part, CancellationToken cancellationToke
         {
             while (_xml.HasValue && _xml.ReadValueChunk(_buffer, 0, _buffer.Length) is > 0 and var count)
             {
+                _stream.StartNode();
                 _characters += count;
+                SheetLimits.CheckCellLength(_text.Length + count);
                 SheetLimits.CheckCharacters(_characters);
                 _text.Append(_buffer, 0, count);
             }
@@ -83,7 +105,31 @@ internal sealed class PartReader(Stream part, CancellationToken cancellationToke
 
     private bool Read()
     {
-        cancellationToken.ThrowIfCancellationRequested();
-        return _xml.Read();
+        _stream.StartNode();
+        if (!_xml.Read())
+            return false;
+
+        var attributes = _xml.AttributeCount;
+        WorkbookLimits.Check(attributes, WorkbookLimits.MaxAttributes);
+        WorkbookLimits.Check(_xml.Depth, WorkbookLimits.MaxDepth);
+        _isAccepted = _isAccepted || _limits.Count(_entry, 1 + attributes);
+        return true;
+    }
+
+    /// <summary>The parser keeps each different name until the end of the part.</summary>
+    private sealed class LimitedNameTable : NameTable
+    {
+        private int _characters;
+
+        public override string Add(char[] key, int start, int len) => Get(key, start, len) ?? Count(base.Add(key, start, len));
+
+        public override string Add(string key) => Get(key) ?? Count(base.Add(key));
+
+        private string Count(string name)
+        {
+            _characters += name.Length;
+            WorkbookLimits.Check(_characters, WorkbookLimits.MaxNameCharacters);
+            return name;
+        }
     }
 }

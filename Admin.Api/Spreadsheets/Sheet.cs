@@ -1,7 +1,7 @@
 namespace Admin.Api.Spreadsheets;
 
 /// <param name="Name">The name on the sheet's tab; null for a text file.</param>
-/// <param name="Rows">The rows with values. Each enumeration reads the file again, and only as far as the caller needs it.</param>
+/// <param name="Rows">The rows with values. Unless they are few, each enumeration reads the file again, as far as the caller needs it.</param>
 internal sealed record Sheet(string? Name, IEnumerable<SheetRow> Rows);
 
 /// <param name="Number">The number that a spreadsheet program or an editor shows, beginning with 1.</param>

@@ -9,6 +9,8 @@ internal static class SheetLimits
     internal const int MaxFileBytes = 25 * Megabyte;
     internal const int MaxUnpackedBytes = 200 * Megabyte;
     internal const int MaxCharacters = 50_000_000;
+    internal const int MaxCellCharacters = 10_000_000;
+    internal const int MaxCells = 3_000_000;
     internal const int MaxColumns = 500;
     internal const int MaxRows = 250_000;
 
@@ -27,24 +29,34 @@ internal static class SheetLimits
             throw new SpreadsheetException(T("The file has more than {0} characters. Import it in parts.", Numbers.Format(MaxCharacters)));
     }
 
+    internal static void CheckCellLength(int characters)
+    {
+        if (characters > MaxCellCharacters)
+            throw new SpreadsheetException(T("A cell has more than {0} characters. Shorten it.", Numbers.Format(MaxCellCharacters)));
+    }
+
+    internal static void CheckCells(int count)
+    {
+        if (count > MaxCells)
+            throw new SpreadsheetException(T("There are more than {0} filled cells. Import them in parts.", Numbers.Format(MaxCells)));
+    }
+
     internal static void CheckColumns(int count, int limit = MaxColumns)
     {
         if (count > limit)
             throw new SpreadsheetException(T("There are more than {0} columns. Delete those that you don’t need.", MaxColumns));
     }
 
-    /// <summary>Returns the rows that have values, and throws as soon as they exceed a limit.</summary>
+    /// <summary>Returns the rows, and throws as soon as they exceed a limit.</summary>
     internal static IEnumerable<SheetRow> Enforce(IEnumerable<SheetRow> rows, CancellationToken cancellationToken)
     {
         HashSet<int> columns = [];
         var characters = 0L;
+        var cells = 0;
         var count = 0;
         foreach (var row in rows)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (row.Cells.Length == 0)
-                continue;
-
             foreach (var cell in row.Cells)
             {
                 columns.Add(cell.Column);
@@ -53,6 +65,8 @@ internal static class SheetLimits
 
             CheckColumns(columns.Count);
             CheckCharacters(characters);
+            cells += row.Cells.Length;
+            CheckCells(cells);
             if (++count > MaxRows)
                 throw new SpreadsheetException(T("There are more than {0} rows. Import them in parts.", Numbers.Format(MaxRows)));
 

@@ -29,7 +29,10 @@ internal sealed class TextFile : Spreadsheet
     {
         var marked = ByteOrderMark.Find(file);
         IsEncodingGuessed = marked is null && !Utf8.IsValid(file);
-        _utf8 = ToUtf8(file.AsMemory(marked?.Preamble.Length ?? 0), marked ?? (IsEncodingGuessed ? Windows : StrictUtf8));
+        _utf8 = ToUtf8(
+            new ArraySegment<byte>(file).Slice(marked?.Preamble.Length ?? 0),
+            marked ?? (IsEncodingGuessed ? Windows : StrictUtf8)
+        );
         // Old programs end a file with Ctrl+Z, or fill its last block with zeros.
         _utf8 = _utf8.TrimEnd("\0\u001A"u8);
         if (_utf8.Span.IndexOf((byte)0) is >= 0 and var position)
@@ -40,7 +43,7 @@ internal sealed class TextFile : Spreadsheet
                 : new SpreadsheetException(T("Line {0} contains a NUL character. Remove it, or save the file as CSV UTF-8.", line));
         }
 
-        Sheets = [new Sheet(null, SheetLimits.Enforce(ReadRows(_utf8), cancellationToken))];
+        Sheets = [new Sheet(null, new RowCache(SheetLimits.Enforce(ReadRows(_utf8), cancellationToken)))];
     }
 
     internal string Text => StrictUtf8.GetString(_utf8.Span);
@@ -50,11 +53,19 @@ internal sealed class TextFile : Spreadsheet
 
     internal override IReadOnlyList<Sheet> Sheets { get; }
 
-    private static ReadOnlyMemory<byte> ToUtf8(ReadOnlyMemory<byte> file, Encoding encoding)
+    private static ReadOnlyMemory<byte> ToUtf8(ArraySegment<byte> file, Encoding encoding)
     {
+        if (encoding is UTF8Encoding && Utf8.IsValid(file))
+            return file.AsMemory();
+
         try
         {
-            return encoding is UTF8Encoding && Utf8.IsValid(file.Span) ? file : StrictUtf8.GetBytes(encoding.GetString(file.Span));
+            using var source = new MemoryStream(file.Array!, file.Offset, file.Count);
+            using var converter = Encoding.CreateTranscodingStream(source, encoding, StrictUtf8);
+            // An accented letter needs two bytes.
+            using var utf8 = new MemoryStream(file.Count + file.Count / 8);
+            converter.CopyTo(utf8);
+            return utf8.GetBuffer().AsMemory(0, (int)utf8.Length);
         }
         catch (DecoderFallbackException)
         {
@@ -62,6 +73,7 @@ internal sealed class TextFile : Spreadsheet
         }
     }
 
+    /// <summary>Returns the rows that have values.</summary>
     internal static IEnumerable<SheetRow> ReadRows(ReadOnlyMemory<byte> utf8)
     {
         var options = new CsvReaderOptions
@@ -71,26 +83,36 @@ internal sealed class TextFile : Spreadsheet
             OnMalformedRecord = Refuse,
         };
         using var reader = CsvReader.Create(utf8, options);
+        List<Cell> cells = [];
         while (reader.Read())
         {
-            SheetLimits.CheckColumns(reader.Current.FieldCount, SheetLimits.SheetWidth);
-            var values = reader.Current.ToArray();
-            if (!IsSeparatorLine(values))
-                yield return new SheetRow((int)reader.LineNumber, ToCells(values), values.Length);
+            SheetLimits.CheckColumns(reader.FieldCount, SheetLimits.SheetWidth);
+            ReadCells(reader, cells);
+            if (cells.Count > 0 && !(reader.FieldCount == 1 && IsSeparatorLine(cells[0].Text)))
+                yield return new SheetRow((int)reader.LineNumber, [.. cells], reader.FieldCount);
         }
     }
 
-    private static Cell[] ToCells(string[] values) =>
-        [
-            .. values
-                .Index()
-                .Where(value => !string.IsNullOrWhiteSpace(value.Item))
-                .Select(value => new Cell(value.Index, value.Item) { IsError = Errors.Contains(value.Item) }),
-        ];
+    private static void ReadCells(CsvReader reader, List<Cell> cells)
+    {
+        cells.Clear();
+        for (var column = 0; column < reader.FieldCount; column++)
+        {
+            var value = reader.GetSpan(column);
+            if (!value.ContainsAnyExcept((byte)' '))
+                continue;
+
+            if (value.Length > SheetLimits.MaxCellCharacters)
+                SheetLimits.CheckCellLength(StrictUtf8.GetCharCount(value));
+
+            var text = StrictUtf8.GetString(value);
+            if (!string.IsNullOrWhiteSpace(text))
+                cells.Add(new Cell(column, text) { IsError = text[0] == '#' && Errors.Contains(text) });
+        }
+    }
 
     /// <summary>Finds a quoted <c>sep=;</c>, which the reader treats as a cell.</summary>
-    private static bool IsSeparatorLine(string[] values) =>
-        values is [{ Length: 5 } value] && value.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
+    private static bool IsSeparatorLine(string value) => value.Length == 5 && value.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
 
     // A quotation mark in an unquoted cell (24" print) is text.
     private static void Refuse(CsvMalformedRecord record)

@@ -10,19 +10,25 @@ internal sealed class WorkbookFile : Spreadsheet
 
     private WorkbookFile(byte[] file, CancellationToken cancellationToken)
     {
+        // The archive would load its whole directory before its entries can be counted.
+        WorkbookLimits.Check(file.AsSpan().Count(DirectoryEntry), WorkbookLimits.MaxArchiveEntries);
         _archive = new ZipArchive(new MemoryStream(file));
         CheckSize(_archive);
         var book = FindWorkbook(ArchivePart.GetRoot(_archive, cancellationToken));
         _strings = new SharedStrings(book.FindRelated("sharedStrings") ?? book.Find("sharedStrings.xml"));
-        var reader = new WorksheetReader(_strings, new CellFormats(book.FindRelated("styles"), CountsFrom1904(book)));
-        Sheets =
-        [
-            .. ReadVisibleSheets(book)
-                .Select(sheet => new Sheet(sheet.Name, SheetLimits.Enforce(ReportDamage(reader.Read(sheet.Part)), cancellationToken))),
-        ];
+        var formats = new CellFormats(book.FindRelated("styles"), CountsFrom1904(book));
+        Sheets = [.. ReadVisibleSheets(book).DistinctBy(sheet => sheet.Part.Entry).Select(sheet => CreateSheet(sheet.Name, sheet.Part))];
+
+        Sheet CreateSheet(string name, ArchivePart part)
+        {
+            var rows = ReportDamage(new WorksheetReader(part, _strings, formats).Read());
+            return new Sheet(name, new RowCache(SheetLimits.Enforce(rows, cancellationToken)));
+        }
     }
 
     internal override IReadOnlyList<Sheet> Sheets { get; }
+
+    private static ReadOnlySpan<byte> DirectoryEntry => "PK\u0001\u0002"u8;
 
     internal static WorkbookFile From(byte[] file, CancellationToken cancellationToken) =>
         ReportDamage(() => new WorkbookFile(file, cancellationToken));
@@ -49,18 +55,20 @@ internal sealed class WorkbookFile : Spreadsheet
 
     private static IEnumerable<(string Name, ArchivePart Part)> ReadVisibleSheets(ArchivePart book)
     {
-        var paths = book.ReadRelationships("worksheet").ToDictionary(sheet => sheet.Id, sheet => sheet.Target);
+        var paths = book.GetRelationships("worksheet").ToDictionary(sheet => sheet.Id, sheet => sheet.Target);
+        WorkbookLimits.Check(paths.Count, WorkbookLimits.MaxSheets);
         using var reader = book.Open();
         while (reader.MoveTo("sheet"))
         {
             if (reader["state"] is not ("hidden" or "veryHidden") && paths.Remove(reader.RelationshipId ?? "", out var path))
-                yield return (reader["name"] ?? "", book.Find(path) ?? throw new InvalidDataException($"{path} is missing."));
+                yield return (Excerpt.From(reader["name"] ?? ""), book.Find(path) ?? throw new InvalidDataException($"{path} is missing."));
         }
     }
 
     private static void CheckSize(ZipArchive archive)
     {
-        if (archive.Entries.Sum(entry => entry.Length) > SheetLimits.MaxUnpackedBytes)
+        // An entry without compression is read to its packed length, whatever length it declares.
+        if (archive.Entries.Sum(entry => Math.Max(entry.Length, entry.CompressedLength)) > SheetLimits.MaxUnpackedBytes)
         {
             throw new SpreadsheetException(
                 T(
@@ -74,7 +82,8 @@ internal sealed class WorkbookFile : Spreadsheet
     private static IEnumerable<SheetRow> ReportDamage(IEnumerable<SheetRow> rows)
     {
         using var enumerator = rows.GetEnumerator();
-        while (ReportDamage(enumerator.MoveNext))
+        var moveNext = enumerator.MoveNext;
+        while (ReportDamage(moveNext))
             yield return enumerator.Current;
     }
 

@@ -3,39 +3,47 @@ using Admin.Api.Languages;
 namespace Admin.Api.Spreadsheets;
 
 /// <summary>Reads the cells that a worksheet contains. It ignores the size that the sheet declares, which is often wrong.</summary>
-internal sealed class WorksheetReader(SharedStrings strings, CellFormats formats)
+internal sealed class WorksheetReader(ArchivePart part, SharedStrings strings, CellFormats formats)
 {
-    internal IEnumerable<SheetRow> Read(ArchivePart part)
+    private readonly Lazy<Hyperlinks.Link[]> _links = new(() => Hyperlinks.Read(part));
+
+    /// <summary>Returns the rows that have values.</summary>
+    internal IEnumerable<SheetRow> Read()
     {
-        var links = new Hyperlinks(part);
+        var links = new Hyperlinks(_links.Value);
         using var reader = part.Open();
         if (!reader.MoveTo("sheetData"))
             yield break;
 
+        List<Cell> cells = [];
         var number = 0;
-        foreach (var _ in reader.ReadChildren())
+        foreach (var element in reader.ReadChildren())
         {
             // A row or a cell without an address follows the previous one.
-            number = Numbers.ParsePositive(reader["r"]) ?? number + 1;
-            yield return ReadRow(reader, number, links);
+            var rows = element == EmptyRowFilter.Replacement ? Numbers.ParsePositive(reader["rows"]) : null;
+            number = Numbers.ParsePositive(reader["r"]) ?? checked(number + (rows ?? 1));
+            if (reader.IsEmptyElement)
+                continue;
+
+            ReadCells(reader, number, links, cells);
+            if (cells.Count > 0)
+                yield return new SheetRow(number, [.. cells]);
         }
     }
 
-    private SheetRow ReadRow(PartReader reader, int number, Hyperlinks links)
+    private void ReadCells(PartReader reader, int row, Hyperlinks links, List<Cell> cells)
     {
-        List<Cell> cells = [];
+        cells.Clear();
         var column = -1;
         foreach (var _ in reader.ReadChildren())
         {
-            column = reader["r"] is { } address ? CellAddress.GetColumn(address) : column + 1;
+            column = CellAddress.GetColumn(reader["r"] ?? "") is >= 0 and var named ? named : checked(column + 1);
             if (!reader.IsEmptyElement && ReadCell(reader, column) is { IsEmpty: false } cell)
             {
-                cells.Add(links.Find(number, column) is { } link ? cell with { Link = link } : cell);
+                cells.Add(links.Find(row, column) is { } link ? cell with { Link = link } : cell);
                 SheetLimits.CheckColumns(cells.Count);
             }
         }
-
-        return new SheetRow(number, [.. cells]);
     }
 
     private Cell ReadCell(PartReader reader, int column)

@@ -53,7 +53,10 @@ internal sealed class TestWorkbook
         return this;
     }
 
-    internal byte[] Build()
+    internal byte[] Build() => Zip(BuildParts());
+
+    /// <summary>Returns the XML of each part by its path, for a test to change it.</summary>
+    internal Dictionary<string, string> BuildParts()
     {
         var styles = $"""
             <numFmts><numFmt numFmtId='164' formatCode='{Format.Replace("<", "&lt;", StringComparison.Ordinal)}'/></numFmts>
@@ -86,17 +89,17 @@ internal sealed class TestWorkbook
             <Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/>{string.Concat(types)}
             </Types>
             """;
-        return Zip(files);
+        return files;
     }
 
-    internal static byte[] Zip(Dictionary<string, string> files)
+    internal static byte[] Zip(Dictionary<string, string> files, CompressionLevel level = CompressionLevel.Fastest)
     {
         using var file = new MemoryStream();
         using (var archive = new ZipArchive(file, ZipArchiveMode.Create))
         {
             foreach (var (name, content) in files)
             {
-                using var entry = archive.CreateEntry(name, CompressionLevel.Fastest).Open();
+                using var entry = archive.CreateEntry(name, level).Open();
                 entry.Write(Encoding.UTF8.GetBytes(content));
             }
         }
