@@ -72,9 +72,11 @@ internal sealed class CellFormats
         try
         {
             var shown = format.Format(value, Culture, _countsFrom1904).Trim();
+            if (shown.Length == 0)
+                return plain;
+
             var hasAllDigits =
-                shown.Length > 0
-                && !shown.Contains("E+", StringComparison.Ordinal)
+                !shown.Contains("E+", StringComparison.Ordinal)
                 && GetDigits(shown).Contains(GetDigits(plain).TrimStart('0'), StringComparison.Ordinal);
             var isFraction = format.FormatString.Contains("?/", StringComparison.Ordinal);
             return format.IsDateTimeFormat || format.IsTimeSpanFormat || isFraction || hasAllDigits ? shown : plain;

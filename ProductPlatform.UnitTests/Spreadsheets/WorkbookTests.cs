@@ -17,6 +17,7 @@ public sealed class WorkbookTests
     [InlineData("#,##0.00", "1250.5", "1,250.50")]
     [InlineData("0%", "0.5", "50%")]
     [InlineData("@", "42", "42")]
+    [InlineData("yyyy;;", "-42", "-42")]
     [InlineData("h:mm", "0.06527777777777778", "1:34")]
     [InlineData("dd.mm.yyyy", "44197", "01.01.2021")]
     [InlineData("dd.mm.yyyy", "4006381333931", "4006381333931")]
