@@ -72,7 +72,7 @@ internal sealed class WorkbookFile : Spreadsheet
         {
             throw new SpreadsheetException(
                 T(
-                    "Unpacked, this Excel file is larger than {0} MB. Import it in parts.",
+                    "Unpacked, this Excel file is larger than {0} MB. Copy only the filled rows into a new workbook, or import it in parts.",
                     SheetLimits.MaxUnpackedBytes / SheetLimits.Megabyte
                 )
             );
