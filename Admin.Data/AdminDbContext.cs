@@ -17,6 +17,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
 {
     public DbSet<Product> Products => Set<Product>();
     public DbSet<ProductRevision> ProductHistory => Set<ProductRevision>();
+    public DbSet<ProductHandle> ProductHandles => Set<ProductHandle>();
     public DbSet<LikePeriod> LikePeriods => Set<LikePeriod>();
     public DbSet<User> Users => Set<User>();
     public DbSet<Group> Groups => Set<Group>();

@@ -44,6 +44,7 @@ internal static class DashboardExtensions
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();
         builder.Services.AddScoped<KnownProductsReader>();
+        builder.Services.AddScoped<Products.Importing.ImportFile>();
         builder.AddShopLookup();
         builder.Services.Configure<RouteOptions>(routes => routes.LowercaseUrls = true);
         builder.Services.AddFormCookies(FlashCookie);

@@ -25,18 +25,6 @@ internal abstract class ContentField : ProductField
 
     internal override object Export(Product product) => Format(product.Content);
 
-    /// <summary>An unchanged text is accepted, because an old product can violate the rules.</summary>
-    internal override ProductDraft Import(FieldInput input, ProductDraft draft) =>
-        input.Row.Stored is { } stored && input.Repeats(Format(stored.Content))
-            ? draft with
-            {
-                Content = Copy(stored.Content, draft.Content),
-            }
-            : draft with
-            {
-                Content = Parse(input.Text, draft.Content, input.Heading, input.Row.Errors),
-            };
-
     /// <summary>Returns a required text as it is stored, and adds its errors.</summary>
     protected static string ParseRequired(string input, TextRule rule, string label, List<string> errors)
     {
@@ -45,3 +33,6 @@ internal abstract class ContentField : ProductField
         return text ?? "";
     }
 }
+
+/// <summary>An optional field, which is a member of <see cref="ProductDetails"/>.</summary>
+internal abstract class DetailField : ContentField;

@@ -18,14 +18,4 @@ internal sealed class LinkField() : TextDetail(ProductRules.Link, Translatable("
         var address = text.TrimStart().StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? "https://" + text.TrimStart() : text;
         return base.Parse(address, content, label, errors);
     }
-
-    /// <summary>Some shop programs export only the path of a product's page. The rest of such a row is still useful.</summary>
-    protected override string? Interpret(FieldInput input)
-    {
-        if (input.Row.IsExport || !input.Text.StartsWith('/'))
-            return input.Text;
-
-        input.Row.Warnings.Add(FieldErrors.NotLink(input.Heading) + " " + T("The value isn’t imported."));
-        return null;
-    }
 }

@@ -20,6 +20,9 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             .ToHashSet(StringComparer.OrdinalIgnoreCase)
     );
 
+    /// <summary>The symbol, code or name of the currency in the text; null if it has none.</summary>
+    internal string? Currency { get; init; }
+
     internal bool IsAmbiguous => WithPoint is not null && WithComma is not null && WithPoint != WithComma;
 
     /// <summary>The decimal separator that the writer of this text must use; null if both or none fit.</summary>
@@ -43,7 +46,8 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         }
 
         var number = parts.Groups["number"].Value;
-        return new PriceText(Read(number, '.'), Read(number, ','));
+        var currency = parts.Groups["currency"];
+        return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency.Success ? currency.Value : null };
     }
 
     /// <summary>Writes a price so that it has the same value in every language: no groups, and never three decimal places.</summary>

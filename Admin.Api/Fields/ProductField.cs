@@ -30,17 +30,11 @@ internal abstract class ProductField
     /// <summary>The headings that people and shop programs use, the most specific first.</summary>
     internal abstract Vocabulary Headings { get; }
 
-    /// <summary>Whether all columns with these headings count, and not only the best one.</summary>
-    internal virtual bool CombinesColumns => false;
-
     /// <summary>Returns a string, a number or a Boolean.</summary>
     internal abstract object Export(Product product);
 
     /// <summary>Returns the part of a cell that the field uses: its text, its number or its link.</summary>
     internal virtual string Read(Cell cell) => cell.Text;
-
-    /// <summary>Returns the draft with the field's value, and adds errors and warnings to the row.</summary>
-    internal abstract ProductDraft Import(FieldInput input, ProductDraft draft);
 }
 
 internal sealed class IdField : ProductField
@@ -54,6 +48,4 @@ internal sealed class IdField : ProductField
     internal override object Export(Product product) => product.Id;
 
     internal override string Read(Cell cell) => cell.Number ?? cell.Text;
-
-    internal override ProductDraft Import(FieldInput input, ProductDraft draft) => draft with { Id = input.Row.Stored?.Id };
 }

@@ -6,9 +6,8 @@ internal sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SK
 {
     internal override Vocabulary Headings { get; } =
         new(
-            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference",
-            "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article",
-            "handle, URL handle"
+            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference, internal reference",
+            "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
         );
 
     internal static string DescribeUse(Product owner) =>

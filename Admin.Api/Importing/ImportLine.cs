@@ -40,16 +40,7 @@ internal sealed record ImportLine(int Number, RowOutcome Outcome, ProductDraft D
 
     internal bool BecomesVisible => IsImported && Before is { IsHidden: true } && Draft.IsHidden == false;
 
-    /// <summary>The preview shows the rows with the lowest rank, because they need the most attention.</summary>
-    internal int Rank =>
-        Outcome switch
-        {
-            RowOutcome.Wrong => 0,
-            _ when Warnings.Count > 0 => 1,
-            RowOutcome.Changed => 2,
-            RowOutcome.Added => 3,
-            _ => 4,
-        };
+    internal bool BecomesHidden => IsImported && Before is { IsHidden: false } && Draft.IsHidden == true;
 
     internal string Action =>
         Outcome switch

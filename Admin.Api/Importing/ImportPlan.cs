@@ -1,17 +1,67 @@
+using System.Security.Cryptography;
+using Admin.Api.Fields;
+using Admin.Api.Importing.Formats;
+using ProductPlatform.Catalogue;
+
 namespace Admin.Api.Importing;
 
 /// <summary>The outcome of every filled row except the header, in the order of the file.</summary>
 /// <param name="Existing">The number of rows whose products already exist.</param>
 internal sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Lines, int Existing)
 {
+    /// <summary>Whether the IDs of the file mean products here.</summary>
+    internal bool UsesIds { get; init; }
+
+    /// <summary>What the user should check about the whole file.</summary>
+    internal IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The number of similar products, if the rows are added again. It tells the first confirmation from a repeated one.</summary>
+    internal int Originals { get; init; }
+
     internal IEnumerable<ProductDraft> Drafts => Lines.Where(line => line.IsImported).Select(line => line.Draft);
 
     /// <summary>Whether the user must choose the column with the titles. A file that changes products by their SKUs needs none.</summary>
     internal bool NeedsTitles => !Table.HasTitles && Existing == 0;
+
+    /// <summary>Whether the columns leave a doubt. The format of a known program explains those that aren't used.</summary>
+    internal bool NeedsColumnCheck =>
+        NeedsTitles
+        || Warnings.Count > 0
+        || (
+            Table.Map.Format.Kind == FormatKind.Plain
+            && Table.Columns.Any(column => !Table.Map.IsUsed(column) && !Table.Map.IsReason(column))
+        );
 
     internal int Wrong => Count(RowOutcome.Wrong);
 
     internal int Warned => Lines.Count(line => line.Warnings.Count > 0);
 
     internal int Count(RowOutcome outcome) => Lines.Count(line => line.Outcome == outcome);
+
+    /// <summary>Returns the first column of a field; null if the plan doesn't use one.</summary>
+    internal int? FindColumn(ProductField field) => field == ProductField.Id && !UsesIds ? null : Table.Map.Find(field);
+
+    /// <summary>Identifies what the plan saves: each new product, and the old and new values of each change.</summary>
+    internal string GetFingerprint()
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(BitConverter.GetBytes(Originals));
+        foreach (var line in Lines.Where(line => line.Outcome is RowOutcome.Added or RowOutcome.Changed))
+        {
+            var (before, after) = (line.Before?.Content, line.Draft.Content);
+            ContentField[] fields = [.. ContentField.FindChanged(before, after)];
+            object?[] values =
+            [
+                line.Number,
+                line.Draft.Id,
+                line.Draft.IsHidden,
+                before is null ? line.Draft.InitialLikes : null,
+                ContentField.CreatePatch(fields, before ?? ProductContent.Empty)(ProductContent.Empty),
+                ContentField.CreatePatch(fields, after)(ProductContent.Empty),
+            ];
+            hash.AppendData(JsonSerializer.SerializeToUtf8Bytes(values));
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset().AsSpan(0, 16));
+    }
 }

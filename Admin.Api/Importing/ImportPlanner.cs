@@ -1,6 +1,5 @@
-using System.Collections.ObjectModel;
 using Admin.Api.Fields;
-using Admin.Api.Spreadsheets;
+using Admin.Api.Importing.Formats;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing;
@@ -12,153 +11,182 @@ internal enum ExistingProducts
     Skip,
     Add,
 
-    /// <summary>Only an ID or a SKU identifies a product. Without a preview, the user can't check a match by title.</summary>
+    /// <summary>Only an ID, a handle or a SKU identifies a product. Without a preview, the user can't check a match by title.</summary>
     UpdateById,
 }
 
-/// <summary>Checks the rows of a table and compares them with the catalogue.</summary>
-internal sealed class ImportPlanner(ProductTable table, KnownProducts known, ExistingProducts existing)
+/// <summary>Compares the rows of a table with the catalogue, and decides what each of them does.</summary>
+internal sealed class ImportPlanner
 {
-    private readonly ColumnMap _map = table.Map;
+    private readonly ProductTable _table;
+    private readonly KnownProducts _known;
+    private readonly ExistingProducts _existing;
+    private readonly IdCheck _ids;
+    private readonly ProductMatcher _matcher;
+    private readonly RowReader _reader;
     private readonly Dictionary<(string Title, string Image), int> _firstLines = [];
-    private readonly Dictionary<string, int> _linesBySku = [];
-    private readonly char[] _priceSeparators = PriceField.FindSeparators(
-        table.Products.Select(product => product.Row[table.Map.Find(ProductField.Price)])
-    );
+    private readonly Dictionary<string, (int Line, string Title)> _linesBySku = [];
+    private readonly HashSet<string> _handles = new(StringComparer.OrdinalIgnoreCase);
 
-    internal ImportPlan CreatePlan()
+    private ImportPlanner(ProductTable table, KnownProducts known, ExistingProducts existing)
     {
-        var matches = new ProductMatcher(table, known).Match(onlyById: existing == ExistingProducts.UpdateById);
-        var lines = table.Products.Select(product =>
-            Plan(product, existing == ExistingProducts.Add ? null : matches.GetValueOrDefault(product.Row))
-        );
-        return new ImportPlan(
-            table,
-            [.. lines.Concat(table.OtherLines).OrderBy(line => line.Number)],
-            matches.Values.Count(match => match.Product is not null)
-        );
+        _table = table;
+        _known = known;
+        _existing = existing;
+        _ids = IdCheck.From(table, known);
+        _matcher = new ProductMatcher(table, known);
+        _reader = new RowReader(table, known, IsOptional, _ids.AreOwn);
     }
 
-    private ImportLine Plan(ProductRow product, ProductMatch? match)
+    internal static ImportPlan Plan(ProductTable table, KnownProducts known, ExistingProducts existing) =>
+        new ImportPlanner(table, known, existing).CreatePlan();
+
+    private ImportPlan CreatePlan()
     {
-        var number = product.Row.Number;
-        var stored = match?.Product;
-        if (stored is not null && existing == ExistingProducts.Skip)
+        var matches = _matcher.Match(_ids.AreOwn, usesTitles: _existing != ExistingProducts.UpdateById);
+        // A product that keeps its SKU has it before a new product can ask for it.
+        var lines = _table
+            .Products.OrderBy(row => matches.GetValueOrDefault(row)?.Product is null || _existing == ExistingProducts.Add)
+            .Select(row => Plan(row, matches.GetValueOrDefault(row)))
+            .Concat(_table.OtherLines)
+            .OrderBy(line => line.Number)
+            .ToList();
+        string?[] warnings = [.. _table.Warnings, _ids.Warning, _reader.Categories.FindWarning()];
+        return new ImportPlan(_table, lines, matches.Values.Count(match => match.Product is not null))
         {
-            return ImportLine.WithoutProduct(number, RowOutcome.Skipped, stored.Title) with
+            UsesIds = _ids.AreOwn,
+            Warnings = [.. warnings.OfType<string>()],
+            Originals = _existing == ExistingProducts.Add ? _known.Products.Count : 0,
+        };
+    }
+
+    /// <summary>
+    /// Without a preview, nobody sees a warning, so an invalid value is an error. Only a program that posts its own columns and no choices
+    /// can't deselect a column, so its invalid details are left out.
+    /// </summary>
+    private bool IsOptional(ProductField field) =>
+        _table.Settings.HasPreview
+            ? field != ProductField.Title
+            : field is DetailField && _existing == ExistingProducts.UpdateById && _table.Map.Format.Kind != FormatKind.Export;
+
+    private ImportLine Plan(ProductRow row, ProductMatch? found)
+    {
+        var match = _existing == ExistingProducts.Add ? null : found;
+        var stored = match?.Product;
+        if (stored is not null && _existing == ExistingProducts.Skip)
+        {
+            return ImportLine.WithoutProduct(row.Number, RowOutcome.Skipped, stored.Title) with
             {
                 Reason = T("It already exists as #{0}.", stored.Id),
             };
         }
 
-        // An export must not change a product whose picture is a text that a photo happens to have as its name.
-        var keepsImage = _map.HasOwnIds && stored?.Image == _map.Read(product.Row, ProductField.Image);
-        var context = new RowContext(stored, _map.IsExact, keepsImage ? ReadOnlyDictionary<string, string>.Empty : known.Photos)
-        {
-            IsExport = _map.IsExport,
-            SkipsInvalidDetails = existing == ExistingProducts.UpdateById && !_map.IsExport,
-            IsWooCommerce = _map.ParentColumn is not null,
-            PriceSeparators = _priceSeparators,
-        };
-        if (stored is null && !table.HasTitles)
-            context.Errors.Add(T("A new product needs a title. Check the SKU, or choose the column with the titles."));
+        var notes = new RowNotes();
+        if (stored is null && !_table.HasTitles && match?.Error is null)
+            notes.Errors.Add(T("A new product needs a title. Check the SKU, or choose the column with the titles."));
 
-        var draft = CheckSku(ReadFields(product.Row, context), number, context);
-        context.Errors.AddRange(new[] { product.Error, match?.Error }.OfType<string>());
-        if (context.Errors.Count > 0)
-            return new ImportLine(number, RowOutcome.Wrong, draft) { Before = stored, Errors = context.Errors };
-
+        var draft = CheckSku(_reader.Read(row, stored, notes), row.Number, stored, notes);
         var outcome = stored switch
         {
             null => RowOutcome.Added,
             _ when draft.Changes(stored) => RowOutcome.Changed,
             _ => RowOutcome.Unchanged,
         };
-        if (outcome == RowOutcome.Changed && match?.Warning is { } warning)
-            context.Warnings.Add(warning);
+        if (outcome == RowOutcome.Changed && match?.Doubt is { } doubt)
+            (_table.Settings.HasPreview ? notes.Warnings : notes.Errors).Add(doubt);
 
-        if (!_firstLines.TryAdd((draft.Content.Title, draft.Content.Image), number) && outcome == RowOutcome.Added)
-            context.Warnings.Add(T("Line {0} has the same title and picture.", _firstLines[(draft.Content.Title, draft.Content.Image)]));
+        notes.Errors.AddRange(new[] { row.Error, match?.Error }.OfType<string>());
+        if (notes.Errors.Count > 0)
+            return new ImportLine(row.Number, RowOutcome.Wrong, draft) { Before = stored, Errors = notes.Errors };
 
-        return new ImportLine(number, outcome, draft) { Before = stored, Warnings = context.Warnings };
+        CheckTitle(row, draft.Content, outcome, notes);
+        // A copy leaves the handle to the original.
+        var isCopy = stored is null && found?.Product is not null;
+        draft = draft with { Handle = isCopy ? null : FindNewHandle(row, stored) };
+        return new ImportLine(row.Number, outcome, stored is null ? draft : LimitToChanges(draft, stored))
+        {
+            Before = stored,
+            Warnings = notes.Warnings.Count > 0 ? notes.Warnings : Array.Empty<string>(),
+        };
     }
 
-    private ProductDraft CheckSku(ProductDraft draft, int line, RowContext context)
+    private void CheckTitle(ProductRow row, ProductContent content, RowOutcome outcome, RowNotes notes)
+    {
+        var isFirst = _firstLines.TryAdd((content.Title, content.Image), row.Number);
+        if (outcome != RowOutcome.Added)
+            return;
+
+        if (!isFirst)
+            notes.Warnings.Add(T("Line {0} has the same title and picture.", _firstLines[(content.Title, content.Image)]));
+        else if (_existing != ExistingProducts.Add && _matcher.FindNamesake(row) is { } namesake)
+            notes.Warnings.Add(T("#{0} has the same title, but counts as another product.", namesake.Id));
+    }
+
+    private string? FindNewHandle(ProductRow row, Product? stored)
+    {
+        if (row.Handle.Length == 0 || !_handles.Add(row.Handle))
+            return null;
+
+        return stored is not null && _known.Handles.GetValueOrDefault(stored.Id) == ProductHandles.GetKey(row.Handle) ? null : row.Handle;
+    }
+
+    private ProductDraft CheckSku(ProductDraft draft, int line, Product? stored, RowNotes notes)
     {
         if (draft.Content.Details.Sku is not { } sku)
             return draft;
 
         var key = Skus.GetKey(sku);
-        if (known.FindBySku(sku) is { } owner && owner.Id != draft.Id && !_linesBySku.ContainsKey(key))
+        var withoutSku = draft with { Content = ProductField.Sku.Copy(stored?.Content ?? ProductContent.Empty, draft.Content) };
+        if (_linesBySku.TryGetValue(key, out var first))
         {
-            if (existing == ExistingProducts.Add)
+            // With the same title too, the row repeats a product.
+            var isOther = !_table.Settings.HasPreview || first.Title != draft.Content.Title;
+            var error = T("Line {0} has the same SKU. Each product needs its own.", first.Line);
+            if (IsOptional(ProductField.Sku) && isOther)
             {
-                context.Warnings.Add(T("The copy gets no SKU, because #{0} has it.", owner.Id));
-                return draft with { Content = ProductField.Sku.Copy(ProductContent.Empty, draft.Content) };
+                notes.Warnings.Add(error + " " + T("The value isn’t imported."));
+                return withoutSku;
             }
 
-            context.Errors.Add(SkuField.DescribeUse(owner));
+            notes.Errors.Add(error);
         }
-        else if (!_linesBySku.TryAdd(key, line))
+        else if (_known.FindBySku(sku) is { } owner && owner.Id != draft.Id)
         {
-            if (context.SkipsInvalidDetails)
-                return draft with { Content = ProductField.Sku.Copy(ProductContent.Empty, draft.Content) };
+            if (_existing == ExistingProducts.Add)
+            {
+                notes.Warnings.Add(T("The copy gets no SKU, because #{0} has it.", owner.Id));
+                return withoutSku;
+            }
 
-            context.Errors.Add(T("Line {0} has the same SKU. Each product needs its own.", _linesBySku[key]));
+            notes.Errors.Add(SkuField.DescribeUse(owner));
+        }
+        else
+        {
+            _linesBySku.Add(key, (line, draft.Content.Title));
         }
 
         return draft;
     }
 
-    private ProductDraft ReadFields(SheetRow row, RowContext context)
+    /// <summary>
+    /// Another user can change the product before the import locks it. That user's other fields stay. If the user has confirmed old and new
+    /// values, the old ones must still be there.
+    /// </summary>
+    private ProductDraft LimitToChanges(ProductDraft draft, Product stored)
     {
-        var draft = new ProductDraft(null, context.Stored?.Content ?? ProductContent.Empty, 0);
-        foreach (var field in ProductField.All.Where(field => _map.Find(field) is not null || !KeepsValueWithoutColumn(field)))
-        {
-            var inputs = _map.GetColumns(field)
-                .Select(column => new FieldInput(context, _map.GetHeading(column), row[column], _map.Read(row[column], field)))
-                .DefaultIfEmpty(new FieldInput(context, field.Name, Cell.Empty, ""));
-            var before = (Draft: draft, Errors: context.Errors.Count);
-            foreach (var input in inputs)
-            {
-                if (IsFailedFormula(input, field))
-                {
-                    context.Errors.Add(
-                        T(
-                            "{0}: The formula has no result ({1}). Correct it in the spreadsheet and save the file again.",
-                            input.Heading,
-                            Excerpt.From(input.Text)
-                        )
-                    );
-                }
-                else
-                {
-                    draft = field.Import(input, draft);
-                }
-            }
+        ContentField[] fields = [.. ContentField.FindChanged(stored.Content, draft.Content)];
+        var isHidden = draft.IsHidden == stored.IsHidden ? null : draft.IsHidden;
+        if (fields.Length == 0 && isHidden is null)
+            return draft with { KeepsProduct = true };
 
-            if (field is DetailField && context.SkipsInvalidDetails && context.Errors.Count > before.Errors)
-            {
-                context.Errors.RemoveRange(before.Errors, context.Errors.Count - before.Errors);
-                draft = before.Draft;
-            }
-        }
-
-        if (context.Stored is not { } stored)
-            return draft;
-
-        // Another user can change other fields before the import locks the product.
         return draft with
         {
-            Patch = ContentField.CreatePatch([.. ContentField.FindChanged(stored.Content, draft.Content)], draft.Content),
+            IsHidden = isHidden,
+            Patch = ContentField.CreatePatch(fields, draft.Content),
+            Condition = _table.Settings.HasPreview ? HasOldValues : null,
         };
+
+        bool HasOldValues(Product current) =>
+            current.IsHidden != isHidden && !ContentField.FindChanged(stored.Content, current.Content).Intersect(fields).Any();
     }
-
-    private static bool KeepsValueWithoutColumn(ProductField field) => field is DetailField or TitleField;
-
-    /// <summary>The address in a formula needs no result, and an exported text can look like an error.</summary>
-    private bool IsFailedFormula(FieldInput input, ProductField field) =>
-        input.Cell.IsError
-        && input.Text != input.Cell.Link
-        && !(_map.HasOwnIds && input.Row.Stored is { } stored && input.Repeats(field.Export(stored) as string));
 }

@@ -1,80 +1,88 @@
 using Admin.Api.Fields;
-using Admin.Api.Languages;
+using Admin.Api.Importing.Values;
 using Admin.Api.Spreadsheets;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing;
 
-internal sealed record ProductMatch(Product? Product, string? Error = null, string? Warning = null);
+/// <param name="Doubt">Why the row could also mean another product.</param>
+internal sealed record ProductMatch(Product? Product, string? Error = null, string? Doubt = null);
 
 /// <summary>Finds the existing product of each row, by the strongest evidence first. No two rows get the same product.</summary>
 internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 {
+    /// <summary>A title that more products have confirms nothing, and comparing them all would take quadratic time.</summary>
+    private const int MaxNamesakes = 20;
+
     private readonly ColumnMap _map = table.Map;
-    private readonly Dictionary<int, Product> _byId = known.Products.ToDictionary(product => product.Id);
-    private readonly Dictionary<SheetRow, ProductMatch> _matches = [];
+    private readonly Dictionary<ProductRow, ProductMatch> _matches = [];
     private readonly HashSet<int> _taken = [];
 
-    private IEnumerable<SheetRow> OpenRows => table.Products.Select(product => product.Row).Where(row => !_matches.ContainsKey(row));
+    private IEnumerable<ProductRow> OpenRows => table.Products.Where(row => !_matches.ContainsKey(row));
 
-    private IEnumerable<Product> FreeProducts => known.Products.Where(product => !_taken.Contains(product.Id));
+    private IEnumerable<Product> FreeProducts => known.Products.Where(IsFree);
 
-    internal static int? ReadId(ColumnMap map, SheetRow row) => Numbers.ParsePositive(map.Read(row[map.IdColumn], ProductField.Id));
-
-    internal IReadOnlyDictionary<SheetRow, ProductMatch> Match(bool onlyById)
+    /// <param name="usesIds">Whether the IDs of the file mean products here.</param>
+    /// <param name="usesTitles">Whether a title is enough to find a product.</param>
+    internal IReadOnlyDictionary<ProductRow, ProductMatch> Match(bool usesIds, bool usesTitles)
     {
-        if (_map.HasOwnIds)
+        if (usesIds)
             MatchOwnIds();
 
-        MatchSkus(product => GetSku(product.Row));
-        MatchSkus(product => product.OtherSku);
-        if (!onlyById && table.HasTitles)
-        {
-            MatchConfirmedIds();
-            MatchBy(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image));
-            // In Shopify, the SKU of a product can change, and its handle isn't stored beside it.
-            if (_map.HandleColumn is not null)
-            {
-                Pair(
-                    OpenRows.ToLookup(row => (GetTitle(row), GetImage(row))),
-                    FreeProducts.ToLookup(product => (GetTitle(product), product.Image))
-                );
-            }
+        if (known.Products.Count == 0)
+            return _matches;
 
-            MatchBy(GetTitle, GetTitle);
-        }
+        var byHandle = known.Handles.ToDictionary(handle => handle.Value, handle => known.FindById(handle.Key));
+        MatchEach(row => row.Handle.Length == 0 ? [] : [byHandle.GetValueOrDefault(ProductHandles.GetKey(row.Handle))]);
+        MatchEach(row => FindWithSameTitle(row).Where(product => HasSku(product, row)));
+        MatchEach(row => FindWithSameTitle(row).Where(product => HadSku(product, row)));
+        MatchEach(row => row.Sku.Text is { Length: > 0 } sku ? GetSkuForms(row).Prepend(sku).Select(known.FindBySku) : []);
+        MatchEach(row => [known.FindBySku(row.HandleAsSku), known.FindBySku(row.VariantSku)]);
+        if (usesTitles && table.HasTitles)
+            MatchTitles();
 
+        MatchDamagedSkus();
         return _matches;
     }
 
+    /// <summary>Returns a product that has the title of a row, and that no row has found.</summary>
+    internal Product? FindNamesake(ProductRow row) => FindWithSameTitle(row).FirstOrDefault(IsFree);
+
     private void MatchOwnIds()
     {
-        var heading = _map.GetHeading(_map.IdColumn!.Value);
-        foreach (var row in OpenRows.Where(row => !row[_map.IdColumn].IsEmpty))
+        var heading = _map.Table.GetHeading(_map.IdColumn!.Value);
+        foreach (var row in OpenRows.Where(row => !row.Cells[_map.IdColumn].IsEmpty))
         {
-            _matches[row] = FindById(row) switch
+            var id = Excerpt.From(_map.ReadText(row.Cells, ProductField.Id));
+            _matches[row] = known.FindById(row.Id) switch
             {
-                null => new(
-                    null,
-                    T(
-                        "{0}: There is no product {1}. Leave the id empty to add one.",
-                        heading,
-                        Excerpt.From(_map.Read(row, ProductField.Id))
-                    )
-                ),
+                null => new(null, T("{0}: There is no product {1}. Leave the id empty to add one.", heading, id)),
                 var product when _taken.Add(product.Id) => new(product),
                 var product => new(product, T("{0}: Product {1} is in this file twice.", heading, product.Id)),
             };
         }
     }
 
-    private void MatchSkus(Func<ProductRow, string> getSku)
+    /// <summary>Gives each open row the first of its candidates that is free.</summary>
+    private void MatchEach(Func<ProductRow, IEnumerable<Product?>> findCandidates)
     {
-        foreach (var open in table.Products.Where(product => !_matches.ContainsKey(product.Row)))
+        foreach (var row in OpenRows)
         {
-            if (known.FindBySku(getSku(open)) is { } product && _taken.Add(product.Id))
-                _matches[open.Row] = new ProductMatch(product);
+            if (findCandidates(row).OfType<Product>().FirstOrDefault(IsFree) is { } product)
+                Add(row, product);
         }
+    }
+
+    private void MatchTitles()
+    {
+        MatchConfirmedIds();
+        PairUnlessSkusDiffer(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
+        // Beside a handle, both the SKU and the handle of a product can change.
+        Pair(
+            OpenRows.Where(row => row.Handle.Length > 0).ToLookup(row => (GetTitle(row), GetImage(row))),
+            FreeProducts.ToLookup(product => (GetTitle(product), product.Image))
+        );
+        // Products with different handles are different, even if they have the same title.
+        PairUnlessSkusDiffer(GetTitle, GetTitle, FreeProducts.Where(product => !known.Handles.ContainsKey(product.Id)));
     }
 
     /// <summary>
@@ -83,52 +91,96 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     /// </summary>
     private void MatchConfirmedIds()
     {
-        var pairs = OpenRows.Where(row => FindById(row) is not null).Select(row => (Row: row, Product: FindById(row)!)).ToList();
+        var pairs = OpenRows
+            .Where(row => known.FindById(row.Id) is not null)
+            .Select(row => (Row: row, Product: known.FindById(row.Id)!))
+            .ToList();
         var mostAgree = 2 * pairs.Count(pair => GetTitle(pair.Row) == GetTitle(pair.Product)) >= pairs.Count;
         foreach (var (row, product) in pairs)
         {
             var isConfirmed = GetTitle(row) == GetTitle(product) || (mostAgree && GetImage(row) == product.Image);
-            if (isConfirmed && (product.Sku is null || !HasSku(row)) && _taken.Add(product.Id))
-                _matches[row] = new ProductMatch(product);
+            if (isConfirmed && (product.Sku is null || !HasSku(row)) && IsFree(product))
+                Add(row, product);
         }
+    }
+
+    /// <summary>A row whose SKU is what a spreadsheet makes of a stored one must not add a copy of that product.</summary>
+    private void MatchDamagedSkus()
+    {
+        var originals = SkuCells.FindOriginals(OpenRows.Select(row => row.WrittenSku), FreeProducts, product => product.Sku);
+        foreach (var row in OpenRows.Where(row => originals.Contains(row.WrittenSku)))
+        {
+            var product = originals[row.WrittenSku].First();
+            var doubt = T(
+                "The SKU “{0}” seems to be “{1}” of {2} (#{3}), changed by a spreadsheet. Format the column as text and enter the SKU again.",
+                row.WrittenSku,
+                product.Sku,
+                product.Title,
+                product.Id
+            );
+            // A price list has no titles that could confirm it. Scientific notation has lost too many digits.
+            if (!table.HasTitles && row.Sku.Error is null && originals[row.WrittenSku].Count() == 1 && IsFree(product))
+                Add(row, product, doubt);
+            else
+                _matches[row] = new ProductMatch(null, doubt);
+        }
+    }
+
+    /// <summary>Products with different SKUs are different, even if they have the same title.</summary>
+    private void PairUnlessSkusDiffer<TKey>(Func<ProductRow, TKey> rowKey, Func<Product, TKey> productKey, IEnumerable<Product> free)
+    {
+        Pair(OpenRows.Where(HasSku).ToLookup(rowKey), free.Where(product => product.Sku is null).ToLookup(productKey));
+        Pair(OpenRows.Where(row => !HasSku(row)).ToLookup(rowKey), free.ToLookup(productKey));
     }
 
     /// <summary>Pairs rows and products with the same key in their order, which is how an import of the same file has created them.</summary>
-    private void MatchBy<TKey>(Func<SheetRow, TKey> rowKey, Func<Product, TKey> productKey)
-    {
-        // Products with different SKUs are different, even if they have the same title.
-        Pair(OpenRows.Where(HasSku).ToLookup(rowKey), FreeProducts.Where(product => product.Sku is null).ToLookup(productKey));
-        Pair(OpenRows.Where(row => !HasSku(row)).ToLookup(rowKey), FreeProducts.ToLookup(productKey));
-    }
-
-    private void Pair<TKey>(ILookup<TKey, SheetRow> open, ILookup<TKey, Product> free)
+    private void Pair<TKey>(ILookup<TKey, ProductRow> open, ILookup<TKey, Product> free)
     {
         foreach (var rows in open)
         {
-            var warning = free[rows.Key].Count() > 1 ? T("Several products have this title. Check that this is the right one.") : null;
+            var doubt = free[rows.Key].Count() > 1 ? T("Several products have this title. Check that this is the right one.") : null;
             foreach (var (row, product) in rows.Zip(free[rows.Key]))
-            {
-                _taken.Add(product.Id);
-                _matches[row] = new ProductMatch(product, Warning: warning);
-            }
+                Add(row, product, doubt);
         }
     }
 
-    private Product? FindById(SheetRow row) => ReadId(_map, row) is { } id ? _byId.GetValueOrDefault(id) : null;
-
-    private static string GetTitle(Product product) => GetTitleKey(product.Title);
-
-    private static string GetTitleKey(string title) => TextRule.Clean(title)?.ToUpperInvariant() ?? "";
-
-    private string GetTitle(SheetRow row) => GetTitleKey(_map.Read(row, ProductField.Title));
-
-    private string GetSku(SheetRow row) => _map.Read(row, ProductField.Sku);
-
-    private bool HasSku(SheetRow row) => GetSku(row).Length > 0;
-
-    private string GetImage(SheetRow row)
+    private void Add(ProductRow row, Product product, string? doubt = null)
     {
-        var image = ImageField.GetFirst(_map.Read(row, ProductField.Image));
+        _taken.Add(product.Id);
+        _matches[row] = new ProductMatch(product, Doubt: doubt);
+    }
+
+    private bool IsFree(Product product) => !_taken.Contains(product.Id);
+
+    private IEnumerable<Product> FindWithSameTitle(ProductRow row) =>
+        table.HasTitles ? _map.GetStoredForms(row.Cells, ProductField.Title).SelectMany(known.FindByTitle).Take(MaxNamesakes) : [];
+
+    private IEnumerable<string> GetSkuForms(ProductRow row) => _map.GetStoredForms(row.Cells, ProductField.Sku);
+
+    private bool HasSku(Product product, ProductRow row) =>
+        product.Sku is not null && row.Sku.Text != "" && GetSkuForms(row).Contains(product.Sku, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether the SKUs differ only by the damage of a spreadsheet, or the product got its SKU from another column of the row.</summary>
+    private bool HadSku(Product product, ProductRow row) =>
+        product.Sku is { } sku
+        && (
+            SkuCells.CanBecome(sku, row.WrittenSku)
+            || SkuCells.CanBecome(row.WrittenSku, sku)
+            || sku == row.Cells[_map.FormerSkuColumn].Text.Trim()
+        );
+
+    /// <summary>In a file with SKUs, the handle stands for a missing one.</summary>
+    private bool HasSku(ProductRow row) =>
+        row.Sku.Text is { Length: > 0 } || (_map.HasSkus && row.Sku.Error is null && row.HandleAsSku.Length > 0);
+
+    private static string GetTitle(Product product) => KnownProducts.GetTitleKey(product.Title);
+
+    private string GetTitle(ProductRow row) =>
+        KnownProducts.GetTitleKey(FindWithSameTitle(row).FirstOrDefault()?.Title ?? _map.ReadText(row.Cells, ProductField.Title));
+
+    private string GetImage(ProductRow row)
+    {
+        var image = _map.Format.SplitPictures(_map.ReadText(row.Cells, ProductField.Image))[0].Trim();
         return known.Photos.GetValueOrDefault(image, image);
     }
 }

@@ -1,53 +1,62 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Importing.Formats;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
 
-/// <param name="Row">Only the cells that the import uses, so that ignored columns need no memory.</param>
-/// <param name="Error">Why the values of the row don't fit the columns.</param>
-/// <param name="OtherSku">The SKU that an earlier import can have chosen, when the product had more or fewer variants.</param>
-internal sealed record ProductRow(SheetRow Row, string? Error, string OtherSku = "");
+/// <summary>What the user has chosen in the preview. A missing choice is recognized from the file.</summary>
+/// <param name="HeaderRow">The row with the names of the columns; 0 if there is none.</param>
+/// <param name="Columns">The column of each field.</param>
+internal sealed record TableChoices(
+    FormatKind? Format = null,
+    int? HeaderRow = null,
+    IReadOnlyDictionary<ProductField, int>? Columns = null
+);
 
 /// <summary>All filled rows of a sheet except its header, before they are compared with the catalogue.</summary>
 /// <param name="Columns">The columns that have a heading or a value.</param>
 /// <param name="OtherLines">The variants and the rows that don't belong to the table.</param>
+/// <param name="Warnings">What the user should check about whole columns.</param>
 internal sealed record ProductTable(
-    TableLocation Location,
     ColumnMap Map,
+    ImportSettings Settings,
     IReadOnlyList<int> Columns,
     IReadOnlyList<ProductRow> Products,
-    IReadOnlyList<ImportLine> OtherLines
+    IReadOnlyList<ImportLine> OtherLines,
+    IReadOnlyList<string> Warnings
 )
 {
     internal const int MaxProducts = 20_000;
 
+    internal TableLocation Location => Map.Table;
+
     internal bool HasTitles => Map.Find(ProductField.Title) is not null;
 
-    /// <summary>Reads a sheet. Without a column of titles or SKUs, the table has only its columns.</summary>
-    /// <param name="headerRow">The row with the names of the columns; 0 if there is none, null to find it.</param>
-    /// <param name="chosen">The column of each field; null to recognize them by their names.</param>
+    /// <summary>Reads a sheet. Without a column of titles, SKUs or IDs, the table has only its columns.</summary>
     /// <exception cref="SpreadsheetException">The sheet is empty, damaged or above a limit.</exception>
-    internal static ProductTable Read(Sheet? sheet, int? headerRow = null, IReadOnlyDictionary<ProductField, int>? chosen = null)
+    internal static ProductTable Read(Sheet? sheet, ImportSettings settings, TableChoices choices)
     {
-        var location = sheet is null ? null : TableLocation.Find(sheet, headerRow);
+        var location = sheet is null ? null : TableLocation.Find(sheet, choices.HeaderRow);
         if (location is not { FirstRows.Count: > 1 })
             throw new SpreadsheetException(T("There is nothing to import: the first line names the columns, the others are products."));
 
-        var map = new ColumnMap(location.Header, chosen);
-        var columns = location
-            .FirstRows.Where(row => row.Number >= map.Header.Number)
-            .SelectMany(row => row.Cells)
-            .Select(cell => cell.Column)
-            .ToHashSet();
+        var format = (choices.Format ?? FormatKinds.Detect(location, settings)).Create(location, settings);
+        var map = new ColumnMap(location, format, choices.Columns);
+        var columns = location.Samples.Append(location.Header).SelectMany(row => row.Cells).Select(cell => cell.Column).ToHashSet();
         var classifier = new RowClassifier(map);
         var variants = new Variants(map);
+        var warnings = new ColumnWarnings(map, settings.Currency);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
-        var rows = map.Find(ProductField.Title) is null && map.Find(ProductField.Sku) is null ? [] : location.Sheet.Rows;
-        foreach (var row in rows.Where(row => row.Number != map.Header.Number))
+        var hasKeys = (map.Find(ProductField.Title) ?? map.Find(ProductField.Sku) ?? map.Find(ProductField.Id)) is not null;
+        foreach (var row in hasKeys ? location.Sheet.Rows.Where(row => row.Number != location.Header.Number) : [])
         {
-            if (classifier.Classify(row) is { } line)
+            var line = classifier.Classify(row);
+            if (line?.Outcome != RowOutcome.Skipped)
+                warnings.Check(row);
+            if (line is not null)
             {
                 if (line.Outcome == RowOutcome.Variant)
                     variants.Add(row);
@@ -59,25 +68,10 @@ internal sealed record ProductTable(
                 throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Numbers.Format(MaxProducts)));
 
             columns.UnionWith(row.Cells.Select(cell => cell.Column));
-            var used = Array.FindAll(
-                row.Cells,
-                cell => map.IsUsed(cell.Column) || cell.Column == map.IdColumn || cell.Column == map.HandleColumn
-            );
-            products.Add(new ProductRow(row with { Cells = used }, CheckValueCount(row, map)));
+            products.Add(new ProductRow(row, map));
         }
 
-        return new ProductTable(location, map, [.. columns.Order()], variants.Complete(products), others);
-    }
-
-    /// <summary>In a text file, a missing or an unquoted separator moves values to the wrong columns.</summary>
-    private static string? CheckValueCount(SheetRow row, ColumnMap map)
-    {
-        if (row.ValueCount is not { } count || map.Header.ValueCount is not { } expected || count == expected)
-            return null;
-
-        var named = map.Header.Cells[^1].Column + 1;
-        var filled = row.Cells[^1].Column + 1;
-        var isWrong = filled > named || (map.IsExact && count < named);
-        return isWrong ? T("There are {0} values for {1} columns.", filled > named ? filled : count, named) : null;
+        variants.Complete(products);
+        return new ProductTable(map, settings, [.. columns.Order()], products, others, warnings.ToList());
     }
 }

@@ -12,7 +12,7 @@ internal sealed class RowClassifier(ColumnMap map)
         "total, totals, subtotal, grand total, sum, Summe, Gesamt, Gesamtsumme, Zwischensumme, Ergebnis, suma, somme, sous-total, total général"
     );
 
-    private readonly int? _typeColumn = map.Find(TypeHeadings);
+    private readonly int? _typeColumn = map.Table.FindColumn(TypeHeadings);
     private readonly Dictionary<string, string> _titlesByHandle = [];
 
     /// <summary>Returns the line of the preview for such a row; null for a product.</summary>
@@ -26,10 +26,10 @@ internal sealed class RowClassifier(ColumnMap map)
 
     private string? FindReasonToSkip(SheetRow row)
     {
-        if (row.Number < map.Header.Number)
+        if (row.Number < map.Table.Header.Number)
             return T("This row is above the names of the columns.");
 
-        if (row.Cells.Select(cell => cell.Text).SequenceEqual(map.Header.Cells.Select(cell => cell.Text)))
+        if (row.Cells.Select(cell => cell.Text).SequenceEqual(map.Table.Header.Cells.Select(cell => cell.Text)))
             return T("This row repeats the names of the columns.");
 
         if (IsRule(row) || IsComment(row))
@@ -50,9 +50,8 @@ internal sealed class RowClassifier(ColumnMap map)
 
     private string? FindVariantTitle(SheetRow row)
     {
-        var title = map.Read(row, ProductField.Title);
-        // Shopify repeats the handle of a product for its variants and pictures.
-        if (row[map.HandleColumn] is { IsEmpty: false, Text: var handle })
+        var title = map.ReadText(row, ProductField.Title);
+        if (row[map.Format.HandleColumn] is { IsEmpty: false, Text: var handle })
         {
             if (_titlesByHandle.TryGetValue(handle, out var product) && (title.Length == 0 || title == product))
                 return product;
@@ -60,10 +59,8 @@ internal sealed class RowClassifier(ColumnMap map)
             _titlesByHandle[handle] = title;
         }
 
-        // WooCommerce lists types, such as "variation, virtual", and doesn't translate them.
         var type = row[_typeColumn].Text.Split(',', 2)[0];
-        var belongsToAnother =
-            title.Length == 0 || !row[map.ParentColumn].IsEmpty || (type == "variation" && _typeColumn != map.Find(ProductField.Title));
-        return belongsToAnother && VariantTypes.Contains(type) ? title : null;
+        var belongsToAnother = title.Length == 0 || (type == "variation" && _typeColumn != map.Find(ProductField.Title));
+        return map.Format.IsVariant(row) || (belongsToAnother && VariantTypes.Contains(type)) ? title : null;
     }
 }

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Formats;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
@@ -11,12 +12,12 @@ internal static class WrongRows
     {
         var map = plan.Table.Map;
         var errors = plan.Lines.Where(line => line.IsWrong).ToLookup(line => line.Number, line => string.Join(' ', line.Errors));
-        var width = map.Header.ValueCount ?? int.MaxValue;
+        var width = map.Table.Header.ValueCount ?? int.MaxValue;
         var columns = plan.Table.Columns.Where(column => column < width && !map.IsReason(column)).ToList();
         using var file = new MemoryStream();
         await using (var writer = Csv.CreateWriter(file, ragged: true))
         {
-            await writer.WriteRowAsync([.. columns.Select(map.GetHeading), ColumnMap.Reason], cancellationToken);
+            await writer.WriteRowAsync([.. columns.Select(map.Table.GetHeading), ExportFormat.Reason], cancellationToken);
             foreach (var row in plan.Table.Location.Sheet.Rows.Where(row => errors.Contains(row.Number)))
             {
                 var values = row.Cells.ToLookup(cell => cell.Column, cell => GetValue(map, cell));

@@ -560,6 +560,29 @@ namespace Admin.Data.Migrations
                     b.ToTable("pictures", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Products.CurrentImport", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    b.Property<int>("Done")
+                        .HasColumnType("int")
+                        .HasColumnName("done");
+
+                    b.Property<int>("Total")
+                        .HasColumnType("int")
+                        .HasColumnName("total");
+
+                    b.Property<Guid?>("UploadId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("upload_id");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("current_import", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Products.FeedState", b =>
                 {
                     b.Property<int>("Id")
@@ -684,6 +707,30 @@ namespace Admin.Data.Migrations
                         .HasDatabaseName("ix_product_updated_at");
 
                     b.ToTable("product", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Products.ProductHandle", b =>
+                {
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<string>("HandleKey")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("handle_key")
+                        .UseCollation("ascii_bin");
+
+                    MySqlPropertyBuilderExtensions.HasCharSet(b.Property<string>("HandleKey"), "ascii");
+
+                    b.HasKey("ProductId");
+
+                    b.HasIndex("HandleKey")
+                        .IsUnique()
+                        .HasDatabaseName("ux_product_handles_handle_key");
+
+                    b.ToTable("product_handles", (string)null);
                 });
 
             modelBuilder.Entity("Admin.Data.Products.ProductRevision", b =>

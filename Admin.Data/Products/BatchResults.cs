@@ -3,9 +3,6 @@ namespace Admin.Data.Products;
 /// <summary>The number of deleted products and the time that their histories record.</summary>
 public sealed record Deletion(int Count, DateTime At);
 
-/// <param name="At">The time that the histories of these products record.</param>
-public sealed record ImportResult(int Created, int Updated, int Unchanged, DateTime At);
-
 /// <param name="Skipped">The number of products that have changed or were deleted since the caller read them.</param>
 /// <param name="At">The time that the histories of the changed products record.</param>
 public sealed record BatchChange(int Changed, int Skipped, DateTime At);

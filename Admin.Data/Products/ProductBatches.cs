@@ -6,9 +6,6 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     // Limits the number of locks and the size of the log of a transaction.
     private const int BatchSize = 200;
 
-    // Limits the history entries and events that an import keeps in memory.
-    private const int ImportChunkSize = 2000;
-
     private DateTime Now => ProductJournal.GetNow(time);
 
     /// <summary>Deletes the existing products among <paramref name="ids"/>, in transactions of up to 200 products.</summary>
@@ -27,7 +24,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var products = (await LockAsync(ids, cancellationToken)).Where(condition).ToList();
+        var products = (await db.LockProductsAsync(ids, cancellationToken)).Where(condition).ToList();
         products.ForEach(new ProductJournal(db, actor, Now).Delete);
         await ProductJournal.SaveAsync(db, cancellationToken);
         return products;
@@ -47,7 +44,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
             changed += await db.InProductTransactionAsync(
                 async _ =>
                 {
-                    var products = (await LockAsync(chunk, cancellationToken)).Where(condition).ToList();
+                    var products = (await db.LockProductsAsync(chunk, cancellationToken)).Where(condition).ToList();
                     products.ForEach(change);
                     await ProductJournal.SaveAsync(db, cancellationToken);
                     await db.SaveChangesAsync(cancellationToken);
@@ -123,8 +120,8 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     }
 
     /// <summary>
-    /// Undoes the changes that <paramref name="actor"/> made together with <see cref="ChangeAsync"/> or <see cref="ImportAsync"/>;
-    /// <paramref name="at"/> is the time that these methods returned. Products that were added by an import are deleted. Products that have
+    /// Undoes the changes that <paramref name="actor"/> made together with <see cref="ChangeAsync"/> or <see cref="ProductImporter"/>;
+    /// <paramref name="at"/> is the time that they returned. Products that were added by an import are deleted. Products that have
     /// changed since, or whose previous history entry doesn't exist, are skipped.
     /// </summary>
     /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
@@ -188,70 +185,5 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                 entry => db.Products.Any(product => product.Id == entry.ProductId && product.UpdatedAt == at),
                 cancellationToken
             );
-    }
-
-    /// <summary>Imports all drafts, or none if one of them refers to a deleted product. The result is then null.</summary>
-    /// <param name="record">Adds more changes, such as an audit log entry, to the same transaction.</param>
-    public Task<ImportResult?> ImportAsync(
-        IReadOnlyList<ProductDraft> drafts,
-        string actor,
-        CancellationToken cancellationToken,
-        Action<ImportResult>? record = null
-    ) =>
-        db.InProductTransactionAsync<ImportResult?>(
-            async _ =>
-            {
-                var now = Now;
-                var journal = new ProductJournal(db, actor, now);
-                var changes = drafts.Where(draft => draft.Id is not null).ToDictionary(draft => draft.Id!.Value);
-                var products = await LockAsync([.. changes.Keys.Order()], cancellationToken);
-                if (products.Count < changes.Count)
-                    return null;
-
-                var changed = products.Where(product => changes[product.Id].Changes(product)).ToList();
-                foreach (var chunk in changed.Chunk(ImportChunkSize))
-                {
-                    foreach (var product in chunk)
-                    {
-                        var draft = changes[product.Id];
-                        journal.Update(product, draft.ApplyTo(product.Content), draft.IsHidden);
-                    }
-
-                    await ProductJournal.SaveAsync(db, cancellationToken);
-                }
-
-                var created = drafts
-                    .Where(draft => draft.Id is null)
-                    .Select(draft => Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false))
-                    .ToList();
-                foreach (var chunk in created.Chunk(ImportChunkSize))
-                {
-                    await db.InsertAsync(chunk, cancellationToken);
-                    Array.ForEach(chunk, journal.AddCreated);
-                    await ProductJournal.SaveAsync(db, cancellationToken);
-                }
-
-                await db.CountChangeAsync(cancellationToken);
-                var result = new ImportResult(created.Count, changed.Count, products.Count - changed.Count, now);
-                record?.Invoke(result);
-                await db.SaveChangesAsync(cancellationToken);
-                return result;
-            },
-            cancellationToken
-        );
-
-    /// <summary>Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock.</summary>
-    private Task<List<Product>> LockAsync(IReadOnlyCollection<int> ids, CancellationToken cancellationToken)
-    {
-        var wanted = System.Text.Json.JsonSerializer.Serialize(ids);
-        return db
-            .Products.FromSql(
-                $"""
-                SELECT product.* FROM product
-                WHERE product.id IN (SELECT id FROM JSON_TABLE({wanted}, '$[*]' COLUMNS (id INT PATH '$')) AS wanted)
-                ORDER BY product.id FOR UPDATE
-                """
-            )
-            .ToListAsync(cancellationToken);
     }
 }

@@ -11,6 +11,15 @@ public sealed record ProductDraft(int? Id, ProductContent Content, ulong Initial
     /// <summary>Changes the supplied fields of an existing product. Without it, <see cref="Content"/> replaces all fields.</summary>
     public ProductPatch? Patch { get; init; }
 
+    /// <summary>What the locked product must still be like. Otherwise, the whole import saves nothing.</summary>
+    public Func<Product, bool>? Condition { get; init; }
+
+    /// <summary>Whether the row changes nothing. The import then leaves the product alone, even if it has changed since.</summary>
+    public bool KeepsProduct { get; init; }
+
+    /// <summary>The name by which another program knows the product; null to keep the stored one.</summary>
+    public string? Handle { get; init; }
+
     public bool Changes(Product product) =>
         ApplyTo(product.Content) != product.Content || (IsHidden ?? product.IsHidden) != product.IsHidden;
 

@@ -3,7 +3,9 @@ namespace Admin.Data.Products;
 internal sealed class ProductModel
     : IEntityTypeConfiguration<Product>,
         IEntityTypeConfiguration<ProductRevision>,
-        IEntityTypeConfiguration<FeedState>
+        IEntityTypeConfiguration<FeedState>,
+        IEntityTypeConfiguration<ProductHandle>,
+        IEntityTypeConfiguration<CurrentImport>
 {
     public void Configure(EntityTypeBuilder<Product> product)
     {
@@ -39,5 +41,20 @@ internal sealed class ProductModel
     {
         state.ToTable("product_feed");
         state.Property(s => s.Id).ValueGeneratedNever();
+    }
+
+    public void Configure(EntityTypeBuilder<ProductHandle> handle)
+    {
+        handle.ToTable("product_handles");
+        handle.HasKey(h => h.ProductId);
+        handle.Property(h => h.ProductId).ValueGeneratedNever();
+        handle.Property(h => h.HandleKey).HasMaxLength(Skus.KeyLength).UseCollation("ascii_bin").HasCharSet("ascii");
+        handle.HasIndex(h => h.HandleKey).IsUnique().HasDatabaseName("ux_product_handles_handle_key");
+    }
+
+    public void Configure(EntityTypeBuilder<CurrentImport> import)
+    {
+        import.ToTable("current_import");
+        import.Property(i => i.Id).ValueGeneratedNever();
     }
 }

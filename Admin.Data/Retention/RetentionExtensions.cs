@@ -41,6 +41,11 @@ public static class RetentionExtensions
         builder.AddSettings<SignInLimits>(SignInLimits.SectionName);
         builder.AddRetention(
             new RetentionRule<AdminDbContext>("product_history", Option(options => options.ProductHistory), DeleteHistoryAsync),
+            new RetentionRule<AdminDbContext>(
+                "product_handles",
+                _ => TimeSpan.Zero,
+                (db, _, token) => ProductHandles.DeleteUnusedAsync(db, token)
+            ),
             RetentionRule.Create<AdminDbContext>("product_likes_hourly", "hour < {0}", Option(options => options.HourlyLikes)),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),

@@ -157,10 +157,11 @@ public sealed class RetentionTests : IAsyncLifetime
                 // Ten for each user, and a user's expired codes are deleted with the next one.
                 "recovery_codes",
                 "used_codes",
-                // Confirmed events are deleted, only the last hundred replays are kept, and two tables have a fixed size.
+                // Confirmed events are deleted, only the last hundred replays are kept, and the others have a fixed size.
                 "outbox",
                 "dead_letter_replay",
                 "reconcile_fence",
+                "current_import",
                 "product_feed",
                 "shop",
                 "product_changes",

@@ -70,7 +70,7 @@ public sealed class SilentShutdownTests : IAsyncLifetime
                 if (!hasEvent)
                 {
                     await using var scope = api.Services.CreateAsyncScope();
-                    var products = scope.ServiceProvider.GetRequiredService<ProductBatches>();
+                    var products = scope.ServiceProvider.GetRequiredService<ProductImporter>();
                     await products.ImportAsync([new ProductDraft(null, new("Mug", "/i"), 0)], "seed", CancellationToken.None);
                     hasEvent = true;
                 }

@@ -209,12 +209,12 @@ public sealed class UploadTests : IAsyncLifetime
         await using var cleaning = _app.Services.CreateAsyncScope();
         await using var writing = _app.Services.CreateAsyncScope();
         var pictures = cleaning.ServiceProvider.GetRequiredService<StoredPictures>();
-        var batches = writing.ServiceProvider.GetRequiredService<ProductBatches>();
+        var importer = writing.ServiceProvider.GetRequiredService<ProductImporter>();
         Assert.Contains(name, await pictures.FindUnusedAsync(oldest, CancellationToken.None));
         Task<bool> deletion = null!;
 
         // The deletion starts before the commit of the product.
-        await batches.ImportAsync(
+        await importer.ImportAsync(
             [new ProductDraft(null, new("Stool", image), 0)],
             "test",
             CancellationToken.None,

@@ -201,9 +201,7 @@ public sealed class ProductVersionTests : IAsyncLifetime
                 );
                 break;
             case < 9:
-                await WithBatchesAsync(batches =>
-                    batches.ImportAsync([new ProductDraft(id, new(title, "imported"), 0)], "test", CancellationToken.None)
-                );
+                await ImportAsync(new ProductDraft(id, new(title, "imported"), 0));
                 break;
             case < 10:
                 await WithBatchesAsync(async batches =>
@@ -226,6 +224,12 @@ public sealed class ProductVersionTests : IAsyncLifetime
                 );
                 break;
         }
+    }
+
+    private async Task ImportAsync(ProductDraft draft)
+    {
+        await using var scope = _platform.AdminApi.Services.CreateAsyncScope();
+        await scope.ServiceProvider.GetRequiredService<ProductImporter>().ImportAsync([draft], "test", CancellationToken.None);
     }
 
     private async Task WithBatchesAsync(Func<ProductBatches, Task> change)

@@ -30,7 +30,11 @@ public sealed class UndoAfterMaintenanceTests
         if (hasLostHistory)
             await db.ProductHistory.ExecuteDeleteAsync();
         var batches = new ProductBatches(db, TimeProvider.System);
-        var import = await batches.ImportAsync([new ProductDraft(product.Id, new("Mistake", "i"), 0)], "ann", CancellationToken.None);
+        var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(
+            [new ProductDraft(product.Id, new("Mistake", "i"), 0)],
+            "ann",
+            CancellationToken.None
+        );
         await retention.DeleteExpiredAsync(CancellationToken.None);
 
         await batches.RevertAsync(import!.At, "ann", mayDelete: true, CancellationToken.None);
@@ -46,7 +50,7 @@ public sealed class UndoAfterMaintenanceTests
         var product = await new ProductStore(db, TimeProvider.System).CreateAsync(new("Mug", "i"), 0, "ann", CancellationToken.None);
         var batches = new ProductBatches(db, TimeProvider.System);
         ProductDraft[] drafts = [new(product.Id, new("Mug", "i"), 0) { IsHidden = true }, new(null, new("Added", "i"), 0)];
-        var import = await batches.ImportAsync(drafts, "ann", CancellationToken.None);
+        var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(drafts, "ann", CancellationToken.None);
 
         await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), CancellationToken.None);
 

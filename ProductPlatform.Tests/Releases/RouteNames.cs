@@ -6,6 +6,7 @@ using Admin.Api.Dashboard.Users;
 using Main.Api.Likes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Mvc.Abstractions;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -65,9 +66,15 @@ internal static class RouteNames
         from argument in handler
             .Parameters.Concat(properties)
             .Where(parameter => parameter.ParameterType != typeof(CancellationToken))
-            .Select(parameter => parameter.BindingInfo?.BinderModelName ?? parameter.Name)
+            .SelectMany(ReadNames)
             .Append("")
         select $"{method}{(handler.Name is null ? "" : $" handler={handler.Name}")} {argument.ToLowerInvariant()}";
+
+    /// <summary>The properties of a form that is bound without a prefix are arguments of their own.</summary>
+    private static IEnumerable<string> ReadNames(ParameterDescriptor parameter) =>
+        parameter.BindingInfo?.BinderModelName is ""
+            ? parameter.ParameterType.GetProperties().Where(property => property.CanWrite).Select(property => property.Name)
+            : [parameter.BindingInfo?.BinderModelName ?? parameter.Name];
 
     private static bool IsBoundForGet(Func<ActionContext, bool>? isBound) =>
         isBound is null || isBound(new ActionContext { HttpContext = new DefaultHttpContext { Request = { Method = "GET" } } });

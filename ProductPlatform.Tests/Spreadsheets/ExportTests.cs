@@ -162,5 +162,5 @@ public sealed class ExportTests(DashboardFixture dashboard)
         visitor.Http.GetByteArrayAsync($"/admin/products/export?format={format}&q={_word}{arguments}");
 
     private Task AddAsync(params ProductDraft[] drafts) =>
-        dashboard.WithAsync(services => services.GetRequiredService<ProductBatches>().ImportAsync(drafts, "seed", CancellationToken.None));
+        dashboard.WithAsync(services => services.GetRequiredService<ProductImporter>().ImportAsync(drafts, "seed", CancellationToken.None));
 }

@@ -62,13 +62,32 @@ public sealed class PriceTests
     [InlineData("19,90", "5", "1.25", 0)]
     [InlineData("19.90", "5", "1250.00", 0)]
     [InlineData("19", "5", "1250.00", 1)]
-    [InlineData("19,90", "5.50", null, 0)]
+    [InlineData("19,90", "5.50", null, 1)]
     public void The_column_decides_an_ambiguous_price_before_the_language(string second, string third, string? expected, int warnings)
     {
         var line = Plans.Create(System.Text.Encoding.UTF8.GetBytes($"Name\tPrice\nA\t1,250\nB\t{second}\nC\t{third}")).Lines[0];
 
         Assert.Equal(expected, line.Draft.Content.Details.Price?.ToString(CultureInfo.InvariantCulture));
-        Assert.Equal((expected is null, warnings), (line.IsWrong, line.Warnings.Count));
+        Assert.Equal(
+            (expected is null, warnings),
+            (line.Warnings.Any(text => text.Contains("can mean", StringComparison.Ordinal)), line.Warnings.Count)
+        );
+    }
+
+    [Theory]
+    [InlineData("en", "IDR", "Rp 15.000", 15000)]
+    [InlineData("de", "JPY", "¥2,480", 2480)]
+    [InlineData("de", "KWD", "12.500", 12.5)]
+    [InlineData("en", "KWD", "1,250", 1250)]
+    [InlineData("de", "USD", "1,250", 1250)]
+    [InlineData("de", "USD", "1.250", 1250)]
+    [InlineData("fr", "EUR", "1.250", 1250)]
+    [InlineData("de", "EUR", "1,659", 1.659)]
+    public void The_currency_decides_an_ambiguous_price_before_the_language(string language, string currency, string text, double expected)
+    {
+        PageCulture.Current = CultureInfo.GetCultureInfo(language);
+
+        Assert.Equal((decimal)expected, Parse(language, PriceField.Resolve(text, currency)).Price);
     }
 
     [Fact]
@@ -77,7 +96,7 @@ public sealed class PriceTests
         using var file = new MemoryStream();
         MiniExcelLibs.MiniExcel.SaveAs(file, new[] { new { Name = "Mug", Price = new DateTime(2026, 9, 19) } });
 
-        Assert.Contains("is a date", Plans.Create(file.ToArray()).Lines.Single().Errors.Single(), StringComparison.Ordinal);
+        Assert.Contains("is a date", Plans.Create(file.ToArray()).Lines.Single().Warnings.Single(), StringComparison.Ordinal);
     }
 
     private static (decimal? Price, List<string> Errors) Parse(string language, string text)

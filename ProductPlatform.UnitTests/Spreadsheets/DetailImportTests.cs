@@ -73,7 +73,8 @@ public sealed class DetailImportTests
     [Theory]
     [InlineData("Name|SKU\nCup|m-1", "Changed Cup #1")]
     [InlineData("Name|SKU\nMug|M-2", "Added Mug")]
-    [InlineData("Name|SKU\nA|x\nB|X", "Added A, Wrong B")]
+    [InlineData("Name|SKU\nA|x\nB|X", "Added A, Added B")]
+    [InlineData("Name|SKU\nA|x\nA|X", "Added A, Wrong A")]
     [InlineData("Name|SKU|Price\nMug|M-1|", "Unchanged Mug #1")]
     [InlineData("id|title|image|likes\n1|Mug|/a|0", "Unchanged Mug #1")]
     [InlineData("id|title|image|price|likes\n1|Mug|/a||0", "Changed Mug #1")]
@@ -83,7 +84,7 @@ public sealed class DetailImportTests
     [InlineData("id|title|image|visible|description|price|link\n1|Cup|/b|yes|d|3|https://a.example", "Changed Cup #1")]
     [InlineData("Name|Categories\nMug|Uncategorized", "Unchanged Mug #1")]
     [InlineData("Name|Short description|Description|Parent\nMug|Short||", "Changed Mug #1")]
-    [InlineData("Name|Link\nA|javascript:alert(1)\nB|/b", "Wrong A, Added B")]
+    [InlineData("Name|Link\nA|javascript:alert(1)\nB|/b", "Added A, Added B")]
     public void A_SKU_identifies_a_product_and_only_an_export_removes_values(string text, string expected) =>
         Assert.Equal(expected, Plan(text, Stored).Describe());
 

@@ -40,7 +40,10 @@ public sealed class WorkbookTests
     public void Likes_are_the_value_of_a_number()
     {
         Assert.Equal(1250UL, Plan(new() { Format = "0 \"likes\"" }, TextCell("Mug") + "<c/><c s='1'><v>1250</v></c>").Draft.InitialLikes);
-        Assert.Equal(["Likes must be a whole number."], Plan(new(), TextCell("Mug") + "<c/><c><v>1.125</v></c>").Errors);
+        Assert.Equal(
+            ["Likes must be a whole number. The value isn’t imported."],
+            Plan(new(), TextCell("Mug") + "<c/><c><v>1.125</v></c>").Warnings
+        );
     }
 
     [Theory]

@@ -29,6 +29,13 @@ public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbC
         return written;
     }
 
+    /// <summary>
+    /// Saves a part of a long transaction. Other writers would wait for the change counter until the commit, so the caller calls
+    /// <see cref="ChangeCounter.CountChangeAsync"/> at the end.
+    /// </summary>
+    public Task<int> SaveWithoutCountingAsync(CancellationToken cancellationToken) =>
+        base.SaveChangesAsync(acceptAllChangesOnSuccess: true, cancellationToken);
+
     /// <summary>Maps all entities. Column names are in snake_case, for example <c>initial_likes</c>, unless they are specified.</summary>
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {

@@ -1,6 +1,7 @@
 // Improves the pages. All of them work without JavaScript.
 import './drafts.js';
 import './filters.js';
+import './import.js';
 import './keyboard.js';
 import './lines.js';
 import { keyOf } from './keys.js';

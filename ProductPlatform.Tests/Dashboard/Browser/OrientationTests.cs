@@ -1,3 +1,4 @@
+using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 
@@ -43,8 +44,8 @@ public sealed class OrientationTests(BrowserFixture dashboard)
         var word = BrowserFixture.Word();
         var mine = await dashboard.AddAsync(word);
         await dashboard.ChangeAsync(mine, word + " changed", "grace");
-        await dashboard.WithAsync<Admin.Data.Products.ProductBatches, object?>(async batches =>
-            await batches.ImportAsync(
+        await dashboard.WithAsync<Admin.Data.Products.ProductImporter, object?>(async importer =>
+            await importer.ImportAsync(
                 [
                     .. Enumerable
                         .Range(1, 12)

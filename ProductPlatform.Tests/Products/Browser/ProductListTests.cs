@@ -138,8 +138,8 @@ public sealed class ProductListTests(BrowserFixture dashboard)
     }
 
     private Task<object?> ImportAsync(string word, int count) =>
-        dashboard.WithAsync<Admin.Data.Products.ProductBatches, object?>(async batches =>
-            await batches.ImportAsync(
+        dashboard.WithAsync<Admin.Data.Products.ProductImporter, object?>(async importer =>
+            await importer.ImportAsync(
                 [
                     .. Enumerable
                         .Range(1, count)

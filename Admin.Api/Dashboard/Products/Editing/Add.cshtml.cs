@@ -1,11 +1,12 @@
 using Admin.Api.Fields;
+using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.AddProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class AddModel(AdminDbContext db, ProductCreator creator, PictureUploads pictures) : PageModel
+internal sealed class AddModel(AdminDbContext db, ProductCreator creator, PictureUploads pictures, ShopStore identity) : PageModel
 {
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
@@ -30,7 +31,7 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
     {
         Form.ReadTexts(Request.Form, ProductContent.Empty);
         await pictures.TakePictureAsync(this, Form);
-        var patch = Form.Check(ModelState, stored: null);
+        var patch = Form.Check(ModelState, stored: null, (await identity.ReadAsync(cancellationToken)).Currency);
         var likes = Form.CheckLikes(ModelState);
         if (!ModelState.IsValid)
             return Page();
@@ -47,6 +48,7 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
                 AddUrl = Url.Page("/Products/Editing/Add"),
             }
         );
+        Form.AddWarnings(this);
         return this.AfterSave(Form.Then, address, Url.Page("/Products/Index")!);
     }
 }

@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Api.Fields;
+using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
@@ -14,6 +15,7 @@ internal sealed class ChangeModel(
     PictureUploads pictures,
     LikesOverTime likes,
     ShopLookup shop,
+    ShopStore identity,
     IOptions<StorefrontOptions> storefront
 ) : PageModel
 {
@@ -60,7 +62,7 @@ internal sealed class ChangeModel(
             return elsewhere;
         Form.ReadTexts(Request.Form, Product.Content);
         await pictures.TakePictureAsync(this, Form);
-        var patch = Form.Check(ModelState, Product.Content);
+        var patch = Form.Check(ModelState, Product.Content, (await identity.ReadAsync(cancellationToken)).Currency);
         if (!ModelState.IsValid)
             return Page();
 
@@ -90,6 +92,7 @@ internal sealed class ChangeModel(
             : change.Product.IsHidden ? T("The product {0} is now hidden in the shop.")
             : T("The product {0} is now visible in the shop.");
         TempData.Add(Flash.Done(message, change.Product.Title, address, undo));
+        Form.AddWarnings(this);
         return this.AfterSave(Form.Then, address, Url.List("/Products/Index", Form.List));
     }
 

@@ -7,6 +7,8 @@ namespace Admin.Api.Dashboard.Products.Editing;
 /// <summary>The values of the product form. They have the same validation rules as in the API, but other error messages.</summary>
 internal sealed class ProductForm
 {
+    private string? _currencyWarning;
+
     /// <summary>The texts of the fields.</summary>
     internal Dictionary<ContentField, string> Texts { get; } = new() { [ProductField.Title] = "", [ProductField.Image] = "" };
 
@@ -54,9 +56,13 @@ internal sealed class ProductForm
 
     /// <summary>Adds the errors of the fields to <paramref name="state"/>, and returns the change, which is valid if there are none.</summary>
     /// <param name="stored">The content to change; null for a new product.</param>
-    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored)
+    /// <param name="currency">The shop's currency, which decides a price with two meanings.</param>
+    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, string currency)
     {
-        var (content, errors) = CheckedContent.Parse(Texts, stored);
+        var price = Texts[ProductField.Price];
+        _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, currency);
+        Dictionary<ContentField, string> texts = new(Texts) { [ProductField.Price] = PriceField.Resolve(price, currency) };
+        var (content, errors) = CheckedContent.Parse(texts, stored);
         foreach (var (field, sentences) in errors)
         {
             // A missing picture is an error of the photo, not of the link below it.
@@ -85,6 +91,13 @@ internal sealed class ProductForm
             page.ModelState.AddModelError(ProductField.Sku.Name, owner is null ? SkuInUseAttribute.Message : SkuField.DescribeUse(owner));
             return null;
         }
+    }
+
+    /// <summary>Adds what the user should check in the saved product to the next page.</summary>
+    internal void AddWarnings(PageModel page)
+    {
+        if (_currencyWarning is not null)
+            page.TempData.Add(Flash.Warn(_currencyWarning));
     }
 
     /// <summary>Returns the initial likes of a new product, and adds their errors to <paramref name="state"/>.</summary>

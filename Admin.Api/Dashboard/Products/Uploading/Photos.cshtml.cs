@@ -10,7 +10,7 @@ namespace Admin.Api.Dashboard.Products.Uploading;
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
 [RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes)]
-internal sealed class PhotosModel(PictureUploads pictures, ProductBatches batches, AuditLog audit) : PageModel
+internal sealed class PhotosModel(PictureUploads pictures, ProductImporter importer, AuditLog audit) : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
     internal const int MaxPhotos = 200;
@@ -138,18 +138,18 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductBatches batche
 
     private async Task AddAsync(List<ProductDraft> drafts, bool hidden, CancellationToken cancellationToken)
     {
-        var result = await batches.ImportAsync(
+        var result = await importer.AddAsync(
             drafts.ConvertAll(draft => draft with { IsHidden = hidden }),
             User.Name(),
-            cancellationToken,
-            Record
+            Record,
+            cancellationToken
         );
         var text = hidden
             ? Counted(drafts.Count, "{0} hidden product was added.", "{0} hidden products were added.")
             : Counted(drafts.Count, "{0} product was added.", "{0} products were added.");
         // Undoing the import deletes the products.
         var canUndo = User.Can(Permissions.ChangeProducts) && User.Can(Permissions.DeleteProducts);
-        TempData.Add(UndoChangeModel.CreateFlash(this, text, result!.At, canUndo));
+        TempData.Add(UndoChangeModel.CreateFlash(this, text, result.At, canUndo));
     }
 
     private ProductDraft Draft(string picture, string file) =>

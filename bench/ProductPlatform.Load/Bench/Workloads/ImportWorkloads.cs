@@ -13,6 +13,8 @@ internal static class ImportWorkloads
 {
     private const string Page = "/admin/products/import";
     private const int MaxProducts = 20_000;
+
+    /// <summary>200 MB.</summary>
     private const int MaxAdditionalMiB = 190;
 
     internal static IEnumerable<Workload> For(BenchOptions options)
@@ -39,7 +41,7 @@ internal static class ImportWorkloads
         await ImportAsync(platform, visitor, format, rows / 10);
         var small = await ImportAsync(platform, visitor, format, rows / 10);
         var large = await ImportAsync(platform, visitor, format, rows);
-        var tooLarge = await CreateFileAsync(format, 2 * MaxProducts);
+        var tooLarge = await ToFileAsync(Enumerable.Range(0, 2 * MaxProducts).Select(number => new { Title = $"Mug {number}" }), format);
         var refusal = await MeasureAsync(platform, () => PreviewAsync(visitor, tooLarge, "more than 20,000 products"));
         if (large.PeakMiB - small.PeakMiB > MaxAdditionalMiB)
             throw new InvalidOperationException($"The import needs too much memory: {large}; a tenth of the rows: {small}.");
@@ -92,7 +94,8 @@ internal static class ImportWorkloads
         return new Cost(watch.Elapsed.TotalSeconds, ProcessUsage.CpuSeconds(process) - cpu, ProcessUsage.PeakMiB(process));
     }
 
-    private static async Task<byte[]> CreateFileAsync(ExcelType format, int rows)
+    /// <summary>Creates rows of 1.2 KB, so that the most products nearly reach the limit of a file.</summary>
+    private static Task<byte[]> CreateFileAsync(ExcelType format, int rows)
     {
         var products = Enumerable
             .Range(0, rows)
@@ -102,8 +105,16 @@ internal static class ImportWorkloads
                 Picture = BulkRows.Image,
                 Likes = number,
                 Status = "active",
-                Notes = $"{number}".PadRight(300, 'x'),
+                Description = string.Join(' ', Enumerable.Range(0, 116).Select(_ => Guid.NewGuid().ToString("N")[..8])),
+                Price = 10 + number % 90,
+                SKU = $"M{Guid.NewGuid():N}",
+                Category = $"Category {number % 20}",
             });
+        return ToFileAsync(products, format);
+    }
+
+    private static async Task<byte[]> ToFileAsync(object products, ExcelType format)
+    {
         using var file = new MemoryStream();
         await file.SaveAsAsync(products, excelType: format);
         return file.ToArray();

@@ -1,0 +1,56 @@
+using Admin.Api.Spreadsheets;
+using Admin.Data.Uploads;
+
+namespace Admin.Api.Dashboard.Products.Importing;
+
+/// <summary>The file of a request: an upload, a pasted text, or the stored file of a preview.</summary>
+internal sealed class ImportFile(StoredUploads uploads) : IDisposable
+{
+    private byte[] _content = [];
+
+    internal Spreadsheet? Source { get; private set; }
+
+    /// <summary>The ID of the stored file; null if it isn't stored yet.</summary>
+    internal Guid? Upload { get; private set; }
+
+    internal int Size => _content.Length;
+
+    /// <exception cref="SpreadsheetException">There is no file, or it can't be read.</exception>
+    internal async Task OpenAsync(ImportForm form, string actor, CancellationToken cancellationToken)
+    {
+        _content = form.File is { Length: > 0 } file
+            ? await ReadAsync(file, cancellationToken)
+            : await FindAsync(form, actor, cancellationToken);
+        Source = Spreadsheet.Open(_content, cancellationToken);
+    }
+
+    /// <summary>Stores the file for the next request, unless it is stored already.</summary>
+    internal async Task<Guid> KeepAsync(string actor, CancellationToken cancellationToken) =>
+        Upload ??= await uploads.AddAsync(_content, actor, cancellationToken);
+
+    public void Dispose() => Source?.Dispose();
+
+    private static async Task<byte[]> ReadAsync(IFormFile file, CancellationToken cancellationToken)
+    {
+        SheetLimits.CheckFileSize(file.Length);
+        var content = new byte[file.Length];
+        await using var stream = file.OpenReadStream();
+        await stream.ReadExactlyAsync(content, cancellationToken);
+        return content;
+    }
+
+    private async Task<byte[]> FindAsync(ImportForm form, string actor, CancellationToken cancellationToken)
+    {
+        if (form.Previewed is not null)
+        {
+            Upload = PreviewToken.Parse(form.Previewed)?.Upload;
+            var stored = Upload is { } id ? await uploads.FindAsync(id, actor, cancellationToken) : PackedText.Unpack(form.Previewed);
+            return stored ?? throw new SpreadsheetException(T("The preview has expired. Choose the file again."));
+        }
+
+        // Browsers send the lines of a text area with CR LF.
+        return string.IsNullOrWhiteSpace(form.Text)
+            ? throw new SpreadsheetException(T("Choose a file, or paste its text."))
+            : Encoding.UTF8.GetBytes(form.Text.Replace("\r\n", "\n", StringComparison.Ordinal));
+    }
+}

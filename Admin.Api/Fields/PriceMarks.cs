@@ -1,0 +1,61 @@
+using System.Collections.Frozen;
+
+namespace Admin.Api.Fields;
+
+/// <summary>
+/// Decides whether the mark in a price such as "1,250" separates thousands or decimal places. Each method returns the decimal separator of
+/// the text, or null if it can't tell.
+/// </summary>
+internal static class PriceMarks
+{
+    /// <summary>The decimal separator that most cultures with a currency use.</summary>
+    private static readonly Lazy<FrozenDictionary<string, char>> UsualSeparators = new(() =>
+        CultureInfo
+            .GetCultures(CultureTypes.SpecificCultures)
+            .GroupBy(culture => new RegionInfo(culture.Name).ISOCurrencySymbol, culture => culture.NumberFormat.CurrencyDecimalSeparator)
+            .ToFrozenDictionary(marks => marks.Key, marks => 2 * marks.Count(mark => mark == ",") > marks.Count() ? ',' : '.')
+    );
+
+    private static readonly Dictionary<string, string> SignsByName = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["euro"] = "€",
+        ["euros"] = "€",
+        ["dollar"] = "$",
+        ["dollars"] = "$",
+        ["Fr"] = "CHF",
+    };
+
+    internal static char UserSeparator => UserFormat.NumberDecimalSeparator == "," ? ',' : '.';
+
+    private static NumberFormatInfo UserFormat => PageCulture.Current.NumberFormat;
+
+    internal static bool IsSignOf(string sign, string currency) =>
+        Currencies.GetSigns(currency) is var signs
+        && (signs.Contains(sign) || signs.Contains(sign + ".") || signs.Contains(SignsByName.GetValueOrDefault(sign, sign)));
+
+    /// <summary>Asks the currency first, then the user's language.</summary>
+    internal static char? Find(string text, string currency) => FindByCurrency(text, currency) ?? FindByLanguage(text);
+
+    /// <summary>Most currencies have no prices with three decimal places, and a few have only such prices.</summary>
+    internal static char? FindByCurrency(string text, string currency)
+    {
+        var mark = GetMark(text);
+        var isUsualSeparator = UsualSeparators.Value.GetValueOrDefault(currency, mark) == mark;
+        return Currencies.GetDecimals(currency) switch
+        {
+            0 => GetOther(mark),
+            >= 3 => isUsualSeparator ? mark : null,
+            _ => isUsualSeparator ? null : GetOther(mark),
+        };
+    }
+
+    /// <summary>A language may not use the mark at all. For example, French numbers have no point.</summary>
+    internal static char? FindByLanguage(string text) =>
+        GetMark(text).ToString() is var mark && (mark == UserFormat.NumberDecimalSeparator || mark == UserFormat.NumberGroupSeparator)
+            ? UserSeparator
+            : null;
+
+    private static char GetMark(string text) => text.Contains(',') ? ',' : '.';
+
+    private static char GetOther(char mark) => mark == ',' ? '.' : ',';
+}

@@ -1,0 +1,112 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Importing;
+
+/// <summary>Collects what the user should check about whole columns, while the rows are read. Each doubt gets one warning.</summary>
+internal sealed class ColumnWarnings
+{
+    private readonly ColumnMap _map;
+    private readonly string _currency;
+    private readonly List<(ProductField Field, int Column)> _openRivals;
+    private readonly List<(ProductField Field, int Column)> _rivals = [];
+    private readonly List<int> _openStates;
+    private readonly List<string> _warnings = [];
+    private int? _openCurrency;
+    private bool _hasSale;
+
+    internal ColumnWarnings(ColumnMap map, string currency)
+    {
+        _map = map;
+        _currency = currency;
+        var table = map.Table;
+        // Further columns of pictures have further pictures.
+        _openRivals =
+        [
+            .. from field in ProductField.Content
+            where field != ProductField.Image && map.Find(field) is not null
+            from column in map.Format.FindCandidates(field)
+            where !map.IsUsed(column)
+            select ((ProductField)field, column),
+        ];
+        _openStates =
+        [
+            .. from cell in table.Header.Cells
+            where !map.IsUsed(cell.Column) && StateWords.LooksLikeState(cell.Text, table.GetSamples(cell.Column))
+            select cell.Column,
+        ];
+        if (map.Find(ProductField.Price) is { } price)
+        {
+            _openCurrency = CurrencyColumns.FindColumn(table);
+            AddCurrency(price, CurrencyColumns.FindInHeading(table.Header[price].Text));
+        }
+    }
+
+    internal void Check(SheetRow row)
+    {
+        foreach (var rival in _openRivals.FindAll(rival => Differs(row, rival.Field, rival.Column)))
+        {
+            _openRivals.Remove(rival);
+            _rivals.Add(rival);
+        }
+
+        foreach (var column in _openStates.FindAll(column => CanHide(row[column])))
+        {
+            _openStates.Remove(column);
+            _warnings.Add(
+                T(
+                    "The column “{0}” looks like a state, with values such as “{1}”. It isn’t used, so it hides no product. To use it, choose it for “{2}”.",
+                    _map.Table.GetHeading(column),
+                    Excerpt.From(row[column].Text),
+                    ProductField.Visible.Label
+                )
+            );
+        }
+
+        if (row[_openCurrency] is { IsEmpty: false } currency && AddCurrency(currency.Column, Excerpt.From(currency.Text.Trim())))
+            _openCurrency = null;
+
+        _hasSale |= _map.GetColumns(ProductField.Price) is [var sale, _] && !row[sale].IsEmpty;
+    }
+
+    internal List<string> ToList()
+    {
+        List<string> warnings = [];
+        if (_hasSale && _map.GetColumns(ProductField.Price) is [var sale, var regular])
+        {
+            warnings.Add(
+                T(
+                    "The price is “{0}” for products that are on sale today, and otherwise “{1}”. You can choose one column instead.",
+                    GetHeading(sale),
+                    GetHeading(regular)
+                )
+            );
+        }
+
+        foreach (var rivals in _rivals.GroupBy(rival => rival.Field, rival => rival.Column))
+        {
+            var others = string.Join(", ", rivals.Order().Select(column => T("“{0}”", GetHeading(column))));
+            var used = GetHeading(_map.GetColumns(rivals.Key)[^1]);
+            warnings.Add(T("{0}: The column “{1}” is used, not {2}. Check that it is the right one.", rivals.Key.Label, used, others));
+        }
+
+        return [.. warnings, .. _warnings];
+    }
+
+    private bool Differs(SheetRow row, ProductField field, int column) =>
+        !row[column].IsEmpty && row[column].Text != _map.GetCell(row, field).Text;
+
+    private bool CanHide(Cell cell) =>
+        !cell.IsEmpty && !StateWords.IsUnrelated(cell.Text) && _map.Format.IsVisible(GetHeading(cell.Column), cell.Text.Trim()) != true;
+
+    private bool AddCurrency(int column, string? sign)
+    {
+        var warning = PriceField.FindCurrencyWarning(GetHeading(column), sign, _currency);
+        if (warning is not null)
+            _warnings.Add(warning);
+        return warning is not null;
+    }
+
+    private string GetHeading(int column) => _map.Table.GetHeading(column);
+}

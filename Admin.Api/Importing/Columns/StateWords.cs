@@ -1,0 +1,74 @@
+using Admin.Api.Fields;
+
+namespace Admin.Api.Importing.Columns;
+
+/// <summary>The words by which files say whether a product is published.</summary>
+internal static class StateWords
+{
+    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui");
+    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non");
+
+    private static readonly Vocabulary Shown = new(
+        "active, enabled, published, publish, public, visible, shown, online, live, catalog, search, catalog search, both",
+        "aktiv, sichtbar, veröffentlicht, activo, publicado, actif, publié"
+    );
+
+    private static readonly Vocabulary Hidden = new(
+        "inactive, disabled, unpublished, draft, pending, archived, hidden, private, unlisted, offline, trash, deleted, discontinued",
+        "inaktiv, deaktiviert, Entwurf, ausgeblendet, versteckt, privat, archiviert, gelöscht",
+        "inactivo, borrador, oculto, privado, archivado",
+        "inactif, brouillon, masqué, privé, archivé"
+    );
+
+    // Files also put the stock and the condition of a product under headings such as "Status".
+    private static readonly Vocabulary Unrelated = new(
+        "in stock, out of stock, low stock, available, sold out, backorder, on backorder, preorder, new, like new, used, refurbished",
+        "auf Lager, vorrätig, nicht vorrätig, lieferbar, verfügbar, ausverkauft, neu, neuwertig, gebraucht",
+        "en stock, en existencia, disponible, agotado, nuevo, usado, épuisé, rupture de stock, neuf, nouveau, occasion"
+    );
+
+    private static readonly Vocabulary StateHeadings = new(
+        "status, state, visibility, Sichtbarkeit, estado, visibilidad, statut, visibilité"
+    );
+    private static readonly Vocabulary Fillers = new(
+        "product, item, article, listing, post, variant, is, in, on, web, site, shop, store, Produkt, Artikel"
+    );
+
+    /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
+    internal static bool? Parse(string text) =>
+        text.Trim().TrimStart('\'') switch
+        {
+            "" => null,
+            "1" or "1.0" or "✓" or "✔" or "✅" => true,
+            "0" or "0.0" or "-1" => false,
+            _ when Yes.Contains(text) => true,
+            _ when No.Contains(text) => false,
+            _ => null,
+        };
+
+    /// <summary>Returns whether a cell publishes its product; null if it doesn't say. Under a heading such as "Archived", yes hides it.</summary>
+    internal static bool? IsVisible(string heading, string text)
+    {
+        if (Parse(text) is { } isYes)
+            return isYes != GetSubject(heading).Any(Hidden.Contains);
+
+        return Shown.Contains(text) ? true
+            : Hidden.Contains(text) ? false
+            : null;
+    }
+
+    internal static bool IsUnrelated(string text) => Unrelated.Contains(text);
+
+    /// <summary>Whether a column that isn't known looks like a state, by its heading or by its first values.</summary>
+    internal static bool LooksLikeState(string heading, IEnumerable<string> samples)
+    {
+        var subject = GetSubject(heading).ToList();
+        if (subject.Count > 0 && subject.TrueForAll(word => StateHeadings.Contains(word) || Shown.Contains(word) || Hidden.Contains(word)))
+            return true;
+
+        var values = samples.Distinct().ToList();
+        return values.Count > 0 && 2 * values.Count(value => Shown.Contains(value) || Hidden.Contains(value)) >= values.Count;
+    }
+
+    private static IEnumerable<string> GetSubject(string heading) => Vocabulary.GetWords(heading).Where(word => !Fillers.Contains(word));
+}

@@ -1,0 +1,75 @@
+using System.Text.RegularExpressions;
+using Admin.Api.Fields;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Importing.Formats;
+
+/// <param name="Path">The names from the top category down; empty if the product has no category.</param>
+/// <param name="IsGuess">Whether the cell seems to list several categories, but could also be one name.</param>
+internal sealed record CategoryCell(string[] Path, bool IsGuess = false);
+
+/// <summary>Splits the lists and the paths that programs write into one cell.</summary>
+internal static partial class CellLists
+{
+    /// <summary>More than a category with all its parents can need.</summary>
+    private const int MaxCategoriesLength = 10_000;
+
+    private static readonly Vocabulary PluralHeadings = new("categories, Kategorien, categorías");
+
+    private static readonly Vocabulary NoCategory = new(
+        "uncategorized, uncategorised, unkategorisiert, sin categorizar, non classé, default category"
+    );
+
+    internal static string[] SplitPictures(string text) => PictureSeparator.Split(text, 2);
+
+    /// <summary>Splits only before a further web address, so that any other text stays whole.</summary>
+    internal static string[] SplitAddresses(string text) => AddressSeparator.Split(text, 2);
+
+    /// <summary>A comma is common in the name of a category, so it separates categories only with further evidence.</summary>
+    internal static CategoryCell ReadCategory(string heading, string text)
+    {
+        if (text.Length > MaxCategoriesLength)
+            return new CategoryCell([text]);
+
+        var items = text.Split([',', ';', '|', '\n'], StringSplitOptions.RemoveEmptyEntries);
+        var paths = items.Count(item => SplitPath(item).Length > 1);
+        var isList =
+            items.Length > 1
+            && (
+                paths > 1
+                || (PluralHeadings.OccursIn(heading) && (paths > 0 || !text.Contains(", ", StringComparison.Ordinal)))
+                || (paths == 0 && text.Length > ProductDetails.MaxCategoryLength)
+            );
+        if (!isList)
+            return new CategoryCell(GetPath(text));
+
+        return new CategoryCell(items.Select(GetPath).FirstOrDefault(path => path.Length > 0, []), IsGuess: true);
+    }
+
+    /// <summary>Returns the names in a path, without the placeholders that programs use for no category.</summary>
+    internal static string[] GetPath(string text) => Array.FindAll(SplitPath(text), name => !NoCategory.Contains(name));
+
+    /// <summary>A single slash can be part of a name, as in "Cups/Mugs".</summary>
+    private static string[] SplitPath(string text)
+    {
+        var names = PathSeparator.Split(text);
+        if (names.Length == 1 && SlashPath.IsMatch(text))
+            names = text.Split('/');
+
+        return [.. names.Select(name => name.Trim()).Where(name => name.Length > 0)];
+    }
+
+    [GeneratedRegex(@", |\n|[,;| ](?=https?://)|(?<=\.(?:jpe?g|png|webp|gif|avif|svg))[,;|]", RegexOptions.IgnoreCase, 5000)]
+    private static partial Regex PictureSeparator { get; }
+
+    [GeneratedRegex(@"[,;|\s](?=https?://)", RegexOptions.None, 5000)]
+    private static partial Regex AddressSeparator { get; }
+
+    /// <summary>The sign is no separator in "Vases >30 cm".</summary>
+    [GeneratedRegex(@" > |(?<=\p{L})>(?=\p{L})", RegexOptions.None, 5000)]
+    private static partial Regex PathSeparator { get; }
+
+    /// <summary>A path below the usual name of a root category, or one with at least three names.</summary>
+    [GeneratedRegex(@"^\s*(?:Default Category|All) ?/|^[^/]+ / [^/]+ / ", RegexOptions.None, 5000)]
+    private static partial Regex SlashPath { get; }
+}

@@ -1,0 +1,109 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Importing.Formats;
+
+/// <summary>Whether the IDs in a file mean products here.</summary>
+internal enum IdOrigin
+{
+    Foreign,
+
+    /// <summary>They do if the products with these IDs resemble the rows.</summary>
+    Unknown,
+    Own,
+}
+
+/// <summary>The rules for one kind of file. This class has those for the files of all other programs.</summary>
+internal abstract class ImportFormat(TableLocation table, ImportSettings settings)
+{
+    /// <summary>Longer than any page whose text fits into a field. A longer cell is reported as too long without converting it.</summary>
+    private const int MaxConvertedLength = 200_000;
+
+    internal abstract FormatKind Kind { get; }
+
+    internal PriceColumns Prices { get; } = new(table, settings);
+
+    internal virtual IdOrigin Ids => IdOrigin.Foreign;
+
+    /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
+    internal virtual int? HandleColumn => null;
+
+    /// <summary>Whether an empty cell removes the stored value. The file of another program must not erase what staff have added.</summary>
+    internal virtual bool EmptyCellsRemove => false;
+
+    /// <summary>Whether a line of text with too few values is an error. Other programs omit empty values at the end.</summary>
+    internal virtual bool NeedsAllValues => false;
+
+    /// <summary>The decimal separator that the program always writes.</summary>
+    internal virtual char? DecimalSeparator => null;
+
+    protected TableLocation Table => table;
+
+    protected ImportSettings Settings => settings;
+
+    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for the visibility and the price.</summary>
+    internal virtual int[] FindColumns(ProductField field) =>
+        field switch
+        {
+            IdField => Ids == IdOrigin.Foreign ? [] : [.. FindCandidates(field).Take(1)],
+            VisibleField => FindCandidates(field),
+            PriceField => Prices.Preselected,
+            SkuField when FindCandidates(field).Length == 0 && HandleColumn is { } handle => [handle],
+            _ => [.. FindCandidates(field).Take(1)],
+        };
+
+    /// <summary>Returns all columns that can be meant for a field, the best one first.</summary>
+    internal virtual int[] FindCandidates(ProductField field) =>
+        field == ProductField.Price ? Prices.Candidates : table.FindColumns(field.Headings);
+
+    /// <summary>Whether a row belongs to the product of another row, for a reason other than its handle.</summary>
+    internal virtual bool IsVariant(SheetRow row) => false;
+
+    /// <summary>Returns the keys by which a variant names its product.</summary>
+    internal virtual string[] GetParentKeys(SheetRow variant) => [];
+
+    /// <summary>Returns the keys by which variants can name a product.</summary>
+    internal virtual string[] GetKeys(SheetRow product) => [];
+
+    /// <summary>Removes the apostrophe that keeps a spreadsheet from running a text as a formula. A quotation such as '@' stays.</summary>
+    internal virtual string RemoveGuards(string text) =>
+        text is ['\'', '=' or '+' or '-' or '@', ..] && !HasClosingQuote(text) ? text[1..] : text;
+
+    /// <summary>Returns a cell as the other shop showed it.</summary>
+    internal string Decode(ProductField field, string text) => text.Length > MaxConvertedLength ? text : ToPlainText(field, text);
+
+    /// <summary>Whether a cell has the stored text as it is, or as an export writes it. Editors and browsers change line endings.</summary>
+    internal virtual bool Repeats(string cell, string stored) =>
+        IsSame(cell, stored) || (cell.Contains('\'') && cell.Length <= MaxConvertedLength && IsSame(Csv.Unescape(cell), stored));
+
+    /// <summary>Returns the pictures in a cell: the first one, and the rest if there is more.</summary>
+    internal virtual string[] SplitPictures(string text) => CellLists.SplitPictures(text);
+
+    /// <summary>Returns the path of the first category in a cell, such as "Clothing", "Hoodies".</summary>
+    internal virtual CategoryCell ReadCategory(string heading, string text) => CellLists.ReadCategory(heading, text);
+
+    internal virtual bool? IsVisible(string heading, string text) => StateWords.IsVisible(heading, text);
+
+    protected virtual string ToPlainText(ProductField field, string text) =>
+        field switch
+        {
+            DescriptionField => ConvertHtml(text, hasOwnLines: false),
+            TitleField when text.Contains("</", StringComparison.Ordinal) || text.Contains("<br", StringComparison.OrdinalIgnoreCase) =>
+                HtmlText.ToPlainText(text).Replace("\n\n", " ", StringComparison.Ordinal).Replace('\n', ' '),
+            // The apostrophe keeps a spreadsheet from reading a SKU as a number.
+            SkuField when text is ['\'', >= '0' and <= '9', ..] => HtmlText.DecodeEntities(text[1..]),
+            _ => HtmlText.DecodeEntities(text),
+        };
+
+    protected static string ConvertHtml(string text, bool hasOwnLines)
+    {
+        var html = Shortcodes.Remove(text);
+        return HtmlText.IsHtml(html) ? HtmlText.ToPlainText(html, hasOwnLines) : html.Trim();
+    }
+
+    private static bool HasClosingQuote(string text) => text.Split(' ', 2)[0] is { Length: > 2 } word && word.IndexOf('\'', 2) > 0;
+
+    private static bool IsSame(string left, string right) =>
+        left == right || left.Trim().ReplaceLineEndings("\n") == right.Trim().ReplaceLineEndings("\n");
+}

@@ -1,0 +1,105 @@
+using System.Text.RegularExpressions;
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Importing.Formats;
+
+/// <summary>The export of WooCommerce (class-wc-product-csv-exporter.php). It translates the headings, but not the types.</summary>
+internal sealed partial class WooCommerceFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
+{
+    private static readonly Vocabulary Type = new("type, Typ, tipo");
+    private static readonly Vocabulary Types = new("simple, variable, variation, grouped, external");
+    private static readonly Vocabulary Parent = new("parent, übergeordnetes Produkt, übergeordnet, superior, padre, produit parent");
+
+    // Few other programs have these headings.
+    private static readonly Vocabulary Specific = new(
+        "is featured, visibility in catalog, visibility in catalogue, date sale price starts, date sale price ends, tax status",
+        "backorders allowed, sold individually, allow customer reviews, purchase note, grouped products, upsells, cross-sells, attribute 1 name",
+        "ist hervorgehoben, Sichtbarkeit im Katalog, Steuerstatus, visibilidad en el catálogo, visibilité dans le catalogue"
+    );
+
+    private static readonly Vocabulary Typical = new(
+        "published, short description, regular price, sale price, in stock, tax class, categories, images, parent, external URL, button text",
+        "veröffentlicht, Kurzbeschreibung, regulärer Preis, Angebotspreis, Kategorien, Bilder, übergeordnetes Produkt"
+    );
+
+    private static readonly Vocabulary Common = new(
+        "ID, type, SKU, name, description, stock, tags, position, Typ, Artikelnummer, Beschreibung"
+    );
+
+    private readonly int? _typeColumn = FindTypes(table);
+    private readonly int? _parentColumn = table.FindColumn(Parent);
+    private readonly int? _idColumn = table.FindColumn(ProductField.Id.Headings);
+    private readonly int? _skuColumn = table.FindColumn(ProductField.Sku.Headings);
+    private readonly int? _titleColumn = table.FindColumn(ProductField.Title.Headings);
+
+    internal override FormatKind Kind => FormatKind.WooCommerce;
+
+    internal static bool Recognizes(TableLocation table)
+    {
+        if (table.Headings.Count(Specific.Contains) > 1 || FindTypes(table) is not null)
+            return true;
+
+        if (!table.Headings.All(heading => Specific.Contains(heading) || Typical.Contains(heading) || Common.Contains(heading)))
+            return false;
+
+        var descriptions = table.GetSamples(table.FindColumn(ProductField.Description.Headings));
+        return table.Headings.Count(heading => !Common.Contains(heading)) > 1
+            || table.Headings.Any(Specific.Contains)
+            || descriptions.Any(text => text.Contains(@"\n", StringComparison.Ordinal));
+    }
+
+    /// <summary>The short description is used if the long one is empty.</summary>
+    internal override int[] FindColumns(ProductField field) =>
+        field == ProductField.Description && FindCandidates(field) is [var best, var other, ..] ? [other, best] : base.FindColumns(field);
+
+    internal override bool IsVariant(SheetRow row) =>
+        row[_typeColumn].IsEmpty ? !row[_parentColumn].IsEmpty : row[_typeColumn].Text.StartsWith("variation", StringComparison.Ordinal);
+
+    /// <summary>A variation names its product by the SKU or the ID. Its title is that of the product, followed by its attributes.</summary>
+    internal override string[] GetParentKeys(SheetRow variant)
+    {
+        if (!variant[_parentColumn].IsEmpty)
+            return [variant[_parentColumn].Text.Trim()];
+
+        var title = variant[_titleColumn].Text.Trim();
+        return title.LastIndexOf(" - ", StringComparison.Ordinal) is > 0 and var end ? [$"title:{title[..end]}"] : [$"title:{title}"];
+    }
+
+    internal override string[] GetKeys(SheetRow product) =>
+        [product[_skuColumn].Text.Trim(), $"id:{product[_idColumn].Text.Trim()}", $"title:{product[_titleColumn].Text.Trim()}"];
+
+    internal override string RemoveGuards(string text) => text is ['\'', '=' or '+' or '-' or '@' or '\t' or '\r', ..] ? text[1..] : text;
+
+    /// <summary>A stored text with the escapes of the file is no match: the import corrects it.</summary>
+    internal override bool Repeats(string cell, string stored) => false;
+
+    /// <summary>A cell lists all categories, and escapes the commas in their names.</summary>
+    internal override CategoryCell ReadCategory(string heading, string text) =>
+        new(CellLists.GetPath(CategorySeparator.Split(text, 2)[0].Replace(@"\,", ",", StringComparison.Ordinal)));
+
+    /// <summary>The value 2 means that a product waits for a review.</summary>
+    internal override bool? IsVisible(string heading, string text) => text == "2" ? false : base.IsVisible(heading, text);
+
+    protected override string ToPlainText(ProductField field, string text) =>
+        field == ProductField.Description ? ConvertHtml(UnescapeLineBreaks(text), hasOwnLines: true) : base.ToPlainText(field, text);
+
+    /// <summary>A cell lists types, such as "variation, virtual".</summary>
+    private static int? FindTypes(TableLocation table) =>
+        table.FindColumn(Type) is { } column
+        && table.GetSamples(column).Select(text => text.Split(',', 2)[0]).ToList() is { Count: > 0 } types
+        && 2 * types.Count(type => Types.Contains(type) && char.IsLower(type[0])) > types.Count
+            ? column
+            : null;
+
+    /// <summary>A line break is written as \n, and these two characters as \\n. A carriage return stays in front of it.</summary>
+    private static string UnescapeLineBreaks(string text) =>
+        string.Join(@"\n", text.Split(@"\\n").Select(part => LineBreak.Replace(part, "\n")));
+
+    [GeneratedRegex(@"(?<!\\),", RegexOptions.None, 5000)]
+    private static partial Regex CategorySeparator { get; }
+
+    [GeneratedRegex(@"\r?\\n", RegexOptions.None, 5000)]
+    private static partial Regex LineBreak { get; }
+}

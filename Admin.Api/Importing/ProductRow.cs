@@ -1,0 +1,70 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Values;
+using Admin.Api.Languages;
+using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Importing;
+
+/// <summary>A row with a product, and the values by which it finds the stored one.</summary>
+internal sealed class ProductRow
+{
+    internal ProductRow(SheetRow row, ColumnMap map)
+    {
+        Cells = row with
+        {
+            Cells = Array.FindAll(
+                row.Cells,
+                cell => map.IsUsed(cell.Column) || cell.Column == map.IdColumn || cell.Column == map.FormerSkuColumn
+            ),
+        };
+        Error = CheckValueCount(row, map);
+        Id = Numbers.ParsePositive(ProductField.Id.Read(row[map.IdColumn]).Trim());
+        Handle = row[map.Format.HandleColumn].Text.Trim();
+        Price = map.Format.Prices.Pick(row, map.GetColumns(ProductField.Price));
+        var sku = map.Read(map.HasSkus ? map.GetCell(row, ProductField.Sku) : Cell.Empty, ProductField.Sku);
+        WrittenSku = sku.Text;
+        Sku = SkuCells.Read(sku);
+    }
+
+    /// <summary>Only the cells that the import uses, so that ignored columns need no memory.</summary>
+    internal SheetRow Cells { get; }
+
+    internal int Number => Cells.Number;
+
+    /// <summary>Why the values of the row don't fit the columns.</summary>
+    internal string? Error { get; }
+
+    /// <summary>The ID, which can be that of another program.</summary>
+    internal int? Id { get; }
+
+    /// <summary>The name by which the other program knows the product; empty if it has none.</summary>
+    internal string Handle { get; }
+
+    /// <summary>What customers pay, which can be the price of a variant.</summary>
+    internal Cell Price { get; set; }
+
+    /// <summary>The product's own SKU; empty if the row has none, or only that of a variant.</summary>
+    internal CellValue Sku { get; set; }
+
+    /// <summary>The text of the SKU's cell, even if it is damaged.</summary>
+    internal string WrittenSku { get; }
+
+    /// <summary>The SKU of the first variant, which the product got if it had only this variant in an earlier import.</summary>
+    internal string VariantSku { get; set; } = "";
+
+    /// <summary>The SKU for a product that has none; empty if the handle can't be one.</summary>
+    internal string HandleAsSku => Handle.Length <= ProductDetails.MaxSkuLength ? Handle : "";
+
+    /// <summary>In a text file, a missing or an unquoted separator moves values to the wrong columns.</summary>
+    private static string? CheckValueCount(SheetRow row, ColumnMap map)
+    {
+        if (row.ValueCount is not { } count || map.Table.Header.ValueCount is not { } expected || count == expected)
+            return null;
+
+        var named = map.Table.Header.Cells[^1].Column + 1;
+        var filled = row.Cells[^1].Column + 1;
+        var isWrong = filled > named || (map.Format.NeedsAllValues && count < named);
+        return isWrong ? T("There are {0} values for {1} columns.", filled > named ? filled : count, named) : null;
+    }
+}

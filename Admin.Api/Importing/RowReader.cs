@@ -1,0 +1,189 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Importing.Formats;
+using Admin.Api.Importing.Values;
+using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Importing;
+
+/// <summary>What is wrong with one row, and what the user should check.</summary>
+internal sealed class RowNotes
+{
+    internal List<string> Errors { get; } = [];
+
+    internal List<string> Warnings { get; } = [];
+}
+
+/// <summary>Turns the cells of a row into the values of its product.</summary>
+/// <param name="isOptional">Whether an invalid value of a field is left out. Otherwise, its row has an error.</param>
+/// <param name="usesIds">Whether the IDs of the file mean products here.</param>
+internal sealed class RowReader(ProductTable table, KnownProducts known, Func<ProductField, bool> isOptional, bool usesIds)
+{
+    private readonly ColumnMap _map = table.Map;
+    private readonly ImportFormat _format = table.Map.Format;
+    private readonly PriceCells _prices = new(table.Products.Select(row => row.Price), table.Map.Format, table.Settings.Currency);
+
+    internal CategoryCells Categories { get; } = new(table, known);
+
+    /// <param name="stored">The product that the row changes; null for a new one.</param>
+    internal ProductDraft Read(ProductRow row, Product? stored, RowNotes notes)
+    {
+        var content = stored?.Content ?? ProductContent.Blank;
+        foreach (var field in ProductField.Content.Where(field => _map.Find(field) is not null))
+            content = ReadField(field, row, stored, content, notes);
+
+        return new ProductDraft(stored?.Id, content, ReadLikes(row, stored is null, notes))
+        {
+            IsHidden = ReadVisibility(row, stored, notes),
+        };
+    }
+
+    private ProductContent ReadField(ContentField field, ProductRow row, Product? stored, ProductContent content, RowNotes notes)
+    {
+        var cell = field == ProductField.Price ? row.Price : _map.GetCell(row.Cells, field);
+        var current = stored is null ? null : field.Format(stored.Content);
+        if (current is not null && Repeats(field, cell, current))
+            return content;
+
+        var input = _map.Read(cell, field);
+        var value = FindFailedFormula(input) ?? Interpret(field, row, input, stored);
+        if (value.Text == current && value.Error is null)
+        {
+            // The preview says why a product keeps a SKU that differs from the cell.
+            notes.Warnings.AddRange(field == ProductField.Sku && value.Warning is { } kept ? [kept] : []);
+            return content;
+        }
+
+        if (value.Text is "" && field != ProductField.Title && !_format.EmptyCellsRemove)
+            return content;
+
+        if (value.IsGuess && stored is not null && !table.Settings.HasPreview)
+            return content;
+
+        List<string> errors = value.Error is null ? [] : [value.Error];
+        var parsed = value.Text is null ? content : field.Parse(value.Text, content, input.Heading, errors);
+        if (errors.Count == 0)
+        {
+            notes.Warnings.AddRange(value.Warning is null ? [] : [value.Warning]);
+            return parsed;
+        }
+
+        // A picture can't be removed, so an empty cell is no value to leave out.
+        var isLeftOut = isOptional(field) && value.Text is not "";
+        Report(errors, isLeftOut, notes);
+        return isLeftOut ? content : parsed;
+    }
+
+    /// <summary>An unchanged text is accepted, because an old product can violate the rules.</summary>
+    private bool Repeats(ContentField field, Cell cell, string current)
+    {
+        // A price has other meanings in other languages. The name of a photo that was uploaded meanwhile now finds it.
+        if (field == ProductField.Price || (field == ProductField.Image && !usesIds && known.Photos.ContainsKey(cell.Text.Trim())))
+            return false;
+
+        // An empty cell can still give the product its handle as its SKU.
+        return (field != ProductField.Sku || current.Length > 0) && _format.Repeats(field.Read(cell), current);
+    }
+
+    private CellValue Interpret(ContentField field, ProductRow row, CellInput input, Product? stored) =>
+        field switch
+        {
+            PriceField => _prices.Read(input),
+            ImageField => ReadPicture(input),
+            SkuField => ReadSku(row, input, stored?.Sku),
+            CategoryField => Categories.Read(input, stored?.Category),
+            _ => new CellValue(input.Text),
+        };
+
+    private CellValue ReadPicture(CellInput input)
+    {
+        var first = _format.SplitPictures(input.Text)[0].Trim();
+        if (known.Photos.TryGetValue(input.Text, out var photo) || known.Photos.TryGetValue(first, out photo))
+            return new CellValue(photo);
+
+        var warning = ImageField.FindWarning(first);
+        var isFileName = warning is not null && Path.HasExtension(first) && !first.Contains('/');
+        return new CellValue(first)
+        {
+            Warning = isFileName ? warning + " " + T("If it is the name of a photo, upload the photo first.") : warning,
+        };
+    }
+
+    private static CellValue ReadSku(ProductRow row, CellInput input, string? current)
+    {
+        if (row.Sku.Text is not "" && SkuCells.CanBecome(current, row.WrittenSku))
+        {
+            var warning = T(
+                "{0}: A spreadsheet has turned the SKU “{1}” into “{2}”. The product keeps its SKU.",
+                input.Heading,
+                current,
+                row.WrittenSku
+            );
+            return new CellValue(current) { Warning = warning };
+        }
+
+        // Other programs can rely on a SKU, so a handle never replaces one.
+        if (row.Sku.Text is "" && row.Handle.Length > 0)
+            return new CellValue(current ?? row.HandleAsSku);
+
+        return current is not null && row.Sku.Text == current ? new CellValue(current) : row.Sku;
+    }
+
+    private ulong ReadLikes(ProductRow row, bool isNew, RowNotes notes)
+    {
+        var input = _map.Read(_map.GetCell(row.Cells, ProductField.Likes), ProductField.Likes);
+        var value = FindFailedFormula(input) ?? LikesCells.Read(input, isNew);
+        notes.Warnings.AddRange(value.Warning is null ? [] : [value.Warning]);
+        Report(value.Error is null ? [] : [value.Error], isOptional(ProductField.Likes), notes);
+        return LikesField.Parse(value.Text, out _);
+    }
+
+    /// <summary>A product is hidden if any column hides it. Publishing a draft does more harm than hiding a product.</summary>
+    private bool? ReadVisibility(ProductRow row, Product? stored, RowNotes notes)
+    {
+        bool? isHidden = null;
+        foreach (var column in _map.GetColumns(ProductField.Visible))
+        {
+            var input = _map.Read(row.Cells[column], ProductField.Visible);
+            if (input.Text.Length == 0 || StateWords.IsUnrelated(input.Text))
+                continue;
+
+            var isVisible = _format.IsVisible(input.Heading, input.Text) ?? ReadUnknownState(input, stored, notes);
+            isHidden = isHidden == true || !isVisible;
+        }
+
+        return isHidden;
+    }
+
+    private bool ReadUnknownState(CellInput input, Product? stored, RowNotes notes)
+    {
+        var text = Excerpt.From(input.Text);
+        notes.Warnings.Add(
+            stored is null
+                ? T("{0}: “{1}” is not understood, so the product is hidden. Write yes or no.", input.Heading, text)
+                : T("{0}: “{1}” is not understood, so it changes nothing. Write yes or no.", input.Heading, text)
+        );
+        return stored is null ? !table.Settings.HasPreview : !stored.IsHidden;
+    }
+
+    private static void Report(List<string> errors, bool isLeftOut, RowNotes notes)
+    {
+        if (isLeftOut)
+            notes.Warnings.AddRange(errors.Take(1).Select(error => error + " " + T("The value isn’t imported.")));
+        else
+            notes.Errors.AddRange(errors);
+    }
+
+    /// <summary>The address in a formula needs no result.</summary>
+    private static CellValue? FindFailedFormula(CellInput input) =>
+        input.Cell.IsError && input.Text != input.Cell.Link
+            ? CellValue.Invalid(
+                T(
+                    "{0}: The formula has no result ({1}). Correct it in the spreadsheet and save the file again.",
+                    input.Heading,
+                    Excerpt.From(input.Text)
+                )
+            )
+            : null;
+}

@@ -1,0 +1,133 @@
+namespace Admin.Data.Products;
+
+/// <param name="Plan">
+/// Returns what to save; null to save nothing. It runs while no other import saves, and again if the transaction is repeated.
+/// </param>
+public sealed record ImportJob(string Actor, Func<CancellationToken, Task<IReadOnlyList<ProductDraft>?>> Plan)
+{
+    /// <summary>The uploaded file, by which a page asks for the progress.</summary>
+    public Guid? Upload { get; init; }
+
+    /// <summary>Adds more changes, such as an audit log entry, to the same transaction.</summary>
+    public Action<ImportResult>? Record { get; init; }
+}
+
+/// <param name="At">The time that the histories of these products record.</param>
+public sealed record ImportResult(int Created, int Updated, int Unchanged, DateTime At);
+
+/// <summary>Saves the rows of a spreadsheet in one transaction. Each change has a history entry and an event.</summary>
+public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
+{
+    // Limits the products, history entries and events that are in memory at once.
+    private const int ChunkSize = 200;
+
+    /// <summary>Saves all drafts or none.</summary>
+    /// <returns>Null if there is no plan, a product is deleted or doesn't meet the condition of its draft, or a SKU is in use.</returns>
+    public async Task<ImportResult?> ImportAsync(ImportJob job, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await db.InImportTransactionAsync(job.Upload, time, token => RunAsync(job, token), cancellationToken);
+        }
+        catch (SkuInUseException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Adds products that need no comparison with the catalogue, such as those of photos. It waits for no import.</summary>
+    /// <param name="record">See <see cref="ImportJob.Record"/>.</param>
+    public Task<ImportResult> AddAsync(
+        IReadOnlyList<ProductDraft> drafts,
+        string actor,
+        Action<ImportResult> record,
+        CancellationToken cancellationToken
+    ) =>
+        db.InProductTransactionAsync(
+            async token =>
+            {
+                var now = ProductJournal.GetNow(time);
+                await InsertAsync([.. drafts], new ProductJournal(db, actor, now), now, token);
+                return await FinishAsync(new ImportResult(drafts.Count, 0, 0, now), record, token);
+            },
+            cancellationToken
+        );
+
+    private async Task<ImportResult?> RunAsync(ImportJob job, CancellationToken cancellationToken)
+    {
+        var result = await job.Plan(cancellationToken) is { } drafts ? await SaveAsync(drafts, job.Actor, cancellationToken) : null;
+        if (result is null)
+        {
+            await db.Database.RollbackTransactionAsync(cancellationToken);
+            db.ChangeTracker.Clear();
+            return null;
+        }
+
+        return await FinishAsync(result, job.Record, cancellationToken);
+    }
+
+    private async Task<ImportResult> FinishAsync(ImportResult result, Action<ImportResult>? record, CancellationToken cancellationToken)
+    {
+        // Other writers wait for the counter, so it is the last lock.
+        await db.CountChangeAsync(cancellationToken);
+        record?.Invoke(result);
+        await db.SaveChangesAsync(cancellationToken);
+        return result;
+    }
+
+    private async Task<ImportResult?> SaveAsync(IReadOnlyList<ProductDraft> drafts, string actor, CancellationToken cancellationToken)
+    {
+        var now = ProductJournal.GetNow(time);
+        var journal = new ProductJournal(db, actor, now);
+        var changes = drafts.Where(draft => draft is { Id: not null, KeepsProduct: false }).OrderBy(draft => draft.Id).ToList();
+        var additions = drafts.Where(draft => draft.Id is null).ToList();
+        var progress = new ImportProgress(0, changes.Count + additions.Count);
+        var updated = 0;
+        foreach (var chunk in changes.Chunk(ChunkSize))
+        {
+            if (await ChangeAsync(chunk, journal, cancellationToken) is not { } count)
+                return null;
+
+            updated += count;
+            progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
+        }
+
+        foreach (var chunk in additions.Chunk(ChunkSize))
+        {
+            await InsertAsync(chunk, journal, now, cancellationToken);
+            progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
+        }
+
+        foreach (var chunk in drafts.Where(draft => draft is { Id: not null, Handle: not null }).Chunk(ChunkSize))
+            await db.SaveHandlesAsync(chunk.Select(draft => (draft.Id!.Value, draft.Handle)), cancellationToken);
+
+        return new ImportResult(additions.Count, updated, drafts.Count - additions.Count - updated, now);
+    }
+
+    /// <summary>Returns the number of changed products; null if a draft no longer fits.</summary>
+    private async Task<int?> ChangeAsync(ProductDraft[] drafts, ProductJournal journal, CancellationToken cancellationToken)
+    {
+        var products = await db.LockProductsAsync(Array.ConvertAll(drafts, draft => draft.Id!.Value), cancellationToken);
+        var pairs = products.Zip(drafts, (product, draft) => (Product: product, Draft: draft)).ToList();
+        if (products.Count < drafts.Length || pairs.Exists(pair => pair.Draft.Condition?.Invoke(pair.Product) == false))
+            return null;
+
+        var changed = pairs.FindAll(pair => pair.Draft.Changes(pair.Product));
+        foreach (var (product, draft) in changed)
+            journal.Update(product, draft.ApplyTo(product.Content), draft.IsHidden);
+
+        await ProductJournal.SaveAsync(db, cancellationToken);
+        await db.SaveWithoutCountingAsync(cancellationToken);
+        db.ChangeTracker.Clear();
+        return changed.Count;
+    }
+
+    private async Task InsertAsync(ProductDraft[] drafts, ProductJournal journal, DateTime now, CancellationToken cancellationToken)
+    {
+        var products = Array.ConvertAll(drafts, draft => Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false));
+        await db.InsertAsync(products, cancellationToken);
+        Array.ForEach(products, journal.AddCreated);
+        await ProductJournal.SaveAsync(db, cancellationToken);
+        await db.SaveHandlesAsync(products.Zip(drafts, (product, draft) => (product.Id, draft.Handle)), cancellationToken);
+    }
+}

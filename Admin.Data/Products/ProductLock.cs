@@ -1,0 +1,25 @@
+using System.Text.Json;
+
+namespace Admin.Data.Products;
+
+internal static class ProductLock
+{
+    /// <summary>Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock.</summary>
+    internal static Task<List<Product>> LockProductsAsync(
+        this AdminDbContext db,
+        IReadOnlyCollection<int> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var wanted = JsonSerializer.Serialize(ids);
+        return db
+            .Products.FromSql(
+                $"""
+                SELECT product.* FROM product
+                WHERE product.id IN (SELECT id FROM JSON_TABLE({wanted}, '$[*]' COLUMNS (id INT PATH '$')) AS wanted)
+                ORDER BY product.id FOR UPDATE
+                """
+            )
+            .ToListAsync(cancellationToken);
+    }
+}

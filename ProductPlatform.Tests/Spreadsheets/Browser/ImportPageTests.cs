@@ -1,0 +1,48 @@
+using Microsoft.Playwright;
+using ProductPlatform.Tests.Fixtures.Browser;
+using static Microsoft.Playwright.Assertions;
+
+namespace ProductPlatform.Tests.Spreadsheets.Browser;
+
+[Collection(BrowserTests.Name)]
+public sealed class ImportPageTests(BrowserFixture dashboard)
+{
+    [Fact]
+    public async Task The_preview_names_the_format_and_puts_changes_first()
+    {
+        var word = BrowserFixture.Word();
+        await dashboard.AddAsync($"{word} wok");
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products/import");
+        await tab.Page.FillAsync("textarea", $"Title,Price\n{word} pan,30\n{word} wok,40\n");
+        await tab.Button("Preview").ClickAsync();
+
+        await Expect(tab.Page.GetByLabel("Format of the file")).ToHaveValueAsync("plain");
+        await Expect(tab.Page.Locator("select[name=column-title]")).ToBeHiddenAsync();
+        await Expect(tab.Page.Locator("tbody tr").First).ToContainTextAsync($"{word} wok");
+        await tab.AssertAccessibleAsync();
+        await tab.Button("Import 2 products").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("1 product added, 1 changed.");
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Another_format_suggests_its_columns_and_is_shown_before_it_is_saved()
+    {
+        var word = BrowserFixture.Word();
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products/import");
+        await tab.Page.FillAsync("textarea", $"Title,Price,Handle\n{word} pan,30,oak{word}\n");
+        await tab.Button("Preview").ClickAsync();
+        await Expect(tab.Page.Locator("select[name=column-sku]")).ToBeVisibleAsync();
+
+        await tab.Page.GetByLabel("Format of the file").SelectOptionAsync("shopify");
+        await tab.Button("Import 1 product").ClickAsync();
+
+        await Expect(tab.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Check the new preview.");
+        await Expect(tab.Page.Locator("tbody")).ToContainTextAsync($"SKU: oak{word}");
+        await tab.Button("Import 1 product").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("1 product added.");
+        tab.AssertNoErrors();
+    }
+}

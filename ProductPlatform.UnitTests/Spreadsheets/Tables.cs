@@ -1,0 +1,45 @@
+using System.Text;
+using Admin.Api.Importing;
+using Admin.Api.Importing.Columns;
+using Admin.Data.Products;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.UnitTests.Spreadsheets;
+
+/// <summary>Plans tables whose cells are separated by bars.</summary>
+internal static class Tables
+{
+    internal static readonly ImportSettings Direct = Plans.Preview with { HasPreview = false };
+
+    internal static ImportPlan Plan(string table, params Product[] stored) => Plan(table, new KnownProducts(stored), Plans.Preview);
+
+    internal static ImportPlan Plan(string table, KnownProducts known, ImportSettings settings, TableChoices? choices = null) =>
+        Plans.Create(ToBytes(table), known, settings, settings.HasPreview ? ExistingProducts.Update : ExistingProducts.UpdateById, choices);
+
+    internal static byte[] ToBytes(string table) => Encoding.UTF8.GetBytes("sep=\t\n" + table.Replace('|', '\t'));
+
+    internal static ProductDetails SingleDetails(this ImportPlan plan) => Assert.Single(plan.Drafts).Content.Details;
+
+    internal static Product Stored(int id, string title, string? sku = null, decimal? price = null) =>
+        new()
+        {
+            Id = id,
+            Title = title,
+            Image = $"/{id}",
+            Sku = sku,
+            Price = price,
+        };
+
+    /// <summary>Returns the catalogue that an import into an empty one creates.</summary>
+    internal static KnownProducts Save(ImportPlan plan)
+    {
+        var drafts = plan.Drafts.Index().ToList();
+        return new KnownProducts([.. drafts.Select(draft => new Product { Id = draft.Index + 1, Content = draft.Item.Content })])
+        {
+            Handles = drafts
+                .Where(draft => draft.Item.Handle is not null)
+                .ToDictionary(draft => draft.Index + 1, draft => ProductHandles.GetKey(draft.Item.Handle!)),
+            Categories = [.. drafts.Select(draft => draft.Item.Content.Details.Category).OfType<string>()],
+        };
+    }
+}
