@@ -9,7 +9,10 @@ namespace Admin.Api.Importing;
 /// <param name="Warning">What the user should check, if the products with these IDs don't resemble the rows.</param>
 internal sealed record IdCheck(bool AreOwn, string? Warning)
 {
-    private static readonly ContentField[] Evidence = [ProductField.Title, ProductField.Image, ProductField.Sku, ProductField.Description];
+    private static readonly ContentField[] Proof = [ProductField.Title, ProductField.Sku];
+
+    /// <summary>Different products can share a picture or a description, so these count only if a person checks the result.</summary>
+    private static readonly ContentField[] Evidence = [.. Proof, ProductField.Image, ProductField.Description];
 
     internal static IdCheck From(ProductTable table, KnownProducts known)
     {
@@ -18,7 +21,8 @@ internal sealed record IdCheck(bool AreOwn, string? Warning)
             return new IdCheck(false, null);
 
         var rows = table.Products.Where(row => row.Id is not null).Select(row => (row.Cells, Product: known.FindById(row.Id))).ToList();
-        var agreeing = rows.Count(row => row.Product is { } product && Evidence.Any(field => Agrees(field, row.Cells, product)));
+        var fields = table.Settings.HasPreview ? Evidence : Proof;
+        var agreeing = rows.Count(row => row.Product is { } product && fields.Any(field => Agrees(field, row.Cells, product)));
         var areConfirmed = agreeing > 0 && 2 * agreeing >= rows.Count;
         var isDoubtful = !areConfirmed && table.HasTitles && rows.Count(row => row.Product is not null) > 2 * agreeing;
         if (map.Ids == IdOrigin.Own)
