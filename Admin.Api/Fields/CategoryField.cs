@@ -5,9 +5,7 @@ namespace Admin.Api.Fields;
 internal sealed class CategoryField() : TextDetail(ProductRules.Category, Translatable("Category"))
 {
     internal override Vocabulary Headings { get; } =
-        new(
-            "category, categories, product category, product categories",
-            "Kategorie, Kategorien, Warengruppe, categoría, categorías, catégorie, catégories",
-            "product type, Google product category"
-        );
+        new("category, categories, product category", "Kategorie, Kategorien, Warengruppe, categoría, categorías, catégorie, catégories");
+
+    internal override Vocabulary LikelyHeadings { get; } = new("product categories, product type, Google product category");
 }

@@ -10,4 +10,6 @@ internal sealed class DescriptionField() : TextDetail(ProductRules.Description, 
             "Beschreibung, Produktbeschreibung, Artikelbeschreibung, descripción, descriptif",
             "short description, Kurzbeschreibung, descripción corta, description courte"
         );
+
+    internal override Vocabulary LikelyHeadings { get; } = new("item description, plain description");
 }

@@ -14,12 +14,14 @@ internal sealed class ImageField : ContentField
     internal override Vocabulary Headings { get; } =
         new(
             "image, picture, photo, image src, product image URL, image URL, image link, images, main image, featured image",
-            "picture URL, photo URL, product image, hosted image URLs, image 1, image file, base image, thumbnail, product thumbnail, photos, pictures",
+            "picture URL, photo URL, product image, hosted image URLs, image 1, image file, photos, pictures",
             "Bild, Foto, Bild-URL, Bildlink, Produktbild, Bilder, Bilddatei",
             "imagen, imágenes, URL de la imagen, imagen principal",
             "image principale, URL de l’image",
             "variant image, variant image URL"
         );
+
+    internal override Vocabulary LikelyHeadings { get; } = new("image URLs, base image, thumbnail, product thumbnail");
 
     /// <summary>Returns a warning for a URL that pages don't show. The form accepts any text, as the API does.</summary>
     internal static string? FindWarning(string address) =>

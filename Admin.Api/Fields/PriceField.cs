@@ -11,7 +11,7 @@ internal sealed class PriceField : DetailField
 
     internal override Vocabulary Headings { get; } =
         new(
-            "price, variant price, regular price, selling price, sales price, retail price, unit price, price EUR, price USD, price GBP",
+            "price, variant price, regular price, selling price, retail price, unit price, price EUR, price USD, price GBP",
             "Preis, regulärer Preis, Verkaufspreis, Bruttopreis, Preis brutto, Preis in, Preis in EUR, Preis EUR, Preis CHF",
             "precio, precio normal, PVP, prix, tarif régulier, tarif, prix TTC"
         );

@@ -30,6 +30,9 @@ internal abstract class ProductField
     /// <summary>The headings that people and shop programs use, the most specific first.</summary>
     internal abstract Vocabulary Headings { get; }
 
+    /// <summary>Further headings that can also mean something else, so they count only if a person checks the preview.</summary>
+    internal virtual Vocabulary LikelyHeadings { get; } = new();
+
     /// <summary>Returns a string, a number or a Boolean.</summary>
     internal abstract object Export(Product product);
 

@@ -6,9 +6,11 @@ internal sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SK
 {
     internal override Vocabulary Headings { get; } =
         new(
-            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference, internal reference",
+            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference",
             "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
         );
+
+    internal override Vocabulary LikelyHeadings { get; } = new("internal reference");
 
     internal static string DescribeUse(Product owner) =>
         T("The SKU “{0}” belongs to {1} (#{2}). Choose another one.", owner.Sku, owner.Title, owner.Id);

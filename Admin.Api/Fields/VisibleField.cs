@@ -17,6 +17,8 @@ internal sealed class VisibleField : ProductField
             "visible dans la boutique, visibles dans la boutique, publié, statut, visibilité, visibilité dans le catalogue, actif"
         );
 
+    internal override Vocabulary LikelyHeadings { get; } = new("product status");
+
     internal override object Export(Product product) => !product.IsHidden;
 
     internal override string Read(Cell cell) => cell.Number ?? cell.Text;

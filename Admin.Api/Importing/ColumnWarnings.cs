@@ -67,7 +67,7 @@ internal sealed class ColumnWarnings
         if (row[_openCurrency] is { IsEmpty: false } currency && AddCurrency(currency.Column, Excerpt.From(currency.Text.Trim())))
             _openCurrency = null;
 
-        _hasSale |= _map.GetColumns(ProductField.Price) is [var sale, _] && !row[sale].IsEmpty;
+        _hasSale |= _map.GetColumns(ProductField.Price) is [var sale, _] && !row[sale].IsEmpty && PriceColumns.ReadAmount(row[sale]) != 0;
     }
 
     internal List<string> ToList()

@@ -82,7 +82,11 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             FreeProducts.ToLookup(product => (GetTitle(product), product.Image))
         );
         // Products with different handles are different, even if they have the same title.
-        PairUnlessSkusDiffer(GetTitle, GetTitle, FreeProducts.Where(product => !known.Handles.ContainsKey(product.Id)));
+        PairUnlessSkusDiffer(
+            GetTitle,
+            GetTitle,
+            FreeProducts.Where(product => _map.Format.HandleColumn is null || !known.Handles.ContainsKey(product.Id))
+        );
     }
 
     /// <summary>
@@ -171,7 +175,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
     /// <summary>In a file with SKUs, the handle stands for a missing one.</summary>
     private bool HasSku(ProductRow row) =>
-        row.Sku.Text is { Length: > 0 } || (_map.HasSkus && row.Sku.Error is null && row.HandleAsSku.Length > 0);
+        (row.Sku.Text is { Length: > 0 } && !row.HasWeakSku) || (_map.HasSkus && row.Sku.Error is null && row.HandleAsSku.Length > 0);
 
     private static string GetTitle(Product product) => KnownProducts.GetTitleKey(product.Title);
 

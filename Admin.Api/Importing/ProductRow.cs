@@ -53,6 +53,9 @@ internal sealed class ProductRow
     /// <summary>The SKU of the first variant, which the product got if it had only this variant in an earlier import.</summary>
     internal string VariantSku { get; set; } = "";
 
+    /// <summary>Whether the SKU can be that of a variant. It then neither replaces a stored SKU nor tells products apart.</summary>
+    internal bool HasWeakSku { get; set; }
+
     /// <summary>The SKU for a product that has none; empty if the handle can't be one.</summary>
     internal string HandleAsSku => Handle.Length <= ProductDetails.MaxSkuLength ? Handle : "";
 

@@ -59,7 +59,7 @@ internal sealed record ProductTable(
             if (line is not null)
             {
                 if (line.Outcome == RowOutcome.Variant)
-                    variants.Add(row);
+                    variants.Add(row, products.LastOrDefault());
                 others.Add(line);
                 continue;
             }

@@ -7,7 +7,7 @@ namespace Admin.Api.Importing;
 internal sealed class RowClassifier(ColumnMap map)
 {
     private static readonly Vocabulary TypeHeadings = new("field type, item type, item, type, Typ, tipo");
-    private static readonly Vocabulary VariantTypes = new("variation, variant, Variante, variación, image");
+    private static readonly Vocabulary VariantTypes = new("variation, variant, Variante, variación, image, media");
     private static readonly Vocabulary Totals = new(
         "total, totals, subtotal, grand total, sum, Summe, Gesamt, Gesamtsumme, Zwischensumme, Ergebnis, suma, somme, sous-total, total général"
     );

@@ -127,7 +127,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         if (row.Sku.Text is "" && row.Handle.Length > 0)
             return new CellValue(current ?? row.HandleAsSku);
 
-        return current is not null && row.Sku.Text == current ? new CellValue(current) : row.Sku;
+        return current is not null && (row.HasWeakSku || row.Sku.Text == current) ? new CellValue(current) : row.Sku;
     }
 
     private ulong ReadLikes(ProductRow row, bool isNew, RowNotes notes)

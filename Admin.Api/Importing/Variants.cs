@@ -8,14 +8,20 @@ namespace Admin.Api.Importing;
 internal sealed class Variants(ColumnMap map)
 {
     private readonly HashSet<string> _handles = [];
+    private readonly HashSet<ProductRow> _aboveVariants = [];
     private readonly Dictionary<string, Cell> _pricesByParent = [];
 
-    internal void Add(SheetRow variant)
+    /// <param name="previous">The last product above the variant.</param>
+    internal void Add(SheetRow variant, ProductRow? previous)
     {
         var price = map.Format.Prices.Pick(variant, map.GetColumns(ProductField.Price));
         // A row without a price and a SKU only adds a picture.
         if (!price.IsEmpty || !map.GetCell(variant, ProductField.Sku).IsEmpty)
+        {
             _handles.Add(variant[map.Format.HandleColumn].Text.Trim());
+            if (previous is not null)
+                _aboveVariants.Add(previous);
+        }
 
         foreach (var parent in price.IsEmpty ? [] : map.Format.GetParentKeys(variant))
             _pricesByParent.TryAdd(parent, price);
@@ -35,9 +41,15 @@ internal sealed class Variants(ColumnMap map)
 
         // Beside a handle, a SKU is optional, can be repeated, and belongs to one variant.
         var bySku = products.ToLookup(product => product.WrittenSku, StringComparer.OrdinalIgnoreCase);
-        foreach (var product in products.Where(product => product.Handle.Length > 0))
+        foreach (var product in products)
         {
             var isRepeated = product.Sku.Error is null && bySku[product.WrittenSku].Count() > 1;
+            if (product.Handle.Length == 0)
+            {
+                product.HasWeakSku = map.Format.HasSkusOfVariants && (isRepeated || _aboveVariants.Contains(product));
+                continue;
+            }
+
             if (!isRepeated && !_handles.Contains(product.Handle))
                 continue;
 

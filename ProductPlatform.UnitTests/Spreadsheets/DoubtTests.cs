@@ -110,7 +110,7 @@ public sealed class DoubtTests
 
     [Theory]
     [InlineData("product_online", "2", true)]
-    [InlineData("Product Status", "draft", true)]
+    [InlineData("Listing Status", "draft", true)]
     [InlineData("Archived", "Y", true)]
     [InlineData("Lifecycle", "discontinued", true)]
     [InlineData("Archived", "N", false)]

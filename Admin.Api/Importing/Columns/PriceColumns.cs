@@ -17,16 +17,19 @@ internal sealed class PriceColumns
     private static readonly Vocabulary OnSale = new("on sale");
 
     private static readonly Vocabulary NotForCustomers = new(
-        "cost, purchase, supply, supplier, wholesale, trade, dealer, compare, old, was, shipping, min, max, per",
-        "Einkauf, EK, Händler, Großhandel, Versand, Grundpreis, Streichpreis, coste, costo, compra, mayorista, achat, grossiste"
+        "cost, purchase, supply, supplier, wholesale, trade, dealer, compare, old, was, shipping, min, max, per, total",
+        "Einkauf, EK, Händler, Großhandel, Versand, Grundpreis, Streichpreis, Gesamt, coste, costo, compra, mayorista, achat, grossiste"
     );
 
     private static readonly Vocabulary ForComparison = new("list, recommended, suggested, original, unit, RRP, MSRP, UVP, Listenpreis");
     private static readonly Vocabulary Net = new("net, ex, excl, exclud, without, before, netto, ohne, exkl, zzgl, neto, sin, HT");
     private static readonly Vocabulary Gross = new("gross, inc, incl, includ, with, brutto, inkl, mit, bruto, con, TTC");
 
+    private static readonly string[] DateFormats = ["yyyy-M-d", "yyyy/M/d", "M/d/yy", "M/d/yyyy", "d/M/yyyy", "d.M.yy", "d.M.yyyy"];
+
     private readonly TableLocation _table;
     private readonly ImportSettings _settings;
+    private readonly int? _saleColumn;
     private readonly int? _startColumn;
     private readonly int? _endColumn;
     private readonly int? _periodColumn;
@@ -42,6 +45,7 @@ internal sealed class PriceColumns
         var sales = Candidates.Where(IsSale).ToList();
         var regular = Candidates.Except(sales).Where(column => known.Contains(column) || IsGuess(column));
         Preselected = [.. sales.Take(1), .. regular.Take(1)];
+        _saleColumn = settings.HasPreview && sales is [var sale, ..] ? sale : null;
         _startColumn = FindDate(Start);
         _endColumn = FindDate(End);
         _periodColumn = table.FindColumn(Period);
@@ -61,38 +65,48 @@ internal sealed class PriceColumns
     internal Cell Pick(SheetRow row, IReadOnlyList<int> columns) =>
         columns switch
         {
-            [var sale, var regular] => row[IsOnSale(row, row[sale]) ? sale : regular],
-            [var only] => row[only],
+            [var sale, var regular] => row[ReadAmount(row[sale]) is null || IsWithdrawn(row, row[sale]) ? regular : sale],
+            [var only] => only == _saleColumn && IsWithdrawn(row, row[only]) ? Cell.Empty : row[only],
             _ => Cell.Empty,
         };
 
-    private static DateOnly? ReadDate(string text) =>
-        DateOnly.TryParseExact(
-            text.Trim().Split(' ', 'T')[0],
-            ["yyyy-MM-dd", "M/d/yy", "d.M.yyyy"],
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var day
-        )
-            ? day
-            : null;
+    internal static decimal? ReadAmount(Cell cell) => PriceText.Parse(ProductField.Price.Read(cell)).GetValue('.');
 
-    private bool IsOnSale(SheetRow row, Cell sale)
+    /// <summary>A date such as 3/4/2026 has two meanings, and both must fit. A date that can't be read never fits.</summary>
+    private static bool Fits(string text, Func<DateOnly, bool> condition)
     {
-        // Some programs write 0 for a product without a sale price.
-        if (PriceText.Parse(ProductField.Price.Read(sale)).GetValue('.') is not > 0 || StateWords.Parse(row[_onSaleColumn].Text) == false)
-            return false;
+        var date = text.Trim().Split(' ', 'T')[0];
+        var days = DateFormats
+            .Select(format =>
+                DateOnly.TryParseExact(date, format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : (DateOnly?)null
+            )
+            .OfType<DateOnly>();
+        return date.Length == 0 || (days.Any() && days.All(condition));
+    }
+
+    /// <summary>Whether a sale price doesn't apply today. Some programs write 0 for a product that has none.</summary>
+    private bool IsWithdrawn(SheetRow row, Cell sale)
+    {
+        if (sale.IsEmpty || ReadAmount(sale) == 0 || StateWords.Parse(row[_onSaleColumn].Text) == false)
+            return true;
 
         var period = row[_periodColumn].Text.Split('/');
-        var start = ReadDate(period is [var first, _] ? first : row[_startColumn].Text);
-        var end = ReadDate(period is [_, var last] ? last : row[_endColumn].Text);
-        return (start ?? DateOnly.MinValue) <= _settings.Today && _settings.Today <= (end ?? DateOnly.MaxValue);
+        return !Fits(period is [var first, _] ? first : row[_startColumn].Text, start => start <= _settings.Today)
+            || !Fits(period is [_, var last] ? last : row[_endColumn].Text, end => end >= _settings.Today);
     }
 
     private bool IsAmount(Cell heading) =>
         Price.OccursIn(heading.Text)
         && !NoAmount.OccursIn(heading.Text)
-        && (HasPrices(heading.Column) || (IsSale(heading.Column) && !_table.GetSamples(heading.Column).Any()));
+        && (
+            IsSale(heading.Column)
+                ? HasPrices(heading.Column) || !_table.GetSamples(heading.Column).Any()
+                : HasPrices(heading.Column) && !IsSwitch(heading.Column)
+        );
+
+    /// <summary>A column such as "Show price" has only 0 and 1. A price that a program doesn't use is 0 in every row.</summary>
+    private bool IsSwitch(int column) =>
+        _table.GetSamples(column).All(text => text is "0" or "1") || _table.Samples.All(row => ReadAmount(row[column]) is null or 0);
 
     private bool IsSale(int column) =>
         GetHeading(column) is var heading
@@ -101,8 +115,7 @@ internal sealed class PriceColumns
         && !Start.OccursIn(heading)
         && !End.OccursIn(heading);
 
-    private bool HasPrices(int column) =>
-        _table.Samples.Any(row => PriceText.Parse(ProductField.Price.Read(row[column])).GetValue('.') is not null);
+    private bool HasPrices(int column) => _table.Samples.Any(row => ReadAmount(row[column]) is not null);
 
     private (bool IsInternal, bool IsEmpty, bool IsForComparison, bool HasOtherCurrency, bool IsNet, bool IsNotGross) Rank(int column)
     {

@@ -70,5 +70,7 @@ internal static class StateWords
         return values.Count > 0 && 2 * values.Count(value => Shown.Contains(value) || Hidden.Contains(value)) >= values.Count;
     }
 
-    private static IEnumerable<string> GetSubject(string heading) => Vocabulary.GetWords(heading).Where(word => !Fillers.Contains(word));
+    /// <summary>A remark can explain the values, as in "Visible (0 = hidden)".</summary>
+    private static IEnumerable<string> GetSubject(string heading) =>
+        Vocabulary.GetWords(heading.Split(['(', '['], 2)[0]).Where(word => !Fillers.Contains(word));
 }

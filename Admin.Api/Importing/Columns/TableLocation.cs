@@ -9,6 +9,7 @@ internal sealed record TableLocation(Sheet Sheet, SheetRow Header, IReadOnlyList
 {
     private const int SearchedRows = 50;
 
+    private static readonly Vocabulary Handle = new("handle, URL handle, handle ID");
     private static readonly SheetRow NoHeader = new(0, []);
 
     /// <summary>The first rows below the header. They help to recognize the format and the columns.</summary>
@@ -75,7 +76,9 @@ internal sealed record TableLocation(Sheet Sheet, SheetRow Header, IReadOnlyList
     private static int CountFields(SheetRow row)
     {
         var fields = ProductField.All.Where(field => FindColumns(row, field.Headings).Length > 0).ToList();
-        var hasKey = fields.Contains(ProductField.Sku) || fields.Contains(ProductField.Id);
-        return fields.Contains(ProductField.Title) || (hasKey && fields.Count > 1) ? fields.Count : 0;
+        var hasHandle = FindColumns(row, Handle).Length > 0;
+        var count = fields.Count + (hasHandle ? 1 : 0);
+        var hasKey = hasHandle || fields.Contains(ProductField.Sku) || fields.Contains(ProductField.Id);
+        return fields.Contains(ProductField.Title) || (hasKey && count > 1) ? count : 0;
     }
 }

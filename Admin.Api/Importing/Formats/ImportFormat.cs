@@ -55,7 +55,12 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     /// <summary>Returns all columns that can be meant for a field, the best one first.</summary>
     internal virtual int[] FindCandidates(ProductField field) =>
-        field == ProductField.Price ? Prices.Candidates : table.FindColumns(field.Headings);
+        field == ProductField.Price
+            ? Prices.Candidates
+            : [.. table.FindColumns(field.Headings).Union(settings.HasPreview ? table.FindColumns(field.LikelyHeadings) : [])];
+
+    /// <summary>Whether a SKU names one variant, and can be repeated.</summary>
+    internal virtual bool HasSkusOfVariants => false;
 
     /// <summary>Whether a row belongs to the product of another row, for a reason other than its handle.</summary>
     internal virtual bool IsVariant(SheetRow row) => false;

@@ -1,5 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
+using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing.Formats;
 
@@ -14,6 +15,14 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
         "simple, configurable, variable, grouped, bundle, virtual, downloadable, physical, digital, service, consumable, storable product, goods"
     );
 
+    private static readonly Vocabulary Option = new("option, variant, variation");
+
+    private readonly int? _titleColumn = table.FindColumn(ProductField.Title.Headings);
+    private readonly HashSet<int> _optionColumns =
+    [
+        .. table.Header.Cells.Where(cell => Option.OccursIn(cell.Text)).Select(cell => cell.Column),
+    ];
+
     internal override FormatKind Kind => FormatKind.Plain;
 
     internal override int? HandleColumn { get; } =
@@ -24,10 +33,20 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
     {
         var columns = base.FindCandidates(field).AsEnumerable();
         if (field == ProductField.Category)
-            columns = columns.Where(column => !HasTechnicalTypes(column));
+            columns = columns.Where(column => !HasTechnicalTypes(column) && !HasCategoryCodes(column));
 
         return field is PriceField or VisibleField ? [.. columns] : [.. columns.OrderBy(column => !Table.GetSamples(column).Any())];
     }
+
+    /// <summary>Many programs write the title only once, and below it the other sizes or colours.</summary>
+    internal override bool IsVariant(SheetRow row) =>
+        Settings.HasPreview
+        && HandleColumn is null
+        && _titleColumn is not null
+        && row[_titleColumn].IsEmpty
+        && Table.Samples is [var first, ..]
+        && !first[_titleColumn].IsEmpty
+        && row.Cells.Any(cell => _optionColumns.Contains(cell.Column));
 
     /// <summary>Finds the IDs of a product feed, and other IDs that can't be ours. They identify products as a handle does.</summary>
     private static int? FindForeignKeys(TableLocation table)
@@ -37,6 +56,11 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
         var areForeign = table.Headings.Count(FeedHeadings.Contains) > 1 || ids.Exists(id => id.Any(char.IsLetter));
         return areForeign && table.FindColumn(ProductField.Sku.Headings) is null ? column : null;
     }
+
+    /// <summary>A feed can name a category by its number in a standard list.</summary>
+    private bool HasCategoryCodes(int column) =>
+        ProductField.Category.LikelyHeadings.Contains(Table.Header[column].Text)
+        && Table.GetSamples(column).Any(text => text.All(char.IsAsciiDigit));
 
     private bool HasTechnicalTypes(int column) =>
         Table.Header[column].Text.Contains("type", StringComparison.OrdinalIgnoreCase)

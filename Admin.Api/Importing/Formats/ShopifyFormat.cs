@@ -31,6 +31,8 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
 
     internal override char? DecimalSeparator => '.';
 
+    internal override bool HasSkusOfVariants => true;
+
     internal static bool Recognizes(TableLocation table)
     {
         var typical = table.Headings.Count(Typical.Contains);

@@ -16,16 +16,19 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     private static readonly Vocabulary Specific = new(
         "is featured, visibility in catalog, visibility in catalogue, date sale price starts, date sale price ends, tax status",
         "backorders allowed, sold individually, allow customer reviews, purchase note, grouped products, upsells, cross-sells, attribute 1 name",
-        "ist hervorgehoben, Sichtbarkeit im Katalog, Steuerstatus, visibilidad en el catálogo, visibilité dans le catalogue"
+        "ist hervorgehoben, Sichtbarkeit im Katalog, Steuerstatus, visibilidad en el catálogo, visibilité dans le catalogue",
+        "está destacado, estado del impuesto, vendido individualmente, mis en avant, état de la TVA, vendre individuellement"
     );
 
     private static readonly Vocabulary Typical = new(
         "published, short description, regular price, sale price, in stock, tax class, categories, images, parent, external URL, button text",
-        "veröffentlicht, Kurzbeschreibung, regulärer Preis, Angebotspreis, Kategorien, Bilder, übergeordnetes Produkt"
+        "veröffentlicht, Kurzbeschreibung, regulärer Preis, Angebotspreis, Kategorien, Bilder, übergeordnetes Produkt",
+        "publicado, descripción corta, precio normal, precio rebajado, categorías, imágenes, superior",
+        "publié, description courte, tarif régulier, tarif promo"
     );
 
     private static readonly Vocabulary Common = new(
-        "ID, type, SKU, name, description, stock, tags, position, Typ, Artikelnummer, Beschreibung"
+        "ID, type, SKU, name, description, stock, tags, position, Typ, Artikelnummer, Beschreibung, tipo, nombre, descripción, UGS, nom"
     );
 
     private readonly int? _typeColumn = FindTypes(table);

@@ -1,0 +1,98 @@
+using Admin.Api.Importing;
+using ProductPlatform.Catalogue;
+using static ProductPlatform.UnitTests.Spreadsheets.Tables;
+
+namespace ProductPlatform.UnitTests.Spreadsheets;
+
+public sealed class OtherProgramTests
+{
+    [Theory]
+    [InlineData("Name|Price tax excluded|Show price (0 = No, 1 = Yes)\nMug|12|1")]
+    [InlineData("Name|Unit price|Total price\nMug|12|120")]
+    [InlineData("Name|Net price|Agreed price\nMug|12|0.00")]
+    public void A_switch_a_total_or_an_unused_column_is_not_the_price(string table) => Assert.Equal(12, Plan(table).SingleDetails().Price);
+
+    [Theory]
+    [InlineData("2026-06-15 23:59:59", 8)]
+    [InlineData("6/14/2026 23:59", 12)]
+    [InlineData("14/06/2026", 12)]
+    [InlineData("16/06/2026", 8)]
+    [InlineData("1/7/2026", 12)]
+    [InlineData("14.06.26", 12)]
+    [InlineData("Easter", 12)]
+    public void A_sale_price_needs_an_end_that_is_certainly_not_past(string end, int price) =>
+        Assert.Equal(price, Plan($"Name|Price|Sale price|Sale ends\nMug|12|8|{end}").SingleDetails().Price);
+
+    [Theory]
+    [InlineData("0.00|", 12)]
+    [InlineData("8|2020-01-01", 12)]
+    [InlineData("8|", 8)]
+    public void A_sale_price_follows_its_rules_also_without_the_regular_price(string cells, int price) =>
+        Assert.Equal(price, Plan($"SKU|Sale price|Sale ends\nM|{cells}", Stored(1, "Mug", "M", 12)).SingleDetails().Price);
+
+    [Fact]
+    public void Sale_prices_of_zero_need_no_warning() => Assert.Empty(Plan("Name|Price|Sale price\nMug|12|0").Warnings);
+
+    [Theory]
+    [InlineData("Visible (0 = hidden)", "1", false)]
+    [InlineData("Status [active/inactive]", "0", true)]
+    [InlineData("Product Status", "draft", true)]
+    public void A_remark_in_the_heading_does_not_reverse_a_state(string heading, string cell, bool isHidden) =>
+        Assert.Equal(isHidden, Plan($"Name|{heading}\nMug|{cell}").Drafts.Single().IsHidden);
+
+    [Fact]
+    public void The_number_of_a_standard_category_is_no_name()
+    {
+        Assert.Null(Plan("Name|google_product_category\nMug|2169").SingleDetails().Category);
+        Assert.Equal("2019", Plan("Name|Category\nRioja|2019").SingleDetails().Category);
+    }
+
+    [Fact]
+    public void Options_below_a_product_are_its_variants()
+    {
+        const string Table = "Title|SKU|Option Value 1|Price\nCap|C-S|S|9\n|C-M|M|9\n|X||4";
+
+        Assert.Equal([RowOutcome.Added, RowOutcome.Variant, RowOutcome.Wrong], Plan(Table).Lines.Select(line => line.Outcome));
+        Assert.Equal(2, Plan(Table, new KnownProducts([]), Direct).Wrong);
+    }
+
+    [Theory]
+    [InlineData("Title|Variant SKU|Variant Price\nCap|C-S|10\n|C-M|11")]
+    [InlineData("Title|Variant Price|Image Position\nCap|10|1\n|11|")]
+    public void A_Shopify_file_without_its_handles_finds_a_product_with_variants(string table)
+    {
+        var known = Save(Plan("Handle|Title|Variant SKU|Variant Price\nred-cap|Cap|C-S|9\nred-cap||C-M|9"));
+
+        var plan = Plan(table, known, Plans.Preview);
+
+        Assert.Equal(("Changed Cap #1, Variant ", "red-cap"), (plan.Describe(), plan.SingleDetails().Sku));
+    }
+
+    [Fact]
+    public void A_value_such_as_Product_does_not_replace_a_header_with_handles()
+    {
+        var plan = Plan("handleId|fieldType|price\np1|Product|7", Stored(1, "Cap", "p1"));
+
+        Assert.Equal(("Changed Cap #1", 7m), (plan.Describe(), plan.SingleDetails().Price));
+    }
+
+    [Theory]
+    [InlineData("UGS|Nom|Tarif régulier|Parent")]
+    [InlineData("SKU|Nombre|Precio normal|Superior")]
+    public void A_translated_WooCommerce_file_needs_no_types(string header)
+    {
+        var plan = Plan(header + "\nP|Pull||\n|Pull - S|20|P");
+
+        Assert.Equal(20, plan.SingleDetails().Price);
+    }
+
+    [Fact]
+    public void Without_a_preview_a_heading_with_several_meanings_is_ignored()
+    {
+        const string Table = "title|image|Internal reference|Product type|Sales price\nMug|/m|R1|Seconds|3";
+
+        var plan = Plan(Table, new KnownProducts([Stored(1, "Bowl", "R1")]), Direct);
+
+        Assert.Equal(("Added Mug", new ProductContent("Mug", "/m")), (plan.Describe(), plan.Drafts.Single().Content));
+    }
+}
