@@ -86,8 +86,9 @@ internal sealed class ColumnWarnings
 
         foreach (var rivals in _rivals.GroupBy(rival => rival.Field, rival => rival.Column))
         {
-            var others = string.Join(", ", rivals.Order().Select(column => T("“{0}”", GetHeading(column))));
             var used = GetHeading(_map.GetColumns(rivals.Key)[^1]);
+            var names = rivals.Order().Select(column => GetHeading(column) == used ? T("Column {0}", column + 1) : GetHeading(column));
+            var others = string.Join(", ", names.Select(name => T("“{0}”", name)));
             warnings.Add(T("{0}: The column “{1}” is used, not {2}. Check that it is the right one.", rivals.Key.Label, used, others));
         }
 

@@ -26,13 +26,14 @@ internal sealed class ImportPlanner
     private readonly RowReader _reader;
     private readonly Dictionary<(string Title, string Image), int> _firstLines = [];
     private readonly Dictionary<string, (int Line, string Title)> _linesBySku = [];
-    private readonly HashSet<string> _handles = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> _handleKeys;
 
     private ImportPlanner(ProductTable table, KnownProducts known, ExistingProducts existing)
     {
         _table = table;
         _known = known;
         _existing = existing;
+        _handleKeys = [.. known.Handles.Values];
         _ids = IdCheck.From(table, known);
         _matcher = new ProductMatcher(table, known);
         _reader = new RowReader(table, known, IsOptional, _ids.AreOwn);
@@ -85,7 +86,7 @@ internal sealed class ImportPlanner
         if (stored is null && !_table.HasTitles && match?.Error is null)
             notes.Errors.Add(T("A new product needs a title. Check the SKU, or choose the column with the titles."));
 
-        var draft = CheckSku(_reader.Read(row, stored, notes), row.Number, stored, notes);
+        var draft = CheckSku(_reader.Read(row, stored, notes), row, stored, notes);
         var outcome = stored switch
         {
             null => RowOutcome.Added,
@@ -100,9 +101,12 @@ internal sealed class ImportPlanner
             return new ImportLine(row.Number, RowOutcome.Wrong, draft) { Before = stored, Errors = notes.Errors };
 
         CheckTitle(row, draft.Content, outcome, notes);
+        if (stored is not null && IsReplacedByForeignKey(row, stored, draft.Content))
+            notes.Warnings.Add(T("Both the title and the picture change. Check that this is the right product."));
+
         // A copy leaves the handle to the original.
         var isCopy = stored is null && found?.Product is not null;
-        draft = draft with { Handle = isCopy ? null : FindNewHandle(row, stored) };
+        draft = draft with { Handle = isCopy ? null : FindNewHandle(row) };
         return new ImportLine(row.Number, outcome, stored is null ? draft : LimitToChanges(draft, stored))
         {
             Before = stored,
@@ -122,21 +126,28 @@ internal sealed class ImportPlanner
             notes.Warnings.Add(T("#{0} has the same title, but counts as another product.", namesake.Id));
     }
 
-    private string? FindNewHandle(ProductRow row, Product? stored)
-    {
-        if (row.Handle.Length == 0 || !_handles.Add(row.Handle))
-            return null;
+    /// <summary>The feeds of two suppliers can have the same IDs.</summary>
+    private bool IsReplacedByForeignKey(ProductRow row, Product stored, ProductContent content) =>
+        _table.Map.Format.Kind == FormatKind.Plain
+        && row.Handle.Length > 0
+        && stored.Title != content.Title
+        && stored.Image != content.Image;
 
-        return stored is not null && _known.Handles.GetValueOrDefault(stored.Id) == ProductHandles.GetKey(row.Handle) ? null : row.Handle;
-    }
+    /// <summary>A handle stays with the first product that gets it.</summary>
+    private string? FindNewHandle(ProductRow row) =>
+        row.Handle.Length > 0 && _handleKeys.Add(ProductHandles.GetKey(row.Handle)) ? row.Handle : null;
 
-    private ProductDraft CheckSku(ProductDraft draft, int line, Product? stored, RowNotes notes)
+    private ProductDraft CheckSku(ProductDraft draft, ProductRow row, Product? stored, RowNotes notes)
     {
         if (draft.Content.Details.Sku is not { } sku)
             return draft;
 
         var key = Skus.GetKey(sku);
         var withoutSku = draft with { Content = ProductField.Sku.Copy(stored?.Content ?? ProductContent.Empty, draft.Content) };
+        // The handle only stands in for a missing SKU, so an existing product can do without it.
+        if (stored is { Sku: null } && row.Sku.Text is "" && _known.FindBySku(sku) is not null)
+            return withoutSku;
+
         if (_linesBySku.TryGetValue(key, out var first))
         {
             // With the same title too, the row repeats a product.
@@ -162,7 +173,7 @@ internal sealed class ImportPlanner
         }
         else
         {
-            _linesBySku.Add(key, (line, draft.Content.Title));
+            _linesBySku.Add(key, (row.Number, draft.Content.Title));
         }
 
         return draft;

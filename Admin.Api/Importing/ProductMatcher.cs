@@ -32,7 +32,9 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             return _matches;
 
         var byHandle = known.Handles.ToDictionary(handle => handle.Value, handle => known.FindById(handle.Key));
-        MatchEach(row => row.Handle.Length == 0 ? [] : [byHandle.GetValueOrDefault(ProductHandles.GetKey(row.Handle))]);
+        // If several rows have one handle, the title decides between them.
+        MatchEach(row => FindByHandle(row).Where(product => GetTitle(product) == GetTitle(row)));
+        MatchEach(FindByHandle);
         MatchEach(row => FindWithSameTitle(row).Where(product => HasSku(product, row)));
         MatchEach(row => FindWithSameTitle(row).Where(product => HadSku(product, row)));
         MatchEach(row => row.Sku.Text is { Length: > 0 } sku ? GetSkuForms(row).Prepend(sku).Select(known.FindBySku) : []);
@@ -42,6 +44,9 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
         MatchDamagedSkus();
         return _matches;
+
+        IEnumerable<Product> FindByHandle(ProductRow row) =>
+            row.Handle.Length > 0 && byHandle.GetValueOrDefault(ProductHandles.GetKey(row.Handle)) is { } product ? [product] : [];
     }
 
     /// <summary>Returns a product that has the title of a row, and that no row has found.</summary>

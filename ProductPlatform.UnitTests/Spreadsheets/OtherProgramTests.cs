@@ -1,3 +1,4 @@
+using Admin.Api.Fields;
 using Admin.Api.Importing;
 using ProductPlatform.Catalogue;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
@@ -85,6 +86,46 @@ public sealed class OtherProgramTests
 
         Assert.Equal(20, plan.SingleDetails().Price);
     }
+
+    [Fact]
+    public void A_variation_that_names_no_product_gives_its_price_to_none()
+    {
+        var plan = Plan("Type|SKU|Regular price\nsimple|M|\nvariation|H-S|20", Stored(1, "Mug", "M", 5));
+
+        Assert.Equal(("Unchanged Mug #1, Variant ", 5m), (plan.Describe(), plan.SingleDetails().Price));
+    }
+
+    [Fact]
+    public void A_variation_finds_its_product_by_the_title_if_the_IDs_are_deleted() =>
+        Assert.Equal(20, Plan("Type|Name|Regular price|Parent\nvariable|Cap||\nvariation|Cap - S|20|id:7").SingleDetails().Price);
+
+    [Fact]
+    public void The_variations_of_WooCommerce_are_recognized_in_any_language()
+    {
+        var choices = new TableChoices(Columns: new Dictionary<ProductField, int> { [ProductField.Title] = 2 });
+
+        var plan = Plan("ID|Rodzaj|Nazwa\n7|variable|Czapka\n8|variation|Czapka - S", new KnownProducts([]), Plans.Preview, choices);
+
+        Assert.Equal("Added Czapka, Variant Czapka - S", plan.Describe());
+    }
+
+    [Fact]
+    public void Rows_with_one_handle_keep_their_products_in_any_order()
+    {
+        var known = Save(Plan("id|Name\na1|Mug\na1|Bowl"));
+
+        Assert.Equal("Unchanged Bowl #2, Unchanged Mug #1", Plan("id|Name\na1|Bowl\na1|Mug", known, Plans.Preview).Describe());
+    }
+
+    [Theory]
+    [InlineData("Kettle|/new", 0)]
+    [InlineData("Sofa|/new", 1)]
+    public void A_feed_that_replaces_a_whole_product_gets_a_warning(string cells, int warned) =>
+        Assert.Equal(warned, Plan($"id|title|image_link|availability\n71|{cells}|in stock", Stored(1, "Kettle", "71")).Warned);
+
+    [Fact]
+    public void Of_two_columns_with_one_name_the_warning_gives_the_number() =>
+        Assert.Contains("not “Column 3”", Assert.Single(Plan("Name|Description|Description\nMug|Tall|Blue").Warnings));
 
     [Fact]
     public void Without_a_preview_a_heading_with_several_meanings_is_ignored()

@@ -14,13 +14,19 @@ internal static partial class CellLists
     /// <summary>More than a category with all its parents can need.</summary>
     private const int MaxCategoriesLength = 10_000;
 
+    /// <summary>The search for the end of the first picture stops far beyond the longest valid address.</summary>
+    private const int MaxPictureLength = 2_000;
+
     private static readonly Vocabulary PluralHeadings = new("categories, Kategorien, categorías");
 
     private static readonly Vocabulary NoCategory = new(
         "uncategorized, uncategorised, unkategorisiert, sin categorizar, non classé, default category"
     );
 
-    internal static string[] SplitPictures(string text) => PictureSeparator.Split(text, 2);
+    internal static string[] SplitPictures(string text) =>
+        PictureSeparator.Match(text, 0, Math.Min(text.Length, MaxPictureLength)) is { Success: true } separator
+            ? [text[..separator.Index], text[(separator.Index + separator.Length)..]]
+            : [text];
 
     /// <summary>Splits only before a further web address, so that any other text stays whole.</summary>
     internal static string[] SplitAddresses(string text) => AddressSeparator.Split(text, 2);

@@ -63,11 +63,14 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     /// <summary>A variation names its product by the SKU or the ID. Its title is that of the product, followed by its attributes.</summary>
     internal override string[] GetParentKeys(SheetRow variant)
     {
-        if (!variant[_parentColumn].IsEmpty)
-            return [variant[_parentColumn].Text.Trim()];
+        var parent = variant[_parentColumn].Text.Trim();
+        var keyColumn = parent.StartsWith("id:", StringComparison.Ordinal) ? _idColumn : _skuColumn;
+        if (parent.Length > 0 && keyColumn is not null)
+            return [parent];
 
         var title = variant[_titleColumn].Text.Trim();
-        return title.LastIndexOf(" - ", StringComparison.Ordinal) is > 0 and var end ? [$"title:{title[..end]}"] : [$"title:{title}"];
+        var name = title.LastIndexOf(" - ", StringComparison.Ordinal) is > 0 and var end ? title[..end] : title;
+        return name.Length > 0 ? [$"title:{name}"] : [];
     }
 
     internal override string[] GetKeys(SheetRow product) =>
@@ -88,13 +91,20 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     protected override string ToPlainText(ProductField field, string text) =>
         field == ProductField.Description ? ConvertHtml(UnescapeLineBreaks(text), hasOwnLines: true) : base.ToPlainText(field, text);
 
+    /// <summary>In a language whose headings aren't known, only the values show which column has the types.</summary>
+    private static int? FindTypes(TableLocation table)
+    {
+        var isOtherLanguage = table.Headings.Contains("ID") && table.FindColumn(ProductField.Title.Headings) is null;
+        var columns = isOtherLanguage ? table.Header.Cells.Select(cell => cell.Column) : table.FindColumns(Type).Take(1);
+        return columns.Where(column => HasTypes(table, column)).Cast<int?>().FirstOrDefault();
+    }
+
     /// <summary>A cell lists types, such as "variation, virtual".</summary>
-    private static int? FindTypes(TableLocation table) =>
-        table.FindColumn(Type) is { } column
-        && table.GetSamples(column).Select(text => text.Split(',', 2)[0]).ToList() is { Count: > 0 } types
-        && 2 * types.Count(type => Types.Contains(type) && char.IsLower(type[0])) > types.Count
-            ? column
-            : null;
+    private static bool HasTypes(TableLocation table, int column)
+    {
+        var types = table.GetSamples(column).Select(text => text.Split(',', 2)[0]).ToList();
+        return 2 * types.Count(type => Types.Contains(type) && char.IsLower(type[0])) > types.Count;
+    }
 
     /// <summary>A line break is written as \n, and these two characters as \\n. A carriage return stays in front of it.</summary>
     private static string UnescapeLineBreaks(string text) =>
