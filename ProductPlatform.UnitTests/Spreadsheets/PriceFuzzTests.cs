@@ -56,7 +56,7 @@ public sealed partial class PriceFuzzTests(ITestOutputHelper output)
 
         var price = PriceText.Parse(text);
 
-        var number = Number.Match(text.Replace("Fr.", "", StringComparison.Ordinal)).Value;
+        var number = Number.Match(text).Value;
         foreach (var (value, separator) in new[] { (price.WithPoint, '.'), (price.WithComma, ',') })
         {
             if (value is null)
@@ -72,6 +72,7 @@ public sealed partial class PriceFuzzTests(ITestOutputHelper output)
     private static decimal CreatePrice(Random random, int places) =>
         new(random.Next(1_000_000_000) >> random.Next(30), 0, 0, false, (byte)places);
 
-    [GeneratedRegex(@"[.,\d](?:.*\d)?", RegexOptions.Singleline, 5000)]
+    /// <summary>A point after a letter ends an abbreviation, as in "Fr.5".</summary>
+    [GeneratedRegex(@"(?:(?<!\p{L})\.|[,\d])(?:.*\d)?", RegexOptions.Singleline, 5000)]
     private static partial Regex Number { get; }
 }
