@@ -129,5 +129,6 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         Array.ForEach(products, journal.AddCreated);
         await ProductJournal.SaveAsync(db, cancellationToken);
         await db.SaveHandlesAsync(products.Zip(drafts, (product, draft) => (product.Id, draft.Handle)), cancellationToken);
+        db.ChangeTracker.Clear();
     }
 }

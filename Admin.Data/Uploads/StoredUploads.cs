@@ -7,6 +7,9 @@ public sealed class StoredUploads(AdminDbContext db, TimeProvider time)
 
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);
 
+    /// <summary>Reading all parts at once would keep the file in memory twice.</summary>
+    private const int BytesPerQuery = 16 * UploadPart.MaxBytes;
+
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
     /// <summary>Stores a file and returns its ID. Only the user's newest files are kept.</summary>
@@ -45,19 +48,27 @@ public sealed class StoredUploads(AdminDbContext db, TimeProvider time)
     public async Task<byte[]?> FindAsync(Guid id, string actor, CancellationToken cancellationToken)
     {
         var now = Now;
-        var parts = await db.Set<UploadPart>()
-            .AsNoTracking()
-            .Where(part => part.UploadId == id && part.Actor == actor && part.ExpiresAt > now)
-            .ToListAsync(cancellationToken);
-        // A worker whose clock is ahead can have deleted some of the parts.
-        if (parts.Count == 0 || parts.Sum(part => part.Content.Length) != parts[0].FileSize)
-        {
+        var parts = db.Set<UploadPart>().AsNoTracking().Where(part => part.UploadId == id && part.Actor == actor && part.ExpiresAt > now);
+        if (
+            await parts.Where(part => part.Start == 0).Select(part => (int?)part.FileSize).SingleOrDefaultAsync(cancellationToken)
+            is not { } size
+        )
             return null;
+
+        var file = new byte[size];
+        var length = 0;
+        for (var start = 0; start < size; start += BytesPerQuery)
+        {
+            var end = start + BytesPerQuery;
+            foreach (var part in await parts.Where(part => part.Start >= start && part.Start < end).ToListAsync(cancellationToken))
+            {
+                part.Content.CopyTo(file, part.Start);
+                length += part.Content.Length;
+            }
         }
 
-        var file = new byte[parts[0].FileSize];
-        parts.ForEach(part => part.Content.CopyTo(file, part.Start));
-        return file;
+        // A worker whose clock is ahead can have deleted some of the parts.
+        return length == size ? file : null;
     }
 
     private async Task DeleteOldestAsync(string actor, CancellationToken cancellationToken)

@@ -6,6 +6,8 @@ namespace Admin.Api.Dashboard.Products.Importing;
 /// <summary>The file of a request: an upload, a pasted text, or the stored file of a preview.</summary>
 internal sealed class ImportFile(StoredUploads uploads) : IDisposable
 {
+    private const int LargeFileBytes = 4 * SheetLimits.Megabyte;
+
     private byte[] _content = [];
 
     internal Spreadsheet? Source { get; private set; }
@@ -21,6 +23,10 @@ internal sealed class ImportFile(StoredUploads uploads) : IDisposable
         _content = form.File is { Length: > 0 } file
             ? await ReadAsync(file, cancellationToken)
             : await FindAsync(form, actor, cancellationToken);
+        // The rows of the previous preview have reached the oldest generation. The runtime would rather double the heap than collect them.
+        if (Size > LargeFileBytes)
+            GC.Collect();
+
         Source = Spreadsheet.Open(_content, cancellationToken);
     }
 
