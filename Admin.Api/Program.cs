@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Api.OpenApi;
+using Admin.Api.Pictures.Copying;
 using Admin.Api.PythonPair.Products;
 using Admin.Api.PythonPair.Users;
 using Admin.Api.V2;
@@ -23,6 +24,7 @@ builder.AddHttpDefaults();
 
 // The current API
 builder.AddPictures();
+builder.AddPictureCopying();
 builder.AddApiV2();
 builder.AddApiDescription();
 

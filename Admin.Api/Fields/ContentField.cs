@@ -34,5 +34,5 @@ internal abstract class ContentField : ProductField
     }
 }
 
-/// <summary>An optional field, which is a member of <see cref="ProductDetails"/>.</summary>
+/// <summary>An optional field, which is a member of <see cref="ProductDetails"/> or <see cref="ProductDisplay"/>.</summary>
 internal abstract class DetailField : ContentField;

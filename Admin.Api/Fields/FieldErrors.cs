@@ -13,7 +13,7 @@ internal static class FieldErrors
 
     internal static string Unprintable(string label) => T("{0} contains characters that cannot be saved.", label);
 
-    internal static string NotLink(string label) => T("{0} must be a web address that begins with https:// or http://.", label);
+    internal static string NotLink(string label) => T("{0} must be an address that begins with https://, http://, mailto: or tel:.", label);
 
     internal static string Negative(string label) => T("{0} cannot be less than 0.", label);
 

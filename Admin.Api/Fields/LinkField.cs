@@ -13,9 +13,6 @@ internal sealed class LinkField() : TextDetail(ProductRules.Link, Translatable("
 
     internal override string Read(Cell cell) => cell.Link ?? cell.Text;
 
-    internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
-    {
-        var address = text.TrimStart().StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? "https://" + text.TrimStart() : text;
-        return base.Parse(address, content, label, errors);
-    }
+    internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
+        base.Parse(TypedLinks.Complete(text), content, label, errors);
 }

@@ -15,9 +15,27 @@ internal abstract class ProductField
     internal static readonly LinkField Link = new();
     internal static readonly SkuField Sku = new();
     internal static readonly CategoryField Category = new();
+    internal static readonly GalleryField Gallery = new();
+    internal static readonly SoldOutField SoldOut = new();
+    internal static readonly FeaturedField Featured = new();
 
     /// <summary>The fields in the order of an export. Programs rely on this order, so add new fields at the end.</summary>
-    internal static readonly IReadOnlyList<ProductField> All = [Id, Title, Image, Likes, Visible, Description, Price, Link, Sku, Category];
+    internal static readonly IReadOnlyList<ProductField> All =
+    [
+        Id,
+        Title,
+        Image,
+        Likes,
+        Visible,
+        Description,
+        Price,
+        Link,
+        Sku,
+        Category,
+        Gallery,
+        SoldOut,
+        Featured,
+    ];
 
     /// <summary>The fields that staff can edit.</summary>
     internal static readonly IReadOnlyList<ContentField> Content = [.. All.OfType<ContentField>()];

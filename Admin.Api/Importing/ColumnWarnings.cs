@@ -25,7 +25,7 @@ internal sealed class ColumnWarnings
         _openRivals =
         [
             .. from field in ProductField.Content
-            where field != ProductField.Image && map.Find(field) is not null
+            where field is not (ImageField or GalleryField) && map.Find(field) is not null
             from column in map.Format.FindCandidates(field)
             where !map.IsUsed(column)
             select ((ProductField)field, column),

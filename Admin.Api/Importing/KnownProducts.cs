@@ -16,7 +16,7 @@ internal sealed class KnownProducts(IReadOnlyList<Product> products)
 
     internal IReadOnlyList<Product> Products => products;
 
-    /// <summary>The addresses of uploaded photos by their file names.</summary>
+    /// <summary>The addresses of uploaded photos by their file names, and of copied ones by their origins.</summary>
     internal IReadOnlyDictionary<string, string> Photos { get; init; } = new Dictionary<string, string>();
 
     /// <summary>The keys of the handles by the IDs of their products.</summary>

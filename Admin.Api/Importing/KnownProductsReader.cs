@@ -94,7 +94,9 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
         var fileNames = table
             .Products.Select(row => table.Map.ReadText(row.Cells, ProductField.Image))
             .SelectMany(text => new[] { text, table.Map.Format.SplitPictures(text)[0].Trim() })
-            .Where(text => text.Length > 0 && ImageField.FindWarning(text) is not null);
+            .Concat(table.Products.SelectMany(row => PictureCells.GetFurther(table.Map, row)))
+            // A web address finds the picture that was copied from it. A path of this shop needs no search.
+            .Where(text => text.Length is > 0 and <= 2 * Product.MaxTextLength && text[0] != '/');
         var photos = await pictures.FindByFileNamesAsync(fileNames.Distinct(), cancellationToken);
         return photos.ToDictionary(photo => photo.Key, photo => uploads.GetAddress(photo.Value));
     }

@@ -56,6 +56,9 @@ internal sealed class ProductRow
     /// <summary>Whether the SKU can be that of a variant. It then neither replaces a stored SKU nor tells products apart.</summary>
     internal bool HasWeakSku { get; set; }
 
+    /// <summary>The cells of pictures in the other rows of the product.</summary>
+    internal IReadOnlyList<string> FurtherPictures { get; set; } = [];
+
     /// <summary>The SKU for a product that has none; empty if the handle can't be one.</summary>
     internal string HandleAsSku => Handle.Length <= ProductDetails.MaxSkuLength ? Handle : "";
 

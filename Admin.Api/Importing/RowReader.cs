@@ -24,15 +24,18 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     private readonly ImportFormat _format = table.Map.Format;
     private readonly PriceCells _prices = new(table.Products.Select(row => row.Price), table.Map.Format, table.Settings.Currency);
 
+    private readonly PictureCells _pictures = new(table.Map, known.Photos);
+
     internal CategoryCells Categories { get; } = new(table, known);
 
     /// <param name="stored">The product that the row changes; null for a new one.</param>
     internal ProductDraft Read(ProductRow row, Product? stored, RowNotes notes)
     {
         var content = stored?.Content ?? ProductContent.Blank;
-        foreach (var field in ProductField.Content.Where(field => _map.Find(field) is not null))
+        foreach (var field in ProductField.Content.Where(field => field != ProductField.Gallery && _map.Find(field) is not null))
             content = ReadField(field, row, stored, content, notes);
 
+        content = ReadGallery(row, content, notes);
         return new ProductDraft(stored?.Id, content, ReadLikes(row, stored is null, notes))
         {
             IsHidden = ReadVisibility(row, stored, notes),
@@ -75,6 +78,20 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         return isLeftOut ? content : parsed;
     }
 
+    private ProductContent ReadGallery(ProductRow row, ProductContent content, RowNotes notes)
+    {
+        var current = ProductField.Gallery.Format(content);
+        if (current.Length > 0 && _format.Repeats(_map.GetCell(row.Cells, ProductField.Gallery).Text, current))
+            return content;
+
+        var value = _pictures.ReadGallery(row, content.Image);
+        if (value.Text == current || (value.Text is "" && !(_format.EmptyCellsRemove && _map.Find(ProductField.Gallery) is not null)))
+            return content;
+
+        notes.Warnings.AddRange(value.Warning is { } warning && !notes.Warnings.Contains(warning) ? [warning] : []);
+        return GalleryField.Write(content, GalleryField.Split(value.Text!));
+    }
+
     /// <summary>An unchanged text is accepted, because an old product can violate the rules.</summary>
     private bool Repeats(ContentField field, Cell cell, string current)
     {
@@ -90,25 +107,11 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         field switch
         {
             PriceField => _prices.Read(input),
-            ImageField => ReadPicture(input),
+            ImageField => _pictures.ReadFirst(input),
             SkuField => ReadSku(row, input, stored?.Sku),
             CategoryField => Categories.Read(input, stored?.Category),
             _ => new CellValue(input.Text),
         };
-
-    private CellValue ReadPicture(CellInput input)
-    {
-        var first = _format.SplitPictures(input.Text)[0].Trim();
-        if (known.Photos.TryGetValue(input.Text, out var photo) || known.Photos.TryGetValue(first, out photo))
-            return new CellValue(photo);
-
-        var warning = ImageField.FindWarning(first);
-        var isFileName = warning is not null && Path.HasExtension(first) && !first.Contains('/');
-        return new CellValue(first)
-        {
-            Warning = isFileName ? warning + " " + T("If it is the name of a photo, upload the photo first.") : warning,
-        };
-    }
 
     private static CellValue ReadSku(ProductRow row, CellInput input, string? current)
     {

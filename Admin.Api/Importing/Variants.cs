@@ -10,6 +10,7 @@ internal sealed class Variants(ColumnMap map)
     private readonly HashSet<string> _handles = [];
     private readonly HashSet<ProductRow> _aboveVariants = [];
     private readonly Dictionary<string, Cell> _pricesByParent = [];
+    private readonly Dictionary<string, List<string>> _picturesByHandle = [];
 
     /// <param name="previous">The last product above the variant.</param>
     internal void Add(SheetRow variant, ProductRow? previous)
@@ -25,6 +26,14 @@ internal sealed class Variants(ColumnMap map)
 
         foreach (var parent in price.IsEmpty ? [] : map.Format.GetParentKeys(variant))
             _pricesByParent.TryAdd(parent, price);
+
+        var handle = variant[map.Format.HandleColumn].Text.Trim();
+        if (handle.Length > 0 && map.ReadText(variant, ProductField.Image) is { Length: > 0 } picture)
+        {
+            var pictures = _picturesByHandle.GetValueOrDefault(handle) ?? (_picturesByHandle[handle] = []);
+            if (pictures.Count < PictureCells.MaxRead)
+                pictures.Add(picture);
+        }
     }
 
     /// <summary>Call it after all variants are added.</summary>
@@ -50,6 +59,7 @@ internal sealed class Variants(ColumnMap map)
                 continue;
             }
 
+            product.FurtherPictures = _picturesByHandle.GetValueOrDefault(product.Handle) ?? product.FurtherPictures;
             if (!isRepeated && !_handles.Contains(product.Handle))
                 continue;
 

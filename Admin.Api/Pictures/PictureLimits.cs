@@ -34,6 +34,9 @@ internal static class PictureLimits
         RefuseIf(file.Length > MaxJpegBytes, PictureFault.TooManyJpegBytes);
     }
 
+    /// <exception cref="PictureException">A file of this length is too large in every format.</exception>
+    internal static void CheckAnyFormat(long length) => RefuseIf(length > MaxJpegBytes, PictureFault.TooManyJpegBytes);
+
     /// <exception cref="PictureException">The picture is too large.</exception>
     internal static void CheckPixels(long width, long height) => RefuseIf(width * height > MaxPixels, PictureFault.TooManyPixels);
 

@@ -8,6 +8,8 @@ namespace Admin.Api.V2;
 /// <summary>A product with all its fields. A missing value is null.</summary>
 /// <param name="Price">An exact decimal number in the shop's currency, such as "19.90".</param>
 /// <param name="UpdatedAt">The time of the last change. Likes don't count as changes.</param>
+/// <param name="Gallery">The addresses of the pictures after `image`.</param>
+/// <param name="Featured">The place at the start of the home page, from 1.</param>
 internal sealed record ProductResponse(
     int Id,
     string Title,
@@ -20,7 +22,10 @@ internal sealed record ProductResponse(
     bool Visible,
     ulong Likes,
     DateTime CreatedAt,
-    DateTime UpdatedAt
+    DateTime UpdatedAt,
+    IReadOnlyList<string> Gallery,
+    bool SoldOut,
+    int? Featured
 )
 {
     internal static ProductResponse From(Product product) =>
@@ -36,7 +41,10 @@ internal sealed record ProductResponse(
             !product.IsHidden,
             product.Likes,
             DateTime.SpecifyKind(product.CreatedAt, DateTimeKind.Utc),
-            DateTime.SpecifyKind(product.UpdatedAt, DateTimeKind.Utc)
+            DateTime.SpecifyKind(product.UpdatedAt, DateTimeKind.Utc),
+            product.Content.Display.Gallery,
+            product.SoldOut,
+            product.Featured
         );
 }
 
@@ -108,7 +116,7 @@ public abstract class ProductFields
         init => field = Supply(value, (content, text) => content with { Details = content.Details with { Price = Prices.Parse(text) } });
     }
 
-    /// <summary>The http or https address at which visitors buy the product or ask about it.</summary>
+    /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
     [Text(nameof(ProductRules.Link))]
     public string? Link
     {
@@ -129,6 +137,42 @@ public abstract class ProductFields
     {
         get;
         init => field = Supply(value, ProductRules.Category.Write);
+    }
+
+    /// <summary>The addresses of the pictures after `image`, in their order.</summary>
+    [Gallery]
+    public string[]? Gallery
+    {
+        get;
+        init
+        {
+            string[] pictures = [.. (value ?? []).Select(picture => TextRule.Clean(picture) ?? "")];
+            _changes.Add(content => content with { Display = content.Display with { Gallery = new(pictures) } });
+            field = pictures;
+        }
+    }
+
+    /// <summary>A product that is sold out keeps its page and its hearts, and has no link button.</summary>
+    public bool? SoldOut
+    {
+        get;
+        init
+        {
+            _changes.Add(content => content with { Display = content.Display with { SoldOut = value == true } });
+            field = value;
+        }
+    }
+
+    /// <summary>The place at the start of the home page.</summary>
+    [Range(1, int.MaxValue, ErrorMessage = "Use a place from 1, or null.")]
+    public int? Featured
+    {
+        get;
+        init
+        {
+            _changes.Add(content => content with { Display = content.Display with { Featured = value } });
+            field = value;
+        }
     }
 
     /// <summary>Whether the shop shows the product. Without this field, a new product is visible and an existing one stays as it is.</summary>

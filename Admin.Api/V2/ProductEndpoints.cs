@@ -60,7 +60,9 @@ internal static class ProductEndpoints
             .LimitWrites()
             .WithName("putProductBySku")
             .WithSummary("Create or replace a product by its SKU")
-            .WithDescription("Safe to repeat: equal content makes no change. Absent fields are cleared, except `image` and `visible`.")
+            .WithDescription(
+                "Safe to repeat: equal content makes no change. Absent fields are cleared, except `image`, `visible`, `gallery`, `soldOut` and `featured`."
+            )
             .ProducesProblem(412)
             .DescribeIfMatch()
             .DescribeRequestHeader("If-None-Match", "Send * to only create the product. The status is 412 if the SKU exists.")

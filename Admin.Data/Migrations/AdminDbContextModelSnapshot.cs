@@ -502,6 +502,79 @@ namespace Admin.Data.Migrations
                     b.ToTable("saved_filters", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Pictures.GalleryPicture", b =>
+                {
+                    b.Property<string>("PictureName")
+                        .HasMaxLength(32)
+                        .HasColumnType("varchar(32)")
+                        .HasColumnName("picture_name");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.HasKey("PictureName", "ProductId");
+
+                    b.ToTable("gallery_pictures", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Pictures.PictureCopy", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
+
+                    b.Property<string>("Actor")
+                        .IsRequired()
+                        .HasMaxLength(150)
+                        .HasColumnType("varchar(150)")
+                        .HasColumnName("actor");
+
+                    b.Property<string>("Address")
+                        .IsRequired()
+                        .HasMaxLength(200)
+                        .HasColumnType("varchar(200)")
+                        .HasColumnName("address");
+
+                    b.Property<int>("Attempts")
+                        .HasColumnType("int")
+                        .HasColumnName("attempts");
+
+                    b.Property<DateTime>("CreatedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("created_at");
+
+                    b.Property<DateTime>("DueAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("due_at");
+
+                    b.Property<string>("Failure")
+                        .HasMaxLength(40)
+                        .HasColumnType("varchar(40)")
+                        .HasColumnName("failure");
+
+                    b.Property<DateTime?>("FinishedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("finished_at");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ProductId")
+                        .HasDatabaseName("ix_picture_copies_product_id");
+
+                    b.HasIndex("FinishedAt", "DueAt")
+                        .HasDatabaseName("ix_picture_copies_due");
+
+                    b.ToTable("picture_copies", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Pictures.PictureFileName", b =>
                 {
                     b.Property<string>("Hash")
@@ -616,6 +689,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(100)")
                         .HasColumnName("category");
 
+                    b.Property<string>("ContactLink")
+                        .HasColumnType("text")
+                        .HasColumnName("contact_link");
+
                     b.Property<DateTime>("CreatedAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("created_at");
@@ -624,9 +701,21 @@ namespace Admin.Data.Migrations
                         .HasColumnType("text")
                         .HasColumnName("description");
 
+                    b.Property<int?>("Featured")
+                        .HasColumnType("int")
+                        .HasColumnName("featured");
+
+                    b.Property<string>("GalleryJson")
+                        .HasColumnType("text")
+                        .HasColumnName("gallery");
+
                     b.Property<bool>("HadDetails")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("had_details");
+
+                    b.Property<bool>("HadDisplay")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("had_display");
 
                     b.Property<DateTime?>("HiddenAt")
                         .HasColumnType("datetime(6)")
@@ -646,10 +735,6 @@ namespace Admin.Data.Migrations
                         .HasColumnType("bigint unsigned")
                         .HasColumnName("likes");
 
-                    b.Property<string>("Link")
-                        .HasColumnType("text")
-                        .HasColumnName("link");
-
                     b.Property<decimal?>("Price")
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
@@ -668,6 +753,10 @@ namespace Admin.Data.Migrations
 
                     MySqlPropertyBuilderExtensions.HasCharSet(b.Property<string>("SkuKey"), "ascii");
 
+                    b.Property<bool>("SoldOut")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("sold_out");
+
                     b.Property<string>("Title")
                         .IsRequired()
                         .HasMaxLength(200)
@@ -682,10 +771,17 @@ namespace Admin.Data.Migrations
                         .HasColumnType("bigint")
                         .HasColumnName("version");
 
+                    b.Property<string>("WebLink")
+                        .HasColumnType("text")
+                        .HasColumnName("link");
+
                     b.HasKey("Id");
 
                     b.HasIndex("Category")
                         .HasDatabaseName("ix_product_category");
+
+                    b.HasIndex("Featured")
+                        .HasDatabaseName("ix_product_featured");
 
                     b.HasIndex("HiddenAt")
                         .HasDatabaseName("ix_product_hidden_at");
@@ -757,17 +853,33 @@ namespace Admin.Data.Migrations
                         .HasColumnType("datetime(6)")
                         .HasColumnName("changed_at");
 
+                    b.Property<string>("ContactLink")
+                        .HasColumnType("text")
+                        .HasColumnName("contact_link");
+
                     b.Property<string>("Description")
                         .HasColumnType("text")
                         .HasColumnName("description");
+
+                    b.Property<int?>("Featured")
+                        .HasColumnType("int")
+                        .HasColumnName("featured");
 
                     b.Property<long?>("FeedPosition")
                         .HasColumnType("bigint")
                         .HasColumnName("feed_position");
 
+                    b.Property<string>("GalleryJson")
+                        .HasColumnType("text")
+                        .HasColumnName("gallery");
+
                     b.Property<bool>("HadDetails")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("had_details");
+
+                    b.Property<bool>("HadDisplay")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("had_display");
 
                     b.Property<bool>("Hidden")
                         .ValueGeneratedOnAdd()
@@ -799,10 +911,6 @@ namespace Admin.Data.Migrations
                         .HasDefaultValue(0ul)
                         .HasColumnName("likes");
 
-                    b.Property<string>("Link")
-                        .HasColumnType("text")
-                        .HasColumnName("link");
-
                     b.Property<decimal?>("Price")
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
@@ -817,6 +925,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(100)")
                         .HasColumnName("sku");
 
+                    b.Property<bool>("SoldOut")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("sold_out");
+
                     b.Property<string>("Title")
                         .IsRequired()
                         .HasMaxLength(200)
@@ -826,6 +938,10 @@ namespace Admin.Data.Migrations
                     b.Property<long>("Version")
                         .HasColumnType("bigint")
                         .HasColumnName("version");
+
+                    b.Property<string>("WebLink")
+                        .HasColumnType("text")
+                        .HasColumnName("link");
 
                     b.HasKey("Id");
 

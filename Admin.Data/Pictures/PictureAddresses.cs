@@ -1,9 +1,14 @@
+using System.Text.Json;
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Pictures;
 
 /// <summary>Corrects the addresses of uploaded pictures after the shop has moved. They contain the shop's address at the time of the upload.</summary>
 public sealed class PictureAddresses(AdminDbContext db)
 {
     private const string Path = "/pictures/";
+
+    private const int NameLength = 32;
 
     /// <summary>The length of a picture's name with the longest ending, <c>-medium.webp</c>.</summary>
     private const int MaxFileLength = 44;
@@ -29,6 +34,35 @@ public sealed class PictureAddresses(AdminDbContext db)
             await db.Database.ExecuteSqlRawAsync(update, [prefix], cancellationToken);
         }
 
+        await UpdateGalleriesAsync(db.Products, product => db.Products.Where(row => row.Id == product.Id), prefix, cancellationToken);
+        await UpdateGalleriesAsync(
+            db.ProductHistory,
+            entry => db.ProductHistory.Where(row => row.Id == entry.Id),
+            prefix,
+            cancellationToken
+        );
         db.Database.SetCommandTimeout(timeout);
+    }
+
+    private async Task UpdateGalleriesAsync<T>(
+        DbSet<T> table,
+        Func<T, IQueryable<T>> findAgain,
+        string prefix,
+        CancellationToken cancellationToken
+    )
+        where T : ProductColumns
+    {
+        var names = await db.Set<GalleryPicture>().Select(picture => picture.PictureName).ToHashSetAsync(cancellationToken);
+        var rows = await table.AsNoTracking().Where(row => row.GalleryJson!.Contains(Path)).ToListAsync(cancellationToken);
+        foreach (var row in rows)
+        {
+            var moved = JsonSerializer.Serialize(row.Content.Display.Gallery.Select(Move));
+            await findAgain(row).ExecuteUpdateAsync(set => set.SetProperty(other => other.GalleryJson, moved), cancellationToken);
+        }
+
+        string Move(string picture) =>
+            picture.Split(Path) is [_, .., var file] && names.Contains(file.Truncate(NameLength)) && file.Length <= MaxFileLength
+                ? prefix + file
+                : picture;
     }
 }

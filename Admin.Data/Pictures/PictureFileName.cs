@@ -1,4 +1,5 @@
 using System.Text;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
 
 namespace Admin.Data.Pictures;
@@ -11,9 +12,12 @@ internal sealed class PictureFileName
 
     public required string PictureName { get; init; }
 
-    /// <summary>Ignores folders, case, and whether accents are separate characters, as they are on macOS.</summary>
+    /// <summary>Ignores folders, case, and whether accents are separate characters, as they are on macOS. A web address counts whole.</summary>
     internal static string GetHash(string path)
     {
+        if (ProductDetails.IsWebLink(path))
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(path)));
+
         var name = path[(path.LastIndexOfAny(['/', '\\']) + 1)..].Trim();
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(CanonicalForm.Compose(name).ToUpperInvariant())));
     }

@@ -47,7 +47,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         return picture;
     }
 
-    /// <summary>Records the file name that a picture was uploaded under.</summary>
+    /// <summary>Records the file name that a picture was uploaded under, or the address from which it was copied.</summary>
     public Task AddFileNameAsync(string name, string fileName, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
             $"""
@@ -92,6 +92,39 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             .Take(count)
             .ToListAsync(cancellationToken);
 
+    /// <summary>
+    /// Forgets pictures that no gallery and no history entry has any more, and treats the others as uploaded again. After a rollback, the
+    /// clean-up of a version without galleries then keeps them for a while too.
+    /// </summary>
+    /// <param name="before">Only pictures that were uploaded before this time are renewed.</param>
+    public async Task RenewGalleriesAsync(DateTime before, CancellationToken cancellationToken)
+    {
+        var rows = db.Set<GalleryPicture>();
+        var unused = rows.Where(used =>
+            !db.Products.Any(product => product.Id == used.ProductId && product.GalleryJson!.Contains(used.PictureName))
+            && !db.ProductHistory.Any(entry => entry.ProductId == used.ProductId && entry.GalleryJson!.Contains(used.PictureName))
+        );
+        foreach (var row in await unused.AsNoTracking().ToListAsync(cancellationToken))
+        {
+            // The statement checks again, because the product can have got the picture back.
+            await db.Database.ExecuteSqlAsync(
+                $"""
+                DELETE FROM gallery_pictures WHERE picture_name = {row.PictureName} AND product_id = {row.ProductId}
+                AND NOT EXISTS (SELECT 1 FROM product WHERE id = {row.ProductId} AND LOCATE({row.PictureName}, gallery) > 0)
+                """,
+                cancellationToken
+            );
+        }
+
+        var old = db.Pictures.Where(picture => picture.UploadedAt < before && rows.Any(used => used.PictureName == picture.Name));
+        foreach (var names in (await old.Select(picture => picture.Name).ToListAsync(cancellationToken)).Chunk(NamesPerQuery))
+        {
+            await db
+                .Pictures.Where(picture => names.Contains(picture.Name))
+                .ExecuteUpdateAsync(set => set.SetProperty(picture => picture.UploadedAt, Now), cancellationToken);
+        }
+    }
+
     /// <summary>Returns pictures from before <paramref name="oldest"/> that no product, history entry or logo uses.</summary>
     public Task<List<string>> FindUnusedAsync(DateTime oldest, CancellationToken cancellationToken) =>
         db
@@ -104,6 +137,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
                       SELECT SUBSTRING(SUBSTRING_INDEX(image, '/pictures/', -1), 1, 32) FROM product WHERE image LIKE '%/pictures/%')
                   AND name NOT IN (
                       SELECT SUBSTRING(SUBSTRING_INDEX(image, '/pictures/', -1), 1, 32) FROM product_history WHERE image LIKE '%/pictures/%')
+                  AND name NOT IN (SELECT picture_name FROM gallery_pictures)
                 """
             )
             .ToListAsync(cancellationToken);
@@ -119,20 +153,23 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         db.InTransactionAsync(
             async token =>
             {
-                var deleted = await db
-                    .Pictures.Where(picture => picture.Name == name && picture.UploadedAt < oldest)
-                    .ExecuteDeleteAsync(token);
-                if (deleted == 0)
-                    return false;
+                var locked = await db
+                    .Pictures.FromSql($"SELECT * FROM pictures WHERE name = {name} AND uploaded_at < {oldest} FOR UPDATE")
+                    .AsNoTracking()
+                    .ToListAsync(token);
 
-                // The deletion has waited for each PictureLock, so the history has all products that got the picture since it was found.
+                // The lock has waited for each PictureLock, so the history has all products that got the picture since it was found.
                 var path = PictureLock.PathPrefix + name;
-                if (await db.ProductHistory.AnyAsync(entry => entry.ChangedAt >= oldest && entry.Image.Contains(path), token))
+                var recent = db.ProductHistory.Where(entry => entry.ChangedAt >= oldest);
+                if (
+                    locked.Count == 0
+                    || await recent.AnyAsync(entry => entry.Image.Contains(path) || entry.GalleryJson!.Contains(path), token)
+                )
                 {
-                    await db.Database.RollbackTransactionAsync(token);
                     return false;
                 }
 
+                await db.Pictures.Where(picture => picture.Name == name).ExecuteDeleteAsync(token);
                 await db.Set<PictureFileName>().Where(file => file.PictureName == name).ExecuteDeleteAsync(token);
                 await deleteFiles(token);
                 return true;

@@ -38,20 +38,22 @@ public static class ChangedRevisions
         return rows.ConvertAll(row => new ChangedRevision(row.Entry, byId.GetValueOrDefault(row.PreviousId)));
     }
 
-    /// <summary>Adds the details to untracked entries that a version without details has written.</summary>
+    /// <summary>Completes untracked entries that a version without details or without galleries has written.</summary>
     public static async Task CompleteDetailsAsync(
         this AdminDbContext db,
         IEnumerable<ProductRevision> entries,
         CancellationToken cancellationToken
     )
     {
-        foreach (var chunk in entries.Where(entry => !entry.HadDetails && entry.Kind != RevisionKind.Created).Chunk(IdsPerQuery))
+        foreach (var chunk in entries.Where(entry => !entry.HadDisplay && entry.Kind != RevisionKind.Created).Chunk(IdsPerQuery))
         {
             var ids = chunk.Select(entry => entry.ProductId).Distinct().ToList();
+            var withoutDetails = chunk.Where(entry => !entry.HadDetails).Select(entry => entry.ProductId).Distinct().ToList();
             var newest = chunk.Max(entry => entry.Version);
             var known = await db
                 .ProductHistory.AsNoTracking()
-                .Where(entry => ids.Contains(entry.ProductId) && entry.Version < newest && entry.HadDetails)
+                .Where(entry => ids.Contains(entry.ProductId) && entry.Version < newest)
+                .Where(entry => entry.HadDisplay || (entry.HadDetails && withoutDetails.Contains(entry.ProductId)))
                 .ToListAsync(cancellationToken);
             var byProduct = known.ToLookup(entry => entry.ProductId);
             foreach (var entry in chunk)

@@ -30,6 +30,9 @@ public sealed class Product : ProductColumns
     /// <summary>Whether the product has or had details. Its events then contain them, so that Main also learns of their removal.</summary>
     public bool HadDetails { get; set; }
 
+    /// <summary>The same as <see cref="HadDetails"/> for the <see cref="ProductDisplay"/>. Such a product also counts as having details.</summary>
+    public bool HadDisplay { get; set; }
+
     /// <summary>The unique form of the SKU. See <see cref="Skus.GetKey"/>.</summary>
     public string? SkuKey { get; private set; }
 
@@ -58,6 +61,7 @@ public sealed class Product : ProductColumns
         {
             Id = deletion.ProductId,
             HadDetails = history.Any(entry => entry.HadDetails),
+            HadDisplay = history.Any(entry => entry.HadDisplay),
             Likes = deletion.Likes,
             InitialLikes = deletion.InitialLikes,
             HiddenAt = deletion.Hidden ? now : null,
@@ -73,7 +77,8 @@ public sealed class Product : ProductColumns
     internal void SetContent(ProductContent content)
     {
         Content = content;
-        HadDetails |= content.Details != ProductDetails.None;
+        HadDisplay |= content.Display != ProductDisplay.None;
+        HadDetails |= HadDisplay || content.Details != ProductDetails.None;
         SkuKey = Sku is null ? null : Skus.GetKey(Sku);
     }
 

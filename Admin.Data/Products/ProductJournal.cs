@@ -22,7 +22,8 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             .Where(entry => entry.State == EntityState.Added)
             .Select(entry => entry.Entity)
             .ToList();
-        await db.LockPicturesAsync(added.Select(revision => revision.Image), cancellationToken);
+        await db.LockPicturesAsync(added.SelectMany(revision => revision.Content.GetPictures()), cancellationToken);
+        await db.AddGalleryPicturesAsync(added, cancellationToken);
         if (added.Exists(revision => revision.Kind == RevisionKind.Updated))
             await SaveMissingOriginalsAsync(db, cancellationToken);
         await db.InsertAddedAsync<ProductRevision>(cancellationToken);
@@ -107,6 +108,7 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             Kind = kind,
             Content = product.Content,
             HadDetails = product.HadDetails,
+            HadDisplay = product.HadDisplay,
             Hidden = product.IsHidden,
             Likes = product.Likes,
             InitialLikes = product.InitialLikes,
@@ -114,5 +116,6 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             ChangedAt = now,
         };
 
-    internal static ProductState CreateState(Product product) => new(product.Id, product.Content, product.Likes, product.HadDetails);
+    internal static ProductState CreateState(Product product) =>
+        new(product.Id, product.Content, product.Likes, product.HadDetails, product.HadDisplay);
 }

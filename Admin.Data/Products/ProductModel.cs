@@ -18,6 +18,7 @@ internal sealed class ProductModel
         // The columns by which the dashboard filters and sorts.
         product.HasIndex(p => p.Category).HasDatabaseName("ix_product_category");
         product.HasIndex(p => p.Price).HasDatabaseName("ix_product_price");
+        product.HasIndex(p => p.Featured).HasDatabaseName("ix_product_featured");
         product.HasIndex(p => p.Title).HasDatabaseName("ix_product_title");
         product.HasIndex(p => p.Likes).HasDatabaseName("ix_product_likes");
         product.HasIndex(p => p.UpdatedAt).HasDatabaseName("ix_product_updated_at");

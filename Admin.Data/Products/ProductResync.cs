@@ -5,7 +5,7 @@ namespace Admin.Data.Products;
 
 /// <summary>A product in Main's database.</summary>
 /// <param name="Deleted">Whether Main only stores that the product was deleted.</param>
-public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false);
+public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false);
 
 public sealed record ResyncResult(int Announced, int Deleted);
 
@@ -73,7 +73,8 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
                 {
                     product.Version = ProductVersions.Next(product.Version, main.GetValueOrDefault(product.Id)?.Version ?? 0);
                     // After Admin was restored from a backup, Main can have details that Admin never saw.
-                    product.HadDetails |= main.GetValueOrDefault(product.Id) is { HasDetails: true };
+                    product.HadDisplay |= main.GetValueOrDefault(product.Id) is { HasDisplay: true };
+                    product.HadDetails |= product.HadDisplay || main.GetValueOrDefault(product.Id) is { HasDetails: true };
                     db.Outbox.Add(
                         product.IsHidden
                             ? OutgoingEvents.ProductDeleted(product.Id, product.Version, now)

@@ -37,11 +37,16 @@ public sealed class ProductRevision : ProductColumns
     /// <summary>The value of <see cref="Product.HadDetails"/>; false in all entries that a version without details has written.</summary>
     public bool HadDetails { get; init; }
 
-    /// <summary>A version without details neither changes nor records them. Its entries get those of the entry before.</summary>
+    /// <summary>The same for <see cref="Product.HadDisplay"/>.</summary>
+    public bool HadDisplay { get; init; }
+
+    /// <summary>A version neither changes nor records fields that it doesn't know. Its entries get those of the entry before.</summary>
     /// <param name="history">Other entries of the same product.</param>
     internal void CompleteDetails(IEnumerable<ProductRevision> history)
     {
         if (!HadDetails && history.Where(entry => entry.HadDetails && entry.Version < Version).MaxBy(entry => entry.Version) is { } known)
             Content = Content with { Details = known.Content.Details };
+        if (!HadDisplay && history.Where(entry => entry.HadDisplay && entry.Version < Version).MaxBy(entry => entry.Version) is { } shown)
+            Content = Content with { Display = shown.Content.Display };
     }
 }

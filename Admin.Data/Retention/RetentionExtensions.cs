@@ -52,6 +52,7 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("account_links", "expires_at < {0}", _ => TimeSpan.Zero),
             RetentionRule.Create<AdminDbContext>("pending_sign_ins", "expires_at < {0}", _ => TimeSpan.Zero),
+            RetentionRule.Create<AdminDbContext>("picture_copies", "finished_at < {0}", _ => TimeSpan.FromDays(7)),
             RetentionRule.Create<AdminDbContext>("upload_parts", "expires_at < {0}", _ => TimeSpan.Zero),
             // Admin.Api has its own session limits, so keep sessions for the longest lifetime that can be configured.
             RetentionRule.Create<AdminDbContext>("sessions", "started_at < {0}", _ => SessionLimits.MaxLifetime),
@@ -70,9 +71,12 @@ public static class RetentionExtensions
         var ids = await expired
             .Where(entry =>
                 !db.Products.Any(product => product.Id == entry.ProductId)
-                // An entry of a version without details doesn't replace one that has them.
+                // An entry of a version with fewer fields doesn't replace one that has more.
                 || expired.Any(later =>
-                    later.ProductId == entry.ProductId && later.Version > entry.Version && (later.HadDetails || !entry.HadDetails)
+                    later.ProductId == entry.ProductId
+                    && later.Version > entry.Version
+                    && (later.HadDetails || !entry.HadDetails)
+                    && (later.HadDisplay || !entry.HadDisplay)
                 )
             )
             .OrderBy(entry => entry.ChangedAt)

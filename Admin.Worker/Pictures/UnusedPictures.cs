@@ -27,6 +27,7 @@ internal sealed partial class UnusedPictures(
         var oldest = time.GetUtcNow().UtcDateTime - retention.Value.UnusedPictures;
         await using var scope = scopes.CreateAsyncScope();
         var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
+        await pictures.RenewGalleriesAsync(oldest + retention.Value.UnusedPictures / 2, cancellationToken);
         var deleted = 0;
         var failuresInARow = 0;
         foreach (var name in await pictures.FindUnusedAsync(oldest, cancellationToken))

@@ -6,7 +6,10 @@ namespace Main.Api.StorefrontApi;
 /// <param name="Image">The address of the picture. It can be relative to the shop.</param>
 /// <param name="Description">Plain text with line breaks.</param>
 /// <param name="Price">An exact decimal number in the shop's currency, such as "19.90".</param>
-/// <param name="Link">The http or https address at which visitors buy the product or ask about it.</param>
+/// <param name="Link">The http, https, mailto or tel address at which visitors buy the product or ask about it.</param>
+/// <param name="Gallery">The addresses of the pictures after `image`.</param>
+/// <param name="SoldOut">Whether the shop shows no link button.</param>
+/// <param name="Featured">The place at the start of the home page, from 1.</param>
 internal sealed record ProductResponse(
     int Id,
     string Title,
@@ -16,7 +19,10 @@ internal sealed record ProductResponse(
     string? Link,
     string? Sku,
     string? Category,
-    int Likes
+    int Likes,
+    IReadOnlyList<string> Gallery,
+    bool SoldOut,
+    int? Featured
 )
 {
     internal static ProductResponse From(Item item) =>
@@ -29,6 +35,9 @@ internal sealed record ProductResponse(
             item.Details.Link,
             item.Details.Sku,
             item.Details.Category,
-            item.Likes
+            item.Likes,
+            item.Content.Display.Gallery,
+            item.Content.Display.SoldOut,
+            item.Content.Display.Featured
         );
 }

@@ -112,6 +112,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("datetime(6)")
                         .HasColumnName("changed_at");
 
+                    b.Property<string>("ContactLink")
+                        .HasColumnType("text")
+                        .HasColumnName("contact_link");
+
                     b.Property<DateTime?>("DeletedAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("deleted_at");
@@ -119,6 +123,14 @@ namespace Main.Data.Migrations
                     b.Property<string>("Description")
                         .HasColumnType("text")
                         .HasColumnName("description");
+
+                    b.Property<int?>("Featured")
+                        .HasColumnType("int")
+                        .HasColumnName("featured");
+
+                    b.Property<string>("GalleryJson")
+                        .HasColumnType("text")
+                        .HasColumnName("gallery");
 
                     b.Property<string>("Image")
                         .IsRequired()
@@ -130,10 +142,6 @@ namespace Main.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("likes");
 
-                    b.Property<string>("Link")
-                        .HasColumnType("text")
-                        .HasColumnName("link");
-
                     b.Property<decimal?>("Price")
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
@@ -143,6 +151,10 @@ namespace Main.Data.Migrations
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")
                         .HasColumnName("sku");
+
+                    b.Property<bool>("SoldOut")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("sold_out");
 
                     b.Property<string>("Title")
                         .IsRequired()
@@ -155,6 +167,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("bigint")
                         .HasColumnName("version");
 
+                    b.Property<string>("WebLink")
+                        .HasColumnType("text")
+                        .HasColumnName("link");
+
                     b.HasKey("Id");
 
                     b.HasIndex("ChangedAt")
@@ -165,6 +181,9 @@ namespace Main.Data.Migrations
 
                     b.HasIndex("DeletedAt", "Category")
                         .HasDatabaseName("ix_product_category");
+
+                    b.HasIndex("DeletedAt", "Featured")
+                        .HasDatabaseName("ix_product_featured");
 
                     b.HasIndex("DeletedAt", "Likes")
                         .HasDatabaseName("ix_product_likes");

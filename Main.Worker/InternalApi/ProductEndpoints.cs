@@ -27,10 +27,11 @@ internal static class ProductEndpoints
                     product.Id,
                     product.Version,
                     product.DeletedAt != null,
-                    product.Content.Details != ProductDetails.None
+                    product.Content.Details != ProductDetails.None,
+                    product.Content.Display != ProductDisplay.None
                 ))
                 .ToListAsync(cancellationToken)
         );
 
-    private sealed record ProductBody(int Id, long Version, bool Deleted, bool HasDetails);
+    private sealed record ProductBody(int Id, long Version, bool Deleted, bool HasDetails, bool HasDisplay);
 }

@@ -167,6 +167,7 @@ public sealed class RetentionTests : IAsyncLifetime
                 "product_changes",
                 // Admin.Worker deletes the rows of unused pictures together with their files.
                 "picture_file_names",
+                "gallery_pictures",
                 "pictures",
                 // A new key every three months.
                 "protection_keys",

@@ -2,11 +2,13 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using Admin.Api.Pictures;
+using Admin.Data;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Shop;
 using Admin.Worker.Pictures;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -198,6 +200,33 @@ public sealed class UploadTests : IAsyncLifetime
         Assert.Empty(_folder.GetFiles(PictureName.FromAddress(unused) + "*"));
         Assert.Equal(unused, await UploadAsync(3));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(unused));
+    }
+
+    [Fact]
+    public async Task A_picture_of_a_gallery_is_kept_while_its_product_or_the_history_has_it()
+    {
+        var picture = await UploadAsync(78);
+        await using var scope = _app.Services.CreateAsyncScope();
+        var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
+        var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
+        var product = await products.CreateAsync(new("Jug", "/i") { Display = new() { Gallery = new([picture]) } }, 0, "test", default);
+
+        await new PictureAddresses(db).UpdateAsync("https://moved.example", default);
+        var moved = await db.Products.AsNoTracking().SingleAsync(row => row.Id == product.Id);
+        Assert.Equal([$"https://moved.example/pictures/{PictureName.FromAddress(picture)}.webp"], moved.Content.Display.Gallery);
+
+        await products.DeleteAsync(product.Id, null, "test", default);
+        // A version without galleries knows only this time.
+        var stored = db.Pictures.Where(row => row.Name == PictureName.FromAddress(picture));
+        await stored.ExecuteUpdateAsync(set => set.SetProperty(row => row.UploadedAt, DateTime.UtcNow.AddDays(-16)));
+        await DeleteUnusedAsync(TimeSpan.Zero);
+        Assert.True(await stored.AnyAsync(row => row.UploadedAt > DateTime.UtcNow.AddDays(-1)));
+        await DeleteUnusedAsync(TimeSpan.FromDays(31));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(picture));
+
+        await db.ProductHistory.Where(entry => entry.ProductId == product.Id).ExecuteDeleteAsync();
+        await DeleteUnusedAsync(TimeSpan.FromDays(62));
+        Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(picture));
     }
 
     [Fact]

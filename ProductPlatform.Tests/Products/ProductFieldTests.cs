@@ -12,7 +12,7 @@ namespace ProductPlatform.Tests.Products;
 [Collection(CatalogueTests.Name)]
 public sealed class ProductFieldTests(CatalogueFixture catalogue)
 {
-    public static TheoryData<string> Names => [.. ProductField.Content.Select(content => content.Name)];
+    public static TheoryData<string> Names => [.. ProductField.Content.Except([ProductField.SoldOut]).Select(content => content.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -44,7 +44,7 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue)
         await catalogue.UndoAsync(added.Id);
         await AssertStoredAsync(first);
 
-        var export = await catalogue.Staff.Http.GetStringAsync("/admin/products/export?format=csv");
+        var export = await catalogue.Staff.Http.GetStringAsync("/admin/products/export?format=csv&columns=all");
         await ImportSteps.ImportAsync(catalogue.Staff, Encoding.UTF8.GetBytes(export.Replace(first, third, StringComparison.Ordinal)));
         await AssertStoredAsync(third);
 
@@ -60,7 +60,8 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue)
         name switch
         {
             "price" => $"777{number}.50",
-            "image" or "link" => $"https://example.com/{name}{number}",
+            "featured" => $"555{number}",
+            "image" or "link" or "gallery" => $"https://example.com/{name}{number}",
             _ => $"{name}-{number}",
         };
 

@@ -30,7 +30,8 @@ public sealed class ImportUploadTests(DashboardFixture dashboard)
         using var elsewhere = replica.NewVisitor();
         await elsewhere.SignInAsync(visitor.User!.UserName!, TestPassword.Text);
         var end = $",{_word},/last";
-        var text = "Body,Title,Photo\n".PadRight(25 * 1024 * 1024 - end.Length, 'x') + end;
+        var filler = new string('x', 9_000_000);
+        var text = $"A,B,C,Title,Photo\n{filler},{filler},".PadRight(25 * 1024 * 1024 - end.Length, 'x') + end;
 
         await ApplyAsync(elsewhere, await PreviewAsync(visitor, text));
 

@@ -102,6 +102,9 @@ public sealed class ExportSubsetTests
                     Link = Optional($"https://example.org/{id},-a?b&amp;c"),
                     Sku = $"{Text()}s{id}".Trim(),
                     Category = Optional(Text()),
+                    GalleryJson = random.Next(2) == 0 ? null : $"[\"/{id},-a.jpg\",\"https://example.org/b, c.jpg\"]",
+                    SoldOut = random.Next(2) == 0,
+                    Featured = random.Next(2) == 0 ? null : (int)random.Next(12) + 1,
                 }),
         ];
     }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.ComponentModel.DataAnnotations.Schema;
+using System.Text.Json;
 
 namespace ProductPlatform.Catalogue;
 
@@ -40,11 +41,26 @@ public abstract class ProductColumns
         init => Details = Details with { Price = value };
     }
 
-    [Column(TypeName = "text")]
+    [NotMapped]
     public string? Link
     {
         get => Details.Link;
         init => Details = Details with { Link = value };
+    }
+
+    [Column("link", TypeName = "text")]
+    public string? WebLink
+    {
+        get => ProductDetails.IsContactLink(Link) ? null : Link;
+        init => Details = Details with { Link = value ?? Link };
+    }
+
+    /// <summary>A mailto or tel link. An earlier version would publish it from the column of web links, and its worker would refuse it.</summary>
+    [Column(TypeName = "text")]
+    public string? ContactLink
+    {
+        get => ProductDetails.IsContactLink(Link) ? Link : null;
+        init => Details = Details with { Link = Link ?? value };
     }
 
     [MaxLength(ProductDetails.MaxSkuLength)]
@@ -59,6 +75,33 @@ public abstract class ProductColumns
     {
         get => Details.Category;
         init => Details = Details with { Category = value };
+    }
+
+    /// <summary>The gallery as a JSON array; null if it is empty.</summary>
+    [Column("gallery", TypeName = "text")]
+    public string? GalleryJson
+    {
+        get => Display.Gallery.Count == 0 ? null : JsonSerializer.Serialize<IReadOnlyList<string>>(Display.Gallery);
+        init => Display = Display with { Gallery = value is null ? Gallery.Empty : new(JsonSerializer.Deserialize<string[]>(value)!) };
+    }
+
+    public bool SoldOut
+    {
+        get => Display.SoldOut;
+        init => Display = Display with { SoldOut = value };
+    }
+
+    public int? Featured
+    {
+        get => Display.Featured;
+        init => Display = Display with { Featured = value };
+    }
+
+    /// <summary>Most products share the default, which saves an object for each row that is read.</summary>
+    private ProductDisplay Display
+    {
+        get => Content.Display;
+        set => Content = value == Content.Display ? Content : Content with { Display = value };
     }
 
     private ProductDetails Details

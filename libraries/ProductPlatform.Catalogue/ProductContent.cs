@@ -16,4 +16,9 @@ public sealed record ProductContent(string Title, string Image)
     public static readonly ProductContent Blank = new("", NoPicture);
 
     public ProductDetails Details { get; init; } = ProductDetails.None;
+
+    public ProductDisplay Display { get; init; } = ProductDisplay.None;
+
+    /// <summary>Returns the first picture and the gallery.</summary>
+    public IEnumerable<string> GetPictures() => Display.Gallery.Prepend(Image);
 }

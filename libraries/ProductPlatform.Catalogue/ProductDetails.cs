@@ -26,7 +26,7 @@ public sealed record ProductDetails
         init => field = value is { } price ? Prices.Normalize(price) : null;
     }
 
-    /// <summary>The http or https address at which visitors buy the product or ask about it.</summary>
+    /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
     public string? Link { get; init; }
 
     /// <summary>The shop's own reference, which is unique without regard to case.</summary>
@@ -34,8 +34,13 @@ public sealed record ProductDetails
 
     public string? Category { get; init; }
 
-    /// <summary>Whether a text is an address that a page can link safely.</summary>
-    public static bool IsLink(string text) =>
+    /// <summary>Whether a text is a web, email or phone address that a page can link safely.</summary>
+    public static bool IsLink(string text) => IsWebLink(text) || IsContactLink(text);
+
+    public static bool IsContactLink(string? text) =>
+        text?.Split(':', 2) is ["mailto" or "tel", { Length: > 0 }] && !text.Any(char.IsControl);
+
+    public static bool IsWebLink(string text) =>
         (text.StartsWith("https://", StringComparison.OrdinalIgnoreCase) || text.StartsWith("http://", StringComparison.OrdinalIgnoreCase))
         && !text.Any(char.IsControl)
         && Uri.TryCreate(text, UriKind.Absolute, out _);

@@ -3,8 +3,7 @@ namespace ProductPlatform.Catalogue;
 public sealed record FooterLink(string Text, string Address)
 {
     /// <summary>Whether a text is a web, email or phone address that a page can link safely.</summary>
-    public static bool IsAddress(string text) =>
-        ProductDetails.IsLink(text) || (text.Split(':', 2) is ["mailto" or "tel", { Length: > 0 }] && !text.Any(char.IsControl));
+    public static bool IsAddress(string text) => ProductDetails.IsLink(text);
 }
 
 /// <summary>How the shop presents itself. A missing value is null, never an empty text. Lengths are in Unicode code points.</summary>

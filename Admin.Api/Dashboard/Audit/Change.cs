@@ -64,9 +64,12 @@ internal sealed record Change(DateTime At, string Actor)
 
         foreach (var field in ContentField.FindChanged(before.Content, now.Content))
         {
-            yield return IsBatch && field == ProductField.Image
-                ? T("a new picture")
-                : T("{0}: {1} → {2}", field.Label, field.Format(before.Content), field.Format(now.Content));
+            yield return field switch
+            {
+                ImageField when IsBatch => T("a new picture"),
+                GalleryField => T("other pictures"),
+                _ => T("{0}: {1} → {2}", field.Label, field.Format(before.Content), field.Format(now.Content)),
+            };
         }
 
         if (before.Hidden != now.Hidden)

@@ -15,6 +15,9 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
 
     private static readonly ProductField[] BasicFields = [ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes];
 
+    /// <summary>Programs that name no columns rely on these, so later fields aren't among them.</summary>
+    private static readonly ProductField[] DefaultFields = [.. ProductField.All.TakeWhile(field => field != ProductField.Gallery)];
+
     /// <param name="columns">Without it, the columns of a CSV or JSON file depend on its products.</param>
     public async Task<IActionResult> OnGetAsync(string? format, string? columns, CancellationToken cancellationToken)
     {
@@ -28,7 +31,12 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);
-        ProductField[] fields = columns == BasicColumns ? BasicFields : [.. ProductField.All];
+        var fields = columns switch
+        {
+            BasicColumns => BasicFields,
+            AllColumns => [.. ProductField.All],
+            _ => DefaultFields,
+        };
         if (format == "json")
         {
             await new JsonRows<JsonProduct>(products.Select(product => JsonProduct.From(product, columns))).ExecuteAsync(HttpContext);
@@ -53,10 +61,10 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
     private async Task<ProductField[]> FindCsvFieldsAsync(ProductFilter filter, List<int> ids, CancellationToken cancellationToken)
     {
         if (await ContainsAnyAsync(filter.Rows(db).Where(product => product.HadDetails)))
-            return [.. ProductField.All];
+            return DefaultFields;
 
         var hasHidden = await ContainsAnyAsync(db.Products.Where(product => product.HiddenAt != null));
-        return [.. ProductField.All.Where(field => field is not DetailField && (hasHidden || field != ProductField.Visible))];
+        return [.. DefaultFields.Where(field => field is not DetailField && (hasHidden || field != ProductField.Visible))];
 
         async Task<bool> ContainsAnyAsync(IQueryable<Product> products) =>
             (await products.Select(product => product.Id).ToHashSetAsync(cancellationToken)).Overlaps(ids);
@@ -86,7 +94,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         string Image,
         ulong Likes,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Visible,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ProductDetails? Details
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, object?>? Details
     )
     {
         internal static JsonProduct From(Product product, string? columns)
@@ -94,8 +102,12 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
             var basic = new JsonProduct(product.Id, product.Title, product.Image, product.Likes, Visible: null, Details: null);
             return columns switch
             {
-                AllColumns => basic with { Visible = product.HiddenAt is null, Details = product.Content.Details },
-                null when product.HadDetails => basic with { Details = product.Content.Details },
+                AllColumns => basic with
+                {
+                    Visible = product.HiddenAt is null,
+                    Details = DetailMembers.From(product.Content, withDisplay: true),
+                },
+                null when product.HadDetails => basic with { Details = DetailMembers.From(product.Content, withDisplay: false) },
                 _ => basic,
             };
         }

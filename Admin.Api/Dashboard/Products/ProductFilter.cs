@@ -210,6 +210,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
                 Title = entry.Title,
                 Price = entry.Price,
                 Category = entry.Category,
+                SoldOut = entry.SoldOut,
+                Featured = entry.Featured,
                 HadDetails = entry.HadDetails,
                 Likes = entry.Likes,
                 Version = entry.Version,

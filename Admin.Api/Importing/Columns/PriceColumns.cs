@@ -87,7 +87,7 @@ internal sealed class PriceColumns
     /// <summary>Whether a sale price doesn't apply today. Some programs write 0 for a product that has none.</summary>
     private bool IsWithdrawn(SheetRow row, Cell sale)
     {
-        if (sale.IsEmpty || ReadAmount(sale) == 0 || StateWords.Parse(row[_onSaleColumn].Text) == false)
+        if (sale.IsEmpty || ReadAmount(sale) == 0 || YesNo.Parse(row[_onSaleColumn].Text) == false)
             return true;
 
         var period = row[_periodColumn].Text.Split('/');

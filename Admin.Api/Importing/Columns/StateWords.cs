@@ -5,9 +5,6 @@ namespace Admin.Api.Importing.Columns;
 /// <summary>The words by which files say whether a product is published.</summary>
 internal static class StateWords
 {
-    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui");
-    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non");
-
     private static readonly Vocabulary Shown = new(
         "active, enabled, published, publish, public, visible, shown, online, live, catalog, search, catalog search, both",
         "aktiv, sichtbar, veröffentlicht, activo, publicado, actif, publié"
@@ -34,22 +31,10 @@ internal static class StateWords
         "product, item, article, listing, post, variant, is, in, on, web, site, shop, store, Produkt, Artikel"
     );
 
-    /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
-    internal static bool? Parse(string text) =>
-        text.Trim().TrimStart('\'') switch
-        {
-            "" => null,
-            "1" or "1.0" or "✓" or "✔" or "✅" => true,
-            "0" or "0.0" or "-1" => false,
-            _ when Yes.Contains(text) => true,
-            _ when No.Contains(text) => false,
-            _ => null,
-        };
-
     /// <summary>Returns whether a cell publishes its product; null if it doesn't say. Under a heading such as "Archived", yes hides it.</summary>
     internal static bool? IsVisible(string heading, string text)
     {
-        if (Parse(text) is { } isYes)
+        if (YesNo.Parse(text) is { } isYes)
             return isYes != GetSubject(heading).Any(Hidden.Contains);
 
         return Shown.Contains(text) ? true

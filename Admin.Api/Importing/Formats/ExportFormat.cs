@@ -90,8 +90,11 @@ internal sealed class ExportFormat : ImportFormat
         && names.Contains("id")
         && (names.Contains("likes") || (names.Contains("visible") && names.TrueForAll(IsOwn)));
 
-    private static List<string> GetNames(TableLocation table) =>
-        [.. table.Headings.Select(heading => heading.ToLowerInvariant()).Where(name => name != Reason)];
+    private static List<string> GetNames(TableLocation table) => [.. table.Headings.Select(GetName).Where(name => name != Reason)];
+
+    private static string GetName(string heading) =>
+        ProductField.All.FirstOrDefault(field => field.Name.Equals(heading, StringComparison.OrdinalIgnoreCase))?.Name
+        ?? heading.ToLowerInvariant();
 
     private static bool IsOwn(string name) => ProductField.All.Any(field => field.Name == name);
 

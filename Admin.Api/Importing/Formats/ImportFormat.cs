@@ -42,11 +42,14 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     protected ImportSettings Settings => settings;
 
-    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for the visibility and the price.</summary>
+    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, price and gallery.</summary>
     internal virtual int[] FindColumns(ProductField field) =>
         field switch
         {
             IdField => Ids == IdOrigin.Foreign ? [] : [.. FindCandidates(field).Take(1)],
+            // A program that posts its own columns with these names doesn't expect them in the shop.
+            GalleryField or SoldOutField or FeaturedField when !settings.HasPreview && Kind != FormatKind.Export => [],
+            GalleryField => [.. FindCandidates(field), .. table.Header.Cells.Where(IsNumberedPicture).Select(cell => cell.Column)],
             VisibleField => FindCandidates(field),
             PriceField => Prices.Preselected,
             SkuField when FindCandidates(field).Length == 0 && HandleColumn is { } handle => [handle],
@@ -106,6 +109,12 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
         var html = Shortcodes.Remove(text);
         return HtmlText.IsHtml(html) ? HtmlText.ToPlainText(html, hasOwnLines) : html.Trim();
     }
+
+    /// <summary>Finds headings such as "Image 2".</summary>
+    private static bool IsNumberedPicture(Cell heading) =>
+        heading.Text.Trim() is [.. var name, >= '2' and <= '9']
+        && name is [.., not (>= '0' and <= '9')]
+        && ProductField.Image.Headings.Contains(name);
 
     private static bool HasClosingQuote(string text) => text.Split(' ', 2)[0] is { Length: > 2 } word && word.IndexOf('\'', 2) > 0;
 

@@ -1,4 +1,5 @@
 // Improves the pages. All of them work without JavaScript.
+import './copies.js';
 import './drafts.js';
 import './filters.js';
 import './import.js';

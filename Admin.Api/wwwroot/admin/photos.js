@@ -1,4 +1,5 @@
 // Uploads the photo that the user drops, pastes or chooses for a product. Without this script, the form sends the file.
+import { Gallery } from './gallery.js';
 import { T } from './texts.js';
 import { acceptDrops, mayBePhoto, say, upload } from './uploads.js';
 
@@ -37,7 +38,13 @@ for (const field of document.querySelectorAll('[data-photo]')) {
   field.classList.add('live');
   field.querySelector('.hint span').textContent = T('Drop a photo here, paste it, or click to choose');
   file.addEventListener('change', () => take(file.files));
-  acceptDrops(zone, files => take(files.filter(mayBePhoto)));
+  // Dropped photos are added to those that the product has. A chosen one replaces the first.
+  const gallery = new Gallery(form.querySelector('[data-gallery]'), image, field.dataset.photo);
+  acceptDrops(zone, files => {
+    const photos = files.filter(mayBePhoto);
+    if (photos.length === 0 || (photos.length === 1 && gallery.pictures.length === 0 && !zone.hasAttribute('aria-busy'))) take(photos);
+    else gallery.add(photos);
+  });
   field.addEventListener('change', event => {
     if (event.target.name !== 'existing') return;
     setImage(event.target.value);

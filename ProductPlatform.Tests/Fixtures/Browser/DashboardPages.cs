@@ -27,6 +27,7 @@ internal static class DashboardPages
         "/admin/products/add",
         "/admin/products/import",
         "/admin/products/photos",
+        "/admin/products/copies",
         "/admin/products/{product}",
         "/admin/products/{product}/history",
         "/admin/products/{product}/delete",

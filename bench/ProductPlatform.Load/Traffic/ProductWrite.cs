@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using System.Text.Json;
 using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Load.Traffic;
@@ -40,9 +39,15 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
             {
                 Description = $"Größe 🫖\n{title}",
                 Price = random.Next(100_000) / 100m,
-                Link = $"https://shop.example/{random.Next()}",
+                Link = random.Next(4) == 0 ? $"mailto:{random.Next()}@shop.example" : $"https://shop.example/{random.Next()}",
                 Sku = sku ?? title.Replace(' ', '/'),
                 Category = $"Category {random.Next(5)}",
+            },
+            Display = new ProductDisplay
+            {
+                Gallery = new(Enumerable.Range(0, random.Next(Gallery.MaxCount + 1)).Select(_ => $"/photos/{random.Next()}.jpg")),
+                SoldOut = random.Next(3) == 0,
+                Featured = random.Next(3) == 0 ? random.Next(1, 13) : null,
             },
         };
 
@@ -50,7 +55,7 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
 
     private static JsonContent CreateBody(ProductContent content)
     {
-        var body = JsonSerializer.SerializeToNode(content.Details, JsonSerializerOptions.Web)!;
+        var body = DetailMembers.From(content, withDisplay: true);
         body["title"] = content.Title;
         body["image"] = content.Image;
         return JsonContent.Create(body);

@@ -21,13 +21,19 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
     /// <summary>Whether the message has the member <c>details</c>. Old producers never send it.</summary>
     public bool HasDetails { get; init; }
 
+    public DisplayMembers Display { get; init; } = DisplayMembers.None;
+
     /// <summary>Returns the content after this event. Whatever the event doesn't contain stays as it is.</summary>
     public ProductContent ApplyTo(ProductContent stored)
     {
         if (Content is null)
             return stored;
 
-        return HasDetails ? Content : Content with { Details = stored.Details };
+        return Content with
+        {
+            Details = HasDetails ? Content.Details : stored.Details,
+            Display = Display.ApplyTo(stored.Display),
+        };
     }
 
     public static ProductEvent? Read(string? name, IncomingMessage message) =>
@@ -44,11 +50,13 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         var body = message.ReadObject();
         var id = IncomingMessage.ReadId(body);
         var details = ReadDetails(body);
+        var display = ReadDisplay(body);
         var content = new ProductContent(ReadText(body, "title", ProductRules.Title), ReadText(body, "image", ProductRules.Image))
         {
             Details = details ?? ProductDetails.None,
+            Display = display.ApplyTo(ProductDisplay.None),
         };
-        return new ProductEvent(id, content, message.ReadVersion()) { HasDetails = details is not null };
+        return new ProductEvent(id, content, message.ReadVersion()) { HasDetails = details is not null, Display = display };
     }
 
     private static ProductDetails? ReadDetails(JsonElement body)
@@ -60,6 +68,9 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         try
         {
             var details = member.Deserialize<ProductDetails>(JsonSerializerOptions.Web)!;
+            if (details.Link is null && member.TryGetProperty("contactLink", out var contact) && contact.ValueKind == JsonValueKind.String)
+                details = details with { Link = contact.GetString() };
+
             Check(details, member);
             var isForeign = details == ProductDetails.None && !member.TryGetProperty("description", out _);
             return isForeign ? null : details;
@@ -71,6 +82,21 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         catch (JsonException)
         {
             throw new InvalidMessageException("'details' is not valid. The price must be a decimal number, and the other values strings.");
+        }
+    }
+
+    private static DisplayMembers ReadDisplay(JsonElement body)
+    {
+        if (!body.TryGetProperty("details", out var member) || member.ValueKind != JsonValueKind.Object)
+            return DisplayMembers.None;
+
+        try
+        {
+            return DisplayMembers.Read(member);
+        }
+        catch (InvalidMessageException) when (!IsComplete(member))
+        {
+            return DisplayMembers.None;
         }
     }
 
@@ -117,7 +143,7 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
             fault switch
             {
                 FieldFault.TooLong => $"'{name}' has more than {rule.MaxLength} characters.",
-                FieldFault.NotLink => $"'{name}' is not an http or https address.",
+                FieldFault.NotLink => $"'{name}' is not an http, https, mailto or tel address.",
                 _ => $"'{name}' is not valid Unicode.",
             }
         );

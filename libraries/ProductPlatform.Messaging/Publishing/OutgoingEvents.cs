@@ -10,7 +10,8 @@ namespace ProductPlatform.Messaging.Publishing;
 
 /// <summary>The product state that an event contains.</summary>
 /// <param name="HadDetails">Whether the product has or had details. Only then, the event contains them.</param>
-public sealed record ProductState(int Id, ProductContent Content, ulong Likes, bool HadDetails = false);
+/// <param name="HadDisplay">The same for the members of <see cref="ProductDisplay"/>.</param>
+public sealed record ProductState(int Id, ProductContent Content, ulong Likes, bool HadDetails = false, bool HadDisplay = false);
 
 /// <summary>Creates the outbox rows of the platform's events. Add the row in the transaction of the change.</summary>
 public static class OutgoingEvents
@@ -67,17 +68,30 @@ public static class OutgoingEvents
     {
         var message = new ProductMessage(product.Id, product.Content.Title, product.Content.Image, product.Likes);
         var body = product.HadDetails
-            ? JsonSerializer.SerializeToUtf8Bytes(new DetailedMessage(message, product.Content.Details), DetailedJson)
+            ? JsonSerializer.SerializeToUtf8Bytes(new DetailedMessage(message, CreateDetails(product)), DetailedJson)
             : JsonSerializer.SerializeToUtf8Bytes(message, Json);
         return new(Topology.ProductExchange, type, body, occurredAt) { Version = version };
     }
 
+    private static OrderedDictionary<string, object?> CreateDetails(ProductState product)
+    {
+        var details = DetailMembers.From(product.Content, withDisplay: product.HadDisplay);
+        // An earlier worker refuses a mailto or tel link, and ignores an unknown member.
+        if (ProductDetails.IsContactLink(product.Content.Details.Link))
+        {
+            details["contactLink"] = details["link"];
+            details["link"] = null;
+        }
+
+        return details;
+    }
+
     private sealed record DetailedMessage : ProductMessage
     {
-        internal DetailedMessage(ProductMessage message, ProductDetails details)
+        internal DetailedMessage(ProductMessage message, IReadOnlyDictionary<string, object?> details)
             : base(message) => Details = details;
 
         [JsonPropertyOrder(1)]
-        public ProductDetails Details { get; }
+        public IReadOnlyDictionary<string, object?> Details { get; }
     }
 }

@@ -29,7 +29,7 @@ public sealed class TextAttribute : MaxLengthAttribute
         {
             FieldFault.TooLong => $"Use at most {Length} characters.",
             FieldFault.NullCharacter => "Remove the null characters.",
-            FieldFault.NotLink => "Use an address that starts with https:// or http://.",
+            FieldFault.NotLink => "Use an address that starts with https://, http://, mailto: or tel:.",
             _ => "Use only valid Unicode.",
         };
 }

@@ -11,11 +11,11 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
 
-    /// <param name="from">The ID of a product whose content fills the form, except for its unique SKU.</param>
+    /// <param name="from">The ID of a product whose content fills the form, except for its SKU and its place.</param>
     public async Task OnGetAsync(int? from, CancellationToken cancellationToken)
     {
         if (await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken) is { } original)
-            Form.Fill(ProductField.Sku.Copy(ProductContent.Empty, original.Content));
+            Form.Fill(FeaturedField.Write(ProductField.Sku.Copy(ProductContent.Empty, original.Content), null));
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 
@@ -34,6 +35,43 @@ internal static class PictureInput
 
         if (!string.IsNullOrEmpty(image))
             form.Texts[ProductField.Image] = image;
+        if (form.Photos.Exists(photo => photo.Length > 0))
+            await uploads.AddPhotosAsync(page, form);
+    }
+
+    /// <summary>Adds the photos that a browser without scripts sends with the form.</summary>
+    private static async Task AddPhotosAsync(this PictureUploads uploads, PageModel page, ProductForm form)
+    {
+        var pictures = GalleryField
+            .Split(form.Texts[ProductField.Gallery])
+            .Prepend(form.Image.Trim())
+            .Where(picture => picture is not ("" or ProductContent.NoPicture))
+            .ToList();
+        foreach (var photo in form.Photos)
+        {
+            try
+            {
+                if (pictures.Count > Gallery.MaxCount)
+                {
+                    page.ModelState.AddModelError(
+                        "photos",
+                        T("{0}: {1}", photo.FileName, T("A product can have up to {0} pictures.", Gallery.MaxCount + 1))
+                    );
+                    continue;
+                }
+
+                await using var stream = photo.OpenReadStream();
+                var stored = await uploads.SaveAsync(stream, photo.FileName, page.User.Name(), page.HttpContext.RequestAborted);
+                pictures = [.. pictures.Union([uploads.GetAddress(stored.Name)])];
+            }
+            catch (PictureException exception)
+            {
+                page.ModelState.AddModelError("photos", T("{0}: {1}", photo.FileName, Describe(exception.Fault)));
+            }
+        }
+
+        form.Texts[ProductField.Image] = pictures.FirstOrDefault(form.Image);
+        form.Texts[ProductField.Gallery] = string.Join('\n', pictures.Skip(1));
     }
 
     internal static string Describe(PictureFault fault) =>

@@ -14,6 +14,8 @@ internal sealed class ProductForm
 
     internal string Image => Texts[ProductField.Image];
 
+    internal bool IsSoldOut => YesNo.Parse(Texts.GetValueOrDefault(ProductField.SoldOut, "")) == true;
+
     public string? Likes { get; set; }
 
     /// <summary>Whether the shop shows the product; null, in a form without this field, keeps it as it is.</summary>
@@ -21,6 +23,9 @@ internal sealed class ProductForm
 
     /// <summary>A new picture, which replaces the image.</summary>
     public IFormFile? File { get; set; }
+
+    /// <summary>New pictures, which are added after the others.</summary>
+    public List<IFormFile> Photos { get; set; } = [];
 
     /// <summary>The image with an uploaded picture that the user has chosen.</summary>
     public string? Existing { get; set; }
@@ -49,7 +54,8 @@ internal sealed class ProductForm
         {
             var text = form[field.Name].FirstOrDefault();
             // A field with one line loses the line breaks of a value that a program has stored.
-            var isKept = text is null || (field != ProductField.Description && FieldErrors.IsSame(text, field.Format(stored)));
+            var isKept =
+                text is null || (field is not (DescriptionField or GalleryField) && FieldErrors.IsSame(text, field.Format(stored)));
             Texts[field] = field is DetailField && isKept ? field.Format(stored) : text ?? "";
         }
     }

@@ -1,5 +1,6 @@
 using Admin.Api.Importing;
 using Admin.Api.Importing.Columns;
+using Admin.Api.Pictures.Copying;
 using Admin.Api.Spreadsheets;
 using Admin.Data.Shop;
 
@@ -15,6 +16,7 @@ internal sealed class ImportModel(
     ImportFile file,
     KnownProductsReader catalogue,
     ProductImporter importer,
+    CopyOrders copies,
     ShopStore shop,
     AuditLog audit,
     TimeProvider time
@@ -46,6 +48,9 @@ internal sealed class ImportModel(
     internal string? EditableText =>
         Plan is { Wrong: 0, Warned: 0, NeedsTitles: false } || Form.Text is { Length: > MaxEditableLength } ? null : Form.Text;
 
+    /// <summary>The number of pictures that the imported products would link from other sites.</summary>
+    internal int CountPicturesElsewhere() => Plan!.Drafts.Sum(draft => draft.Content.GetPictures().Count(copies.IsElsewhere));
+
     /// <summary>Answers the page's script while an import saves.</summary>
     public async Task<IActionResult> OnGetProgressAsync(string? previewed, CancellationToken cancellationToken) =>
         PreviewToken.Parse(previewed) is { } token && await db.FindImportProgressAsync(token.Upload, cancellationToken) is { } progress
@@ -57,7 +62,7 @@ internal sealed class ImportModel(
         await OpenAsync(cancellationToken);
         var table = await ReadTableAsync(Form.HasPreview, cancellationToken);
         if (Form.Apply && table is not null && await ImportAsync(table, cancellationToken) is { } result)
-            return ShowResult(result);
+            return await ShowResultAsync(result);
 
         if (table is { Settings.HasPreview: false })
         {
@@ -120,13 +125,33 @@ internal sealed class ImportModel(
         }
     }
 
-    private IActionResult ShowResult(ImportResult result)
+    private async Task<IActionResult> ShowResultAsync(ImportResult result)
     {
         TempData.Add(ImportReport.CreateFlash(this, Plan!, result));
+        var pictures = Form.Copy ? await OrderCopiesAsync(result) : 0;
+        if (Plan!.Wrong == 0)
+            return pictures > 0 ? RedirectToPage("/Products/Copying/Copies") : RedirectToPage("/Products/Index", new { sort = "-updated" });
+
+        if (pictures > 0)
+        {
+            TempData.Add(
+                Flash.Done(T("The pictures are being copied. See {0}."), T("Copied pictures"), Url.Page("/Products/Copying/Copies"))
+            );
+        }
+
         // Send the form to the page with the skipped lines, so that reloading it imports nothing.
-        return Plan!.Wrong > 0
-            ? new LocalRedirectResult(Url.Page("/Products/Importing/Import", "Left")!, permanent: false, preserveMethod: true)
-            : RedirectToPage("/Products/Index", new { sort = "-updated" });
+        return new LocalRedirectResult(Url.Page("/Products/Importing/Import", "Left")!, permanent: false, preserveMethod: true);
+    }
+
+    /// <summary>The import is saved, so this goes on if the user leaves.</summary>
+    private async Task<int> OrderCopiesAsync(ImportResult result)
+    {
+        var actor = User.Name();
+        var saved = await db
+            .ProductHistory.Where(entry => entry.ChangedAt == result.At && entry.Actor == actor)
+            .Select(entry => entry.ProductId)
+            .ToListAsync(CancellationToken.None);
+        return await copies.AddAsync(saved.Concat(Plan!.Drafts.Select(draft => draft.Id).OfType<int>()), actor, CancellationToken.None);
     }
 
     private async Task<byte[]?> WriteWrongRowsAsync(CancellationToken cancellationToken)

@@ -29,6 +29,9 @@ internal sealed class ImportForm
     /// <summary>Whether to skip lines with errors. Otherwise a single error prevents the import.</summary>
     public bool Skip { get; set; }
 
+    /// <summary>Whether the pictures on other sites are copied to this shop after the import.</summary>
+    public bool Copy { get; set; }
+
     public int? Sheet { get; set; }
 
     public int? Header { get; set; }

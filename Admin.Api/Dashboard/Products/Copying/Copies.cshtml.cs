@@ -1,0 +1,84 @@
+using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Api.Dashboard.Products.Editing;
+using Admin.Api.Pictures.Copying;
+using Admin.Data.Pictures;
+
+namespace Admin.Api.Dashboard.Products.Copying;
+
+/// <param name="Title">Null if the product is deleted.</param>
+internal sealed record FailedCopy(int ProductId, string? Title, string Address, string Failure)
+{
+    internal string Reason =>
+        Enum.TryParse<PictureFault>(Failure, out var fault)
+            ? PictureInput.Describe(fault)
+            : (Enum.TryParse<CopyFault>(Failure, out var known) ? known : CopyFault.Interrupted) switch
+            {
+                CopyFault.NotPublic => T(
+                    "The address isn’t public. An administrator can allow it with the setting PictureCopies:AllowedHosts."
+                ),
+                CopyFault.Unreachable => T("The site can’t be reached, or its certificate isn’t valid."),
+                CopyFault.Missing => T("The site no longer has this picture."),
+                CopyFault.Refused => T("The site refuses the download. Save the picture in your browser, and upload it."),
+                CopyFault.HostFailed => T("The site has answered with an error. Try again later."),
+                CopyFault.BadRedirect => T("The site redirects too often, or to something other than a web address."),
+                CopyFault.TimedOut => T("The download took too long. Try again later."),
+                CopyFault.Changed => T("The product no longer has this picture."),
+                _ => T("Copying was interrupted several times. Try again."),
+            };
+}
+
+/// <summary>Orders copies of the selected products' pictures, and shows the progress and the failures of all copies.</summary>
+[Authorize(Policy = Permissions.ChangeProducts)]
+internal sealed class CopiesModel(AdminDbContext db, PictureCopies copies, CopyOrders orders) : PageModel
+{
+    private const int MaxListed = 500;
+
+    internal CopyCounts Counts { get; private set; } = null!;
+
+    internal int Finished => Counts.Copied + Counts.Failed;
+
+    internal int Total => Finished + Counts.Waiting;
+
+    internal IReadOnlyList<FailedCopy> Failures { get; private set; } = [];
+
+    private IQueryable<PictureCopy> Failed => db.PictureCopies.Where(copy => copy.Failure != null);
+
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        Counts = await copies.CountAsync(cancellationToken);
+        Failures = await Failed
+            .OrderByDescending(copy => copy.Id)
+            .Take(MaxListed)
+            .Select(copy => new FailedCopy(
+                copy.ProductId,
+                db.Products.Where(product => product.Id == copy.ProductId).Select(product => product.Title).FirstOrDefault(),
+                copy.Address,
+                copy.Failure!
+            ))
+            .ToListAsync(cancellationToken);
+    }
+
+    public async Task<IActionResult> OnPostAsync([FromForm] Selection selection, CancellationToken cancellationToken)
+    {
+        var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
+        if (await orders.AddAsync(ids, User.Name(), cancellationToken) > 0)
+            return RedirectToPage();
+
+        TempData.Add(
+            ids.Count == 0
+                ? Flash.Warn(T("No product was selected. Tick the ones to change first."))
+                : Flash.Done(T("These products have no pictures on other sites."))
+        );
+        return LocalRedirect(Url.List("/Products/Index", selection.Filter));
+    }
+
+    public async Task<IActionResult> OnPostRetryAsync(CancellationToken cancellationToken)
+    {
+        await orders.AddAsync(
+            await Failed.Select(copy => copy.ProductId).Distinct().ToListAsync(cancellationToken),
+            User.Name(),
+            cancellationToken
+        );
+        return RedirectToPage();
+    }
+}

@@ -1,0 +1,40 @@
+using Admin.Api.Languages;
+using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Fields;
+
+internal sealed class FeaturedField : DetailField
+{
+    internal override string Name => "featured";
+
+    internal override string Label => T("Place on the home page");
+
+    internal override Vocabulary Headings { get; } = new("featured, place on the home page");
+
+    internal static ProductContent Write(ProductContent content, int? place) =>
+        content with
+        {
+            Display = content.Display with { Featured = place },
+        };
+
+    internal override string Format(ProductContent content) => content.Display.Featured?.ToString(CultureInfo.InvariantCulture) ?? "";
+
+    internal override object Export(Product product) => product.Featured is { } place ? place : "";
+
+    internal override string Read(Cell cell) => cell.Number ?? cell.Text;
+
+    internal override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, source.Display.Featured);
+
+    /// <summary>Other programs only say yes or no. Their featured products share the first place.</summary>
+    internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
+    {
+        if (Numbers.ParsePositive(text.Trim()) is { } place)
+            return Write(content, place);
+        if ((string.IsNullOrWhiteSpace(text) ? false : YesNo.Parse(text)) is { } isFeatured)
+            return Write(content, isFeatured ? 1 : null);
+
+        errors.Add(T("{0} must be a whole number from 1, or empty.", label));
+        return content;
+    }
+}

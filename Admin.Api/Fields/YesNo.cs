@@ -1,0 +1,19 @@
+namespace Admin.Api.Fields;
+
+internal static class YesNo
+{
+    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui");
+    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non");
+
+    /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
+    internal static bool? Parse(string text) =>
+        text.Trim().TrimStart('\'') switch
+        {
+            "" => null,
+            "1" or "1.0" or "✓" or "✔" or "✅" => true,
+            "0" or "0.0" or "-1" => false,
+            _ when Yes.Contains(text) => true,
+            _ when No.Contains(text) => false,
+            _ => null,
+        };
+}

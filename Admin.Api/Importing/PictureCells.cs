@@ -1,0 +1,69 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Formats;
+using Admin.Api.Importing.Values;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Importing;
+
+/// <summary>Reads the pictures of a product. Files list them in one cell, in several columns, or in rows of their own.</summary>
+/// <param name="photos">The addresses of uploaded pictures, by the file name or the address from which they came.</param>
+internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, string> photos)
+{
+    /// <summary>Far more than a product can have. It bounds the work for one row.</summary>
+    internal const int MaxRead = 50;
+
+    /// <summary>Returns the pictures of a row after its first one, as the file names them.</summary>
+    internal static IEnumerable<string> GetFurther(ColumnMap map, ProductRow row)
+    {
+        var first = Split(map.Format, map.ReadText(row.Cells, ProductField.Image));
+        var columns = map.GetColumns(ProductField.Gallery).Select(column => map.Read(row.Cells[column], ProductField.Gallery).Text);
+        var others = row.FurtherPictures.Concat(columns.SelectMany(GalleryField.Split)).SelectMany(text => Split(map.Format, text));
+        return first.Skip(1).Concat(others).Take(MaxRead);
+    }
+
+    internal CellValue ReadFirst(CellInput input)
+    {
+        var first = map.Format.SplitPictures(input.Text)[0].Trim();
+        if (photos.TryGetValue(input.Text, out var photo) || photos.TryGetValue(first, out photo))
+            return new CellValue(photo);
+
+        return new CellValue(first) { Warning = FindWarning(first) };
+    }
+
+    /// <param name="image">The first picture of the product. Other programs repeat it.</param>
+    internal CellValue ReadGallery(ProductRow row, string image)
+    {
+        var written = GetFurther(map, row).Select(picture => photos.GetValueOrDefault(picture, picture));
+        var pictures = (map.Format.Kind == FormatKind.Export ? written : written.Except([image])).ToList();
+        var kept = pictures.Where(picture => !ProductRules.Image.Check(picture).Any()).Take(Gallery.MaxCount).ToList();
+        var leftOut = T(
+            "{0} of the pictures are left out. A product can have {1}, with addresses of up to {2} characters.",
+            pictures.Count - kept.Count,
+            Gallery.MaxCount + 1,
+            ProductRules.Image.MaxLength
+        );
+        return new CellValue(string.Join('\n', kept))
+        {
+            Warning = kept.Count < pictures.Count ? leftOut : kept.Select(FindWarning).OfType<string>().FirstOrDefault(),
+        };
+    }
+
+    private static IEnumerable<string> Split(ImportFormat format, string text)
+    {
+        for (var count = 0; count < MaxRead && text.Length > 0; count++)
+        {
+            var parts = format.SplitPictures(text);
+            if (parts[0].Trim() is { Length: > 0 } picture)
+                yield return picture;
+
+            text = parts.ElementAtOrDefault(1) ?? "";
+        }
+    }
+
+    private static string? FindWarning(string picture)
+    {
+        var warning = ImageField.FindWarning(picture);
+        var isFileName = warning is not null && Path.HasExtension(picture) && !picture.Contains('/');
+        return isFileName ? warning + " " + T("If it is the name of a photo, upload the photo first.") : warning;
+    }
+}

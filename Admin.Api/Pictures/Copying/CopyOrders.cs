@@ -1,0 +1,40 @@
+using Admin.Data.Pictures;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Pictures;
+
+namespace Admin.Api.Pictures.Copying;
+
+/// <summary>Orders copies of the pictures that products link from other sites.</summary>
+internal sealed class CopyOrders(PictureCopies copies, CopyService service, IOptions<StorefrontOptions> storefront)
+{
+    /// <summary>Whether another site serves a picture. If the shop's address is unknown, each address of an uploaded picture counts as its own.</summary>
+    internal bool IsElsewhere(string picture) =>
+        ProductDetails.IsWebLink(picture)
+        && (
+            storefront.Value.Address is { } shop
+                ? !picture.StartsWith(shop.TrimEnd('/') + PictureName.Path + "/", StringComparison.OrdinalIgnoreCase)
+                : PictureName.FromAddress(picture) is null
+        );
+
+    /// <summary>Returns the number of pictures that now wait.</summary>
+    internal async Task<int> AddAsync(IEnumerable<int> products, string actor, CancellationToken cancellationToken)
+    {
+        var count = await copies.AddAsync(products, IsElsewhere, actor, cancellationToken);
+        service.Wake();
+        return count;
+    }
+}
+
+internal static class CopyingExtensions
+{
+    internal static void AddPictureCopying(this WebApplicationBuilder builder)
+    {
+        builder.AddSettings<CopyOptions>(CopyOptions.SectionName);
+        builder.Services.AddScoped<PictureCopies>();
+        builder.Services.AddScoped<CopyOrders>();
+        builder.Services.AddScoped<PictureCopier>();
+        builder.Services.AddSingleton<PictureDownloader>();
+        builder.Services.AddSingleton<CopyService>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<CopyService>());
+    }
+}

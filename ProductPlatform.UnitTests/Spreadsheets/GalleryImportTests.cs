@@ -1,0 +1,43 @@
+using Admin.Data.Products;
+using static ProductPlatform.UnitTests.Spreadsheets.Tables;
+
+namespace ProductPlatform.UnitTests.Spreadsheets;
+
+public sealed class GalleryImportTests
+{
+    [Theory]
+    [InlineData("Handle|Title|Image Src\nmug|Mug|/a\nmug||/b\nmug||/a\nmug||/c")]
+    [InlineData("Type|Name|Images\nsimple|Mug|/a, /b, /c")]
+    [InlineData("TITLE|IMAGE1|IMAGE2|IMAGE3|IMAGE10\nMug|/a|/b|/c|")]
+    [InlineData("title|image_link|additional_image_link\nMug|/a|/b, /c")]
+    public void All_pictures_of_a_product_are_imported_in_their_order(string table) =>
+        Assert.Equal(["/a", "/b", "/c"], Assert.Single(Plan(table).Drafts).Content.GetPictures());
+
+    [Fact]
+    public void Pictures_beyond_the_eighth_are_left_out_with_a_warning()
+    {
+        var line = Assert.Single(
+            Plan("Name|Photos\nMug|" + string.Join(", ", Enumerable.Range(1, 10).Select(number => $"/{number}"))).Lines
+        );
+
+        Assert.Equal("/8", line.Draft.Content.GetPictures().Last());
+        Assert.StartsWith("2 of the pictures are left out.", Assert.Single(line.Warnings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Name|Photo\nMug|/1", 1)]
+    [InlineData("id|title|image|likes\n1|Mug|/1|0", 1)]
+    [InlineData("id|title|image|likes|gallery\n1|Mug|/1|0|", 0)]
+    public void Only_an_emptied_cell_of_an_export_removes_a_gallery(string table, int count)
+    {
+        var mug = new Product
+        {
+            Id = 1,
+            Title = "Mug",
+            Image = "/1",
+            GalleryJson = """["/b"]""",
+        };
+
+        Assert.Equal(count, Assert.Single(Plan(table, mug).Drafts).Content.Display.Gallery.Count);
+    }
+}

@@ -1,0 +1,46 @@
+using System.Collections;
+
+namespace ProductPlatform.Catalogue;
+
+/// <summary>
+/// How the shop presents a product. These fields are newer than the <see cref="ProductDetails"/>, so programs and earlier versions can know
+/// those without knowing these.
+/// </summary>
+public sealed record ProductDisplay
+{
+    public static readonly ProductDisplay None = new();
+
+    public Gallery Gallery { get; init; } = Gallery.Empty;
+
+    /// <summary>Whether the product has no link button. It keeps its page and its hearts.</summary>
+    public bool SoldOut { get; init; }
+
+    /// <summary>The place at the start of the home page, from 1; null if the product isn't featured. Places can repeat and have gaps.</summary>
+    public int? Featured { get; init; }
+}
+
+/// <summary>The pictures of a product after its first one. Each follows <see cref="ProductRules.Image"/>. Equal lists are equal objects.</summary>
+public sealed class Gallery(IEnumerable<string> pictures) : IReadOnlyList<string>, IEquatable<Gallery>
+{
+    public const int MaxCount = 7;
+
+    public static readonly Gallery Empty = new([]);
+
+    private readonly string[] _pictures = [.. pictures];
+
+    public int Count => _pictures.Length;
+
+    public string this[int index] => _pictures[index];
+
+    public IEnumerator<string> GetEnumerator() => _pictures.AsEnumerable().GetEnumerator();
+
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    public bool Equals(Gallery? other) => other is not null && _pictures.SequenceEqual(other._pictures);
+
+    public override bool Equals(object? obj) => Equals(obj as Gallery);
+
+    public override int GetHashCode() => _pictures.Aggregate(0, HashCode.Combine);
+
+    public override string ToString() => string.Join('\n', _pictures);
+}
