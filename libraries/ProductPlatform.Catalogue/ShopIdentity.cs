@@ -18,6 +18,8 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>The identity until an administrator saves one.</summary>
     public static readonly ShopIdentity Default = new("ProductPlatform", "USD");
 
+    public static readonly IReadOnlyList<string> TileShapes = ["square", "portrait", "landscape"];
+
     public string? Tagline { get; init; }
 
     public ShopLogo? Logo { get; init; }
@@ -30,10 +32,38 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     public IReadOnlyList<FooterLink> FooterLinks { get; init; } = [];
 
+    /// <summary>Whether the header shows only the logo, because the logo contains the name.</summary>
+    public bool HidesName { get; init; }
+
+    /// <summary>One of <see cref="TileShapes"/>, for the pictures in lists.</summary>
+    public string? TileShape { get; init; }
+
+    /// <summary>The link of products that have none. It can contain <c>{title}</c> and <c>{sku}</c>.</summary>
+    public string? DefaultLink { get; init; }
+
+    public static bool IsDefaultLink(string text) => ProductDetails.IsLink(Fill(text, "title", "sku"));
+
+    /// <summary>Returns the address of a product's button, or null if it has no button.</summary>
+    public string? GetLink(ProductContent product)
+    {
+        if (product.Display.SoldOut)
+            return null;
+        if (product.Details.Link is { } own)
+            return own;
+        if (DefaultLink is null || (product.Details.Sku is null && DefaultLink.Contains("{sku}", StringComparison.Ordinal)))
+            return null;
+
+        return Fill(DefaultLink, product.Title, product.Details.Sku ?? "");
+    }
+
     public static bool IsColor(string text) => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit);
 
     /// <summary>Whether a text has the form of an ISO 4217 code.</summary>
     public static bool IsCurrency(string text) => text.Length == 3 && text.All(char.IsAsciiLetterUpper);
+
+    private static string Fill(string link, string title, string sku) =>
+        link.Replace("{title}", Uri.EscapeDataString(title), StringComparison.Ordinal)
+            .Replace("{sku}", Uri.EscapeDataString(sku), StringComparison.Ordinal);
 }
 
 /// <param name="Picture">The name of an uploaded picture.</param>

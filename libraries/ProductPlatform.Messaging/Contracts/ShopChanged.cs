@@ -41,6 +41,9 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         Require("accent", shop.Accent is null || ShopIdentity.IsColor(shop.Accent));
         Require("linkText", Fits(shop.LinkText, ShopIdentity.MaxLabelLength));
         Require("footerLinks", shop.FooterLinks.Count <= ShopIdentity.MaxFooterLinks && shop.FooterLinks.All(IsValid));
+        Require("tileShape", shop.TileShape is null || ShopIdentity.TileShapes.Contains(shop.TileShape));
+        Require("defaultLink", Fits(shop.DefaultLink, ShopIdentity.MaxAddressLength));
+        Require("defaultLink", shop.DefaultLink is null || ShopIdentity.IsDefaultLink(shop.DefaultLink));
     }
 
     private static bool IsValid(ShopLogo logo) =>
