@@ -6,8 +6,9 @@ using ProductPlatform.Pictures;
 
 namespace Admin.Api.Pictures;
 
+/// <param name="Preview">A JPEG file for link previews.</param>
 /// <param name="Width">The width of the large picture.</param>
-internal sealed record ConvertedPicture(byte[] Large, byte[] Medium, byte[] Small, int Width, int Height);
+internal sealed record ConvertedPicture(byte[] Large, byte[] Medium, byte[] Small, byte[] Preview, int Width, int Height);
 
 /// <summary>
 /// Converts uploaded pictures to WebP without metadata. A large picture needs up to 800 MB of memory, so one thread converts them in the
@@ -17,6 +18,10 @@ internal sealed class PictureConverter : IDisposable
 {
     private const int LargeQuality = 82;
     private const int SmallQuality = 76;
+
+    /// <summary>WhatsApp shows no preview of 600 KB or more.</summary>
+    private const int MaxPreviewBytes = 590_000;
+
     private const int MaxWaiting = 200;
     private const string SrgbProfile = "srgb";
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(60);
@@ -94,6 +99,7 @@ internal sealed class PictureConverter : IDisposable
                 large.WebpsaveBuffer(q: LargeQuality, keep: Enums.ForeignKeep.None),
                 SaveSmaller(large, PictureName.MediumSide),
                 SaveSmaller(large, PictureName.SmallSide),
+                SavePreview(large),
                 large.Width,
                 large.Height
             );
@@ -117,6 +123,20 @@ internal sealed class PictureConverter : IDisposable
     {
         using var smaller = large.ThumbnailImage(side, height: side, size: Enums.Size.Down);
         return smaller.WebpsaveBuffer(q: SmallQuality, keep: Enums.ForeignKeep.None);
+    }
+
+    private static byte[] SavePreview(Image large)
+    {
+        using var smaller = large.ThumbnailImage(PictureName.PreviewSide, height: PictureName.PreviewSide, size: Enums.Size.Down);
+        using var colors = smaller.Colourspace(Enums.Interpretation.Srgb);
+        using var pixels = colors.CopyMemory();
+        for (var quality = LargeQuality; ; quality = quality * 3 / 4)
+        {
+            // JPEG has no transparency, and a dark logo would be invisible on the default black.
+            var file = pixels.JpegsaveBuffer(q: quality, optimizeCoding: true, background: [255, 255, 255], keep: Enums.ForeignKeep.None);
+            if (file.Length <= MaxPreviewBytes || quality < 10)
+                return file;
+        }
     }
 
     private static Image ShrinkHeif(byte[] bytes, HeifHeader header)

@@ -27,8 +27,9 @@ internal sealed class PictureUploads(
             var picture = await converter.ConvertAsync(file, cancellationToken);
             await storage.SaveAsync(small, picture.Small, cancellationToken);
             await storage.SaveAsync(PictureName.MediumFile(name), picture.Medium, cancellationToken);
+            await storage.SaveAsync(PictureName.PreviewFile(name), picture.Preview, cancellationToken);
             await storage.SaveAsync(large, picture.Large, cancellationToken);
-            var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length;
+            var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length + picture.Preview.Length;
             var stored = await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
             if (!string.IsNullOrWhiteSpace(fileName))
             {
@@ -71,5 +72,6 @@ internal static class PictureUploadExtensions
         builder.Services.AddScoped<StoredPictures>();
         builder.Services.AddScoped<PictureUploads>();
         builder.Services.AddSingleton<PictureConverter>();
+        builder.Services.AddHostedService<MissingPreviews>();
     }
 }

@@ -47,6 +47,12 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         return picture;
     }
 
+    /// <summary>Returns the next names of all pictures, in their order.</summary>
+    public Task<List<string>> ListNamesAsync(string after, int count, CancellationToken cancellationToken) =>
+        db
+            .Database.SqlQuery<string>($"SELECT name FROM pictures WHERE name > {after} ORDER BY name LIMIT {count}")
+            .ToListAsync(cancellationToken);
+
     /// <summary>Records the file name that a picture was uploaded under, or the address from which it was copied.</summary>
     public Task AddFileNameAsync(string name, string fileName, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(

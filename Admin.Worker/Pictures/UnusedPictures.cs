@@ -72,6 +72,7 @@ internal sealed partial class UnusedPictures(
         await storage.DeleteAsync(PictureName.LargeFile(name), cancellationToken);
         await storage.DeleteAsync(PictureName.SmallFile(name), cancellationToken);
         await storage.DeleteAsync(PictureName.MediumFile(name), cancellationToken);
+        await storage.DeleteAsync(PictureName.PreviewFile(name), cancellationToken);
     }
 
     private static partial class Log

@@ -66,7 +66,7 @@ public sealed class UploadTests : IAsyncLifetime
             answer
         );
         Assert.Equal(
-            [$"{name}-medium.webp", $"{name}-small.webp", $"{name}.webp"],
+            [$"{name}-medium.webp", $"{name}-preview.jpg", $"{name}-small.webp", $"{name}.webp"],
             _folder.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal)
         );
 

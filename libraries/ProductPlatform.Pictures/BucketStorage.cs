@@ -65,7 +65,7 @@ internal sealed class BucketStorage(PictureOptions options) : IPictureStorage, I
                 BucketName = options.Bucket,
                 Key = file,
                 InputStream = stream,
-                ContentType = "image/webp",
+                ContentType = PictureName.GetMediaType(file),
                 UseChunkEncoding = false,
             },
             cancellationToken

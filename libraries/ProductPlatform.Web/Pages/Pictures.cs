@@ -27,18 +27,35 @@ public static partial class Pictures
             (HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method))
             && context.Request.Path.StartsWithSegments(PictureName.Path, out var rest)
             && rest.Value is ['/', .. var file]
-            && PictureName.FromFile(file) is { } name
-            && (
-                await TryServeAsync(context, file)
-                // Not every stored picture has a medium file.
-                || (file == PictureName.MediumFile(name) && await TryServeAsync(context, PictureName.LargeFile(name)))
-            )
+            && await TryServeWithFallbackAsync(context, file)
         )
         {
             return;
         }
 
         await next(context);
+    }
+
+    private static async Task<bool> TryServeWithFallbackAsync(HttpContext context, string file)
+    {
+        if (PictureName.FromPreviewFile(file) is { } previewed)
+        {
+            // Admin.Api creates missing previews later, so clients must not keep this answer.
+            if (!await TryServeAsync(context, file))
+            {
+                context.Response.Headers.CacheControl = "no-store";
+                context.Response.Redirect($"{context.Request.PathBase}{PictureName.Path}/{PictureName.LargeFile(previewed)}");
+            }
+
+            return true;
+        }
+
+        return PictureName.FromFile(file) is { } name
+            && (
+                await TryServeAsync(context, file)
+                // Not every stored picture has a medium file.
+                || (file == PictureName.MediumFile(name) && await TryServeAsync(context, PictureName.LargeFile(name)))
+            );
     }
 
     /// <summary>Returns false if the storage has no such picture.</summary>
@@ -67,7 +84,9 @@ public static partial class Pictures
             }
 
             SetHeaders(context.Response, tag);
-            await TypedResults.Stream(picture, "image/webp", entityTag: tag, enableRangeProcessing: true).ExecuteAsync(context);
+            await TypedResults
+                .Stream(picture, PictureName.GetMediaType(file), entityTag: tag, enableRangeProcessing: true)
+                .ExecuteAsync(context);
         }
         catch (PictureStorageException)
         {

@@ -1,0 +1,114 @@
+using Admin.Data.Pictures;
+using ProductPlatform.Pictures;
+
+namespace Admin.Api.Pictures;
+
+/// <summary>Creates the preview files that pictures lack if an earlier version has stored them. It checks all pictures once after the start.</summary>
+internal sealed partial class MissingPreviews(
+    IServiceScopeFactory scopes,
+    IPictureStorage storage,
+    PictureConverter converter,
+    TimeProvider time,
+    ILogger<MissingPreviews> logger
+) : BackgroundService
+{
+    private const int NamesPerQuery = 500;
+
+    /// <summary>Leaves the processor to the start, and lets replicas of the earlier version end first.</summary>
+    private static readonly TimeSpan FirstRun = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromHours(1);
+
+    /// <summary>Creates all missing previews and returns their number.</summary>
+    internal async Task<int> CreateAsync(CancellationToken cancellationToken)
+    {
+        var created = 0;
+        for (var last = ""; await ListNamesAsync(last, cancellationToken) is { Count: > 0 } names; last = names[^1])
+        {
+            foreach (var name in names)
+            {
+                if (!await ExistsAsync(PictureName.PreviewFile(name), cancellationToken) && await TryCreateAsync(name, cancellationToken))
+                    created++;
+            }
+        }
+
+        if (created > 0)
+            Log.Created(logger, created);
+        return created;
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        for (var wait = FirstRun; ; wait = RetryInterval)
+        {
+            await Task.Delay(wait, time, stoppingToken);
+            try
+            {
+                await CreateAsync(stoppingToken);
+                return;
+            }
+            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
+            {
+                // Catch everything: the next run tries again.
+                Log.Failed(logger, exception.GetType().Name, exception.Message);
+            }
+        }
+    }
+
+    private async Task<List<string>> ListNamesAsync(string after, CancellationToken cancellationToken)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        return await scope.ServiceProvider.GetRequiredService<StoredPictures>().ListNamesAsync(after, NamesPerQuery, cancellationToken);
+    }
+
+    private async Task<bool> TryCreateAsync(string name, CancellationToken cancellationToken)
+    {
+        await using (var large = await storage.OpenAsync(PictureName.LargeFile(name), cancellationToken))
+        {
+            if (large is null)
+                return false;
+
+            try
+            {
+                var picture = await converter.ConvertAsync(large, cancellationToken);
+                await storage.SaveAsync(PictureName.PreviewFile(name), picture.Preview, cancellationToken);
+            }
+            catch (PictureException exception) when (exception.Fault != PictureFault.Unavailable)
+            {
+                Log.Damaged(logger, PictureName.LargeFile(name));
+                return false;
+            }
+        }
+
+        // The clean-up can have deleted the picture in the meantime. It deletes the large file first.
+        if (await ExistsAsync(PictureName.LargeFile(name), cancellationToken))
+            return true;
+
+        await storage.DeleteAsync(PictureName.PreviewFile(name), cancellationToken);
+        return false;
+    }
+
+    private async Task<bool> ExistsAsync(string file, CancellationToken cancellationToken)
+    {
+        await using var stream = await storage.OpenAsync(file, cancellationToken);
+        return stream is not null;
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Information, "Created link previews for {Count} pictures")]
+        internal static partial void Created(ILogger logger, int count);
+
+        [LoggerMessage(
+            LogLevel.Warning,
+            "The picture {File} is damaged and has no link preview. Upload it again, or restore it from a backup."
+        )]
+        internal static partial void Damaged(ILogger logger, string file);
+
+        [LoggerMessage(
+            LogLevel.Information,
+            "Pictures could not be checked for link previews. The next attempt is in an hour. {Failure}: {Message}"
+        )]
+        internal static partial void Failed(ILogger logger, string failure, string message);
+    }
+}
