@@ -33,6 +33,10 @@ public sealed class TitleMatches
     public bool Contains(int id) =>
         (_idsByRow.BinarySearch(id) is >= 0 and var row && _rows.Contains(row)) || _listed.BinarySearch(id) >= 0;
 
+    /// <summary>Returns these matches and further products.</summary>
+    public TitleMatches Union(IEnumerable<int> ids) =>
+        ids.Where(id => !Contains(id)).ToList() is { Count: > 0 } further ? new(_idsByRow, _rows, [.. _listed, .. further]) : this;
+
     public IEnumerable<int> Ascending(int after = 0)
     {
         var row = _idsByRow.BinarySearch(after);

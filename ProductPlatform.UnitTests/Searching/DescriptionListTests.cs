@@ -1,0 +1,35 @@
+using ProductPlatform.Database.Searching;
+
+namespace ProductPlatform.UnitTests.Searching;
+
+public sealed class DescriptionListTests
+{
+    [Theory]
+    [InlineData("Solid (ash).", "ASH", true)]
+    [InlineData("Glazed in Málaga", "glaze malaga", true)]
+    [InlineData("Hand-made", "\"hand made\" stool", true)]
+    [InlineData("手作りの茶碗", "茶碗", true)]
+    [InlineData("For the dishwasher", "ash", false)]
+    [InlineData("Solid ash", "ash table", false)]
+    [InlineData("Solid ash", "?", false)]
+    public async Task A_word_matches_the_beginning_of_a_word(string description, string search, bool isFound)
+    {
+        var list = await DescriptionList.ReadAsync(new[] { new DescriptionRow(1, "Stool", description) }.ToAsyncEnumerable());
+
+        Assert.Equal(isFound ? [1] : [], list.Find(new TitleQuery(search)));
+    }
+
+    [Theory]
+    [InlineData(1, DescriptionList.MaxProducts)]
+    [InlineData(4999, DescriptionList.MaxCharacters / 5000)]
+    public async Task The_list_ends_at_its_limits(int length, int products)
+    {
+        var description = new string('a', length);
+        var rows = Enumerable.Range(1, int.MaxValue).Select(id => new DescriptionRow(id, "", description));
+
+        var list = await DescriptionList.ReadAsync(rows.ToAsyncEnumerable());
+
+        Assert.True(list.IsFull);
+        Assert.Equal(Enumerable.Range(1, products), list.Find(new TitleQuery("a")));
+    }
+}
