@@ -9,6 +9,7 @@ internal static class CatalogueExtensions
     {
         builder.Services.AddSingleton<VersionReader<MainDbContext>>();
         builder.Services.AddSingleton<ProductTitles>();
+        builder.Services.AddSingleton<ShopSearch>();
         builder.Services.AddSingleton<CurrentShop>();
         builder.Services.AddSingleton<CurrentSummary>();
     }

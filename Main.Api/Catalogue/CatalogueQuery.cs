@@ -7,30 +7,43 @@ namespace Main.Api.Catalogue;
 /// <summary>The search text, category, order and page that a visitor selected. The URL contains all of them.</summary>
 internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
 {
-    internal static readonly CatalogueQuery All = new("", Sorting.Newest, 1);
+    /// <summary>The order of a URL that names none. Lists of likes then keep their own order.</summary>
+    internal const Sorting DefaultSort = Sorting.Featured;
+
+    internal static readonly CatalogueQuery All = new("", DefaultSort, 1);
 
     internal string? Category { get; init; }
 
-    /// <summary>Whether the list has only the products that the visitor likes.</summary>
+    /// <summary>Whether the list has only the products that the visitor likes, or those of <see cref="Shared"/>.</summary>
     internal bool IsMyLikes { get; init; }
 
-    internal string SortKey => Sort == Sorting.Newest ? "" : Sort.ToKey();
+    /// <summary>The likes that another visitor has shared.</summary>
+    internal SharedList? Shared { get; init; }
+
+    internal string SortKey => Sort == DefaultSort ? "" : Sort.ToKey();
 
     /// <summary>Creates a query from URL parameters. Text that the list would refuse is dropped, and unknown orders become the default.</summary>
     internal static CatalogueQuery From(string? search, string? category, string? sort, int page) =>
-        new(search?.Trim() is { Length: <= SearchText.MaxLength } text ? text : "", ProductOrder.Parse(sort) ?? Sorting.Newest, page)
+        new(search?.Trim() is { Length: <= SearchText.MaxLength } text ? text : "", ProductOrder.Parse(sort) ?? DefaultSort, page)
         {
             Category = category is { Length: > 0 and <= SearchText.MaxLength } ? category : null,
         };
 
     internal static CatalogueQuery From(string category) => All with { Category = category };
 
-    internal static CatalogueQuery MyLikes(int page) => new("", Sorting.Newest, page) { IsMyLikes = true };
+    internal static CatalogueQuery MyLikes(string? shared, string? sort, int page) =>
+        From(search: null, category: null, sort, page) with
+        {
+            IsMyLikes = true,
+            Shared = SharedList.Parse(shared),
+        };
 
     /// <summary>Returns the URL of this page, optionally with a fragment for a product.</summary>
     internal string GetUrl(int? product = null)
     {
         var query = new QueryBuilder();
+        if (Shared is not null)
+            query.Add("products", Shared.ToString());
         if (Search.Length > 0)
             query.Add("q", Search);
         if (Category is not null)

@@ -9,10 +9,17 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
 
     internal ProductDetails Details => Content.Details;
 
-    /// <summary>The URL of the picture; null if the product has none.</summary>
-    internal string? Picture => Content.Image == ProductContent.NoPicture ? null : PictureAddress.Parse(Content.Image);
+    /// <summary>The URL of the first picture; null if the product has none.</summary>
+    internal string? Picture => Pictures.FirstOrDefault();
 
-    internal ProductPosition Position => new(Id, Likes, Details.Price);
+    /// <summary>The URLs of all pictures that a page can show.</summary>
+    internal IEnumerable<string> Pictures =>
+        Content.GetPictures().Where(image => image != ProductContent.NoPicture).Select(PictureAddress.Parse).OfType<string>();
+
+    internal bool IsSoldOut => Content.Display.SoldOut;
+
+    internal ProductPosition GetPosition(Sorting sort) =>
+        new(Id, Likes, Details.Price) { Featured = sort == Sorting.Featured ? Content.Display.Featured : null };
 
     /// <summary>Reads the products with these IDs, in the order of the IDs. Deleted products are omitted.</summary>
     internal static async Task<IReadOnlyList<Item>> ReadAsync(

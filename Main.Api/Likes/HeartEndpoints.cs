@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Main.Api.Likes;
 
 /// <param name="Stamp">The value of the cookie that confirms this copy; null if the browser is no visitor.</param>
-internal sealed record HeartCopy(string? Stamp, IReadOnlyCollection<int> Products);
+/// <param name="Count">The number of those products that are in the shop.</param>
+internal sealed record HeartCopy(string? Stamp, IReadOnlyCollection<int> Products, int Count);
 
 /// <summary>Provides the hearts that a browser adds to the shared pages.</summary>
 internal static class HeartEndpoints
@@ -18,10 +19,13 @@ internal static class HeartEndpoints
     {
         var products = await ReadAsync(context, hearts);
         if (HeartCookies.MayHaveLikes(context))
-            return TypedResults.Ok(new HeartCopy(HeartCookies.MarkCopy(context.Response), products));
+        {
+            var inShop = await hearts.ListAsync(context);
+            return TypedResults.Ok(new HeartCopy(HeartCookies.MarkCopy(context.Response), products, inShop.Count));
+        }
 
         HeartCookies.DiscardCopy(context);
-        return TypedResults.Ok(new HeartCopy(null, products));
+        return TypedResults.Ok(new HeartCopy(null, products, 0));
     }
 
     /// <summary>For a visitor who has turned off JavaScript: fills the hearts of this shared page, and makes the server render the next ones.</summary>

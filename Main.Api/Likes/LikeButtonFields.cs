@@ -7,6 +7,12 @@ namespace Main.Api.Likes;
 /// <param name="Mine">Whether the button is on the page "My likes".</param>
 internal sealed record LikeButtonFields(string? Q, string? Category, string? Sort, int Page, bool Alone, bool Mine)
 {
+    /// <summary>The products of the shared list that contains the button.</summary>
+    internal string? Products { get; private init; }
+
+    /// <summary>Whether a first like counts only after the cookie has come back. Programs that post without this field get one answer.</summary>
+    internal bool ChecksCookie { get; private init; }
+
     /// <summary>Returns null if the form can't be read. <c>[FromForm]</c> would refuse the script's requests, which have no body.</summary>
     public static async ValueTask<LikeButtonFields?> BindAsync(HttpContext context)
     {
@@ -27,7 +33,11 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
             int.TryParse(Read("page"), CultureInfo.InvariantCulture, out var page) ? page : 1,
             IsTrue("alone"),
             IsTrue("mine")
-        );
+        )
+        {
+            Products = Read("products"),
+            ChecksCookie = IsTrue("check"),
+        };
 
         string? Read(string name) => form[name] is [var first, ..] ? first : null;
 
@@ -39,6 +49,6 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         if (Alone)
             return $"/products/{product}";
 
-        return (Mine ? CatalogueQuery.MyLikes(Page) : CatalogueQuery.From(Q, Category, Sort, Page)).GetUrl(product);
+        return (Mine ? CatalogueQuery.MyLikes(Products, Sort, Page) : CatalogueQuery.From(Q, Category, Sort, Page)).GetUrl(product);
     }
 }

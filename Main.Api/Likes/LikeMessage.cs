@@ -19,6 +19,7 @@ internal sealed record LikeMessage(int Product, string Kind, string Text)
                 "bad",
                 T("Too many new visitors from your network have liked this product. Try again in an hour.")
             ),
+            LikeOutcome.CookieMissing => new(product, "info", T("Hearts need cookies. Allow them for this shop, then reload the page.")),
             LikeOutcome.UnknownProduct => new(product, "bad", T("This product is gone.")),
             _ => new(product, "bad", T("That did not work. Please try again.")),
         };

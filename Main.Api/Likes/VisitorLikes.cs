@@ -2,10 +2,23 @@ using Main.Api.Catalogue;
 
 namespace Main.Api.Likes;
 
+/// <summary>What happens to a like without the cookie of a visitor.</summary>
+internal enum WithoutCookie
+{
+    /// <summary>The answer sets the cookie, and the like counts.</summary>
+    Count,
+
+    /// <summary>The answer only sets the cookie, so that a browser that blocks it adds no like.</summary>
+    IssueCookie,
+
+    /// <summary>The cookie was issued and hasn't come back.</summary>
+    Refuse,
+}
+
 /// <summary>Adds and removes the likes of a request's visitor. The first like makes a browser a visitor.</summary>
 internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVisitorLimit limit, MainDbContext db)
 {
-    internal async Task<LikeResult> LikeAsync(HttpContext context, int product)
+    internal async Task<LikeResult> LikeAsync(HttpContext context, int product, WithoutCookie withoutCookie)
     {
         var response = context.Response;
         if (UnsignedHearts.From(context.Request).TrySet(product, isFilled: true, response))
@@ -18,6 +31,8 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
             var current = await ReadResultAsync(product, LikeOutcome.NotLiked, context.RequestAborted);
             if (current.Outcome == LikeOutcome.UnknownProduct)
                 return current;
+            if (withoutCookie == WithoutCookie.Refuse)
+                return current with { Outcome = LikeOutcome.CookieMissing };
 
             if (!limit.TryAdd(ClientAddress.From(context), product, out var retryAfter))
             {
@@ -26,6 +41,11 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
             }
 
             visitor = cookie.Create();
+            if (withoutCookie == WithoutCookie.IssueCookie)
+            {
+                VisitorCookie.Send(visitor, response);
+                return current with { Outcome = LikeOutcome.CookieIssued };
+            }
         }
 
         // A request that fails may have stored the like. With the cookie, repeating it doesn't count twice.
@@ -35,10 +55,10 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
 
     internal async Task<LikeResult> UnlikeAsync(HttpContext context, int product)
     {
-        UnsignedHearts.From(context.Request).TrySet(product, isFilled: false, context.Response);
+        var isUnsigned = UnsignedHearts.From(context.Request).TrySet(product, isFilled: false, context.Response);
         return await cookie.FindAsync(context) is { } visitor
             ? await likes.UnlikeAsync(product, visitor.Id, context.RequestAborted)
-            : await ReadResultAsync(product, LikeOutcome.NotLiked, context.RequestAborted);
+            : await ReadResultAsync(product, isUnsigned ? LikeOutcome.NotLiked : LikeOutcome.CookieMissing, context.RequestAborted);
     }
 
     /// <summary>Returns the result of a request that stores nothing.</summary>

@@ -6,7 +6,7 @@ using ProductPlatform.Database.Searching;
 namespace Main.Api.Storefront;
 
 [SharedResponse("q", "category", "sort", "page")]
-internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ProductTitles titles, Hearts hearts) : ListPage
+internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopSearch search, Hearts hearts) : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task<IActionResult> OnGetAsync(
@@ -21,7 +21,7 @@ internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, Produ
             return StatusCode(StatusCodes.Status414UriTooLong);
 
         Summary = await summary.GetAsync();
-        Catalogue = await CataloguePage.FindAsync(db, Summary, titles, CatalogueQuery.From(q, category, sort, page), cancellationToken);
+        Catalogue = await CataloguePage.FindAsync(db, Summary, search, CatalogueQuery.From(q, category, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, [.. Catalogue.Items.Select(item => item.Id)]);
         Message = LikeMessage.Take(this);
         return Page();

@@ -4,6 +4,9 @@ using Main.Data.Browsing;
 
 namespace Main.Api.Storefront;
 
+/// <summary>An entry of the sort menu.</summary>
+internal sealed record OrderLink(string Text, string Address, bool IsCurrent);
+
 /// <summary>A page with a list of products.</summary>
 internal abstract class ListPage : PageModel
 {
@@ -16,4 +19,30 @@ internal abstract class ListPage : PageModel
 
     /// <summary>The outcome of the like that redirected to this page. It is used when scripts are disabled.</summary>
     internal LikeMessage? Message { get; private protected set; }
+
+    internal List<OrderLink> ListOrders()
+    {
+        var query = Catalogue.Query;
+        List<(Sorting Sort, string Text)> orders = [(CatalogueQuery.DefaultSort, NameDefaultOrder())];
+        if (query.IsMyLikes || Summary.HasFeatured)
+            orders.Add((Sorting.Newest, T("Newest")));
+        orders.Add((Sorting.MostLiked, T("Most liked")));
+        if (Summary.HasPrices || query.Sort is Sorting.LowestPrice or Sorting.HighestPrice)
+            orders.AddRange((Sorting.LowestPrice, T("Lowest price")), (Sorting.HighestPrice, T("Highest price")));
+
+        // Without featured products, the default order is that of the newest ones.
+        var current = orders.Exists(order => order.Sort == query.Sort) ? query.Sort : CatalogueQuery.DefaultSort;
+        return orders.ConvertAll(order => new OrderLink(
+            order.Text,
+            (query with { Sort = order.Sort, Page = 1 }).GetUrl(),
+            order.Sort == current
+        ));
+    }
+
+    private string NameDefaultOrder()
+    {
+        if (Catalogue.Query.IsMyLikes)
+            return T("Last liked");
+        return Summary.HasFeatured ? T("Featured") : T("Newest");
+    }
 }

@@ -16,14 +16,22 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
     internal string? Description { get; init; }
 
     internal static PageHead From(Item item, ShopIdentity shop) =>
-        new(item.Content.Title, item.Address, item.Picture)
+        new(
+            item.Content.Title,
+            item.Address,
+            item.Pictures.Select(picture => new Photo(picture).Preview).FirstOrDefault(preview => preview is not null)
+        )
         {
             Description = Summarize(item.Details.Description ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
         };
 
     internal static PageHead From(CataloguePage list, ShopIdentity shop)
     {
-        var query = list.Query;
+        // All orders have the same products, so search engines need only one.
+        var query = list.Query with
+        {
+            Sort = CatalogueQuery.DefaultSort,
+        };
         if (query.Search.Length > 0)
             return new PageHead(query.Search);
 

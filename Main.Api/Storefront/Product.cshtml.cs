@@ -44,7 +44,7 @@ internal sealed class ProductModel(MainDbContext db, CurrentSummary summary, Hea
     private async Task<IReadOnlyList<Item>> FindOthersAsync(Category? category, CancellationToken cancellationToken)
     {
         var products = new ProductSelection(db, Sorting.Newest, category);
-        var ids = await products.ListAfterAsync(Item.Position, MaxOthers, cancellationToken);
+        var ids = await products.ListAfterAsync(Item.GetPosition(Sorting.Newest), MaxOthers, cancellationToken);
         if (ids.Count < MaxOthers)
             ids.AddRange((await products.ListAsync(0, MaxOthers - ids.Count, cancellationToken)).Where(id => id > Item.Id));
         return await Item.ReadAsync(db, ids, cancellationToken);

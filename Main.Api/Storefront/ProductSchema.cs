@@ -18,15 +18,16 @@ internal static class ProductSchema
             ["@context"] = "https://schema.org",
             ["@type"] = "Product",
             ["name"] = item.Content.Title,
-            ["image"] = item.Picture is { } picture ? AbsoluteUrl.Create(request, picture) : null,
+            ["image"] = DescribePictures(item, request),
             ["description"] = item.Details.Description,
-            ["sku"] = item.Details.Sku,
+            ["sku"] = item.Details.Sku is { } sku ? RemoveWhiteSpace(sku) : null,
             ["category"] = item.Details.Category,
             ["offers"] = new JsonObject
             {
                 ["@type"] = "Offer",
                 ["price"] = price.ToString(CultureInfo.InvariantCulture),
                 ["priceCurrency"] = currency,
+                ["availability"] = item.IsSoldOut ? "https://schema.org/SoldOut" : "https://schema.org/InStock",
                 ["url"] = AbsoluteUrl.Create(request, item.Address),
             },
         };
@@ -34,4 +35,13 @@ internal static class ProductSchema
         // The default encoder escapes < and >, so no text can end the script element.
         return new HtmlString(new JsonObject(members.Where(member => member.Value is not null)).ToJsonString());
     }
+
+    private static JsonNode? DescribePictures(Item item, HttpRequest request)
+    {
+        JsonNode?[] pictures = [.. item.Pictures.Select(picture => JsonValue.Create(AbsoluteUrl.Create(request, picture)))];
+        return pictures.Length > 1 ? new JsonArray(pictures) : pictures.FirstOrDefault();
+    }
+
+    /// <summary>Google's merchant listings refuse a SKU with white space.</summary>
+    private static string RemoveWhiteSpace(string sku) => string.Concat(sku.Where(letter => !char.IsWhiteSpace(letter)));
 }

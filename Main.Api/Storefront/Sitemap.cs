@@ -1,15 +1,25 @@
+using Main.Api.Catalogue;
+
 namespace Main.Api.Storefront;
 
-/// <summary>Serves robots.txt and the sitemaps. Each sitemap has the products in a range of IDs, which limits its size.</summary>
+/// <summary>Serves robots.txt and the sitemaps. Each numbered sitemap has the products in a range of IDs, which limits its size.</summary>
+/// <remarks>A sitemap covers only its own folder, so the index lists those at the root.</remarks>
 internal static class Sitemap
 {
     /// <summary>The maximum number of URLs in a sitemap (sitemaps.org).</summary>
     private const int Size = 50_000;
 
+    /// <summary>Leaves room for the other pages in the same sitemap.</summary>
+    private const int MaxCategories = Size - 100;
+
+    private const string PagesPath = "/sitemap-pages.xml";
+
     internal static void MapSitemap(this IEndpointRouteBuilder app)
     {
         app.MapGetAndHead("/robots.txt", WriteRobotsAsync).ExcludeFromDescription();
         app.MapGetAndHead("/sitemap.xml", ListAsync).ExcludeFromDescription();
+        app.MapGetAndHead(PagesPath, GetPagesAsync).ExcludeFromDescription();
+        app.MapGetAndHead("/sitemap-{number:int:min(1)}.xml", GetAsync).ExcludeFromDescription();
         app.MapGetAndHead("/sitemap/{number:int:min(1)}.xml", GetAsync).ExcludeFromDescription();
     }
 
@@ -36,15 +46,22 @@ internal static class Sitemap
 
     private static async Task<SitemapFile> ListAsync(MainDbContext db, CancellationToken cancellationToken)
     {
-        var paths = new List<string>();
+        List<string> paths = [PagesPath];
         for (var last = 0; await FindFirstAfterAsync(db, last, cancellationToken) is { } id; )
         {
             var number = ((id - 1) / Size) + 1;
-            paths.Add($"/sitemap/{number}.xml");
+            paths.Add($"/sitemap-{number}.xml");
             last = GetLastId(number);
         }
 
         return new SitemapFile("sitemapindex", "sitemap", paths.ToAsyncEnumerable());
+    }
+
+    private static async Task<SitemapFile> GetPagesAsync(CurrentSummary summary)
+    {
+        var categories = (await summary.GetAsync()).Categories;
+        List<string> paths = ["/", .. categories.Take(MaxCategories).Select(category => CatalogueQuery.From(category.Name).GetUrl())];
+        return new SitemapFile("urlset", "url", paths.ToAsyncEnumerable());
     }
 
     private static async Task<IResult> GetAsync(int number, MainDbContext db, CancellationToken cancellationToken)

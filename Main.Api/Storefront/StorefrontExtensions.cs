@@ -23,6 +23,7 @@ internal static class StorefrontExtensions
         {
             mvc.Filters.Add<PageLanguage>();
             mvc.Filters.Add<IdentityFilter>();
+            mvc.Filters.Add(new HeartCountFilter());
         });
         builder.Services.AddFormCookies(HeartCookies.Message);
     }

@@ -17,7 +17,7 @@ internal sealed record ShopResponse(string Name, string Currency, IReadOnlyList<
 
 internal static class CatalogueEndpoints
 {
-    private const string SortRule = "Use newest, likes, price or -price.";
+    private const string SortRule = "Use newest, featured, likes, price or -price.";
 
     internal static void Map(RouteGroupBuilder api)
     {
@@ -51,21 +51,23 @@ internal static class CatalogueEndpoints
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
         Cursor<ProductPosition>? after,
-        [AllowedValues("newest", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)] string sort = "newest",
+        [AllowedValues("newest", "featured", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)]
+            string sort = "newest",
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
         CancellationToken cancellationToken = default
     )
     {
         var matches = string.IsNullOrWhiteSpace(search) ? null : await titles.FindAsync(new TitleQuery(search), cancellationToken);
         var found = string.IsNullOrEmpty(category) ? null : await summary.FindCategoryAsync(db, category, cancellationToken);
-        var selection = new ProductSelection(db, ProductOrder.Parse(sort)!.Value, found, matches);
+        var order = ProductOrder.Parse(sort)!.Value;
+        var selection = new ProductSelection(db, order, found, matches);
 
         // The cursor needs the values by which the IDs were sorted. A newer price would make the next page skip other products.
         var items = await db.InSnapshotAsync(
             async token => await Item.ReadAsync(db, await selection.ListAfterAsync(after?.Position, limit + 1, token), token),
             cancellationToken
         );
-        return TypedResults.Ok(items.ToPage(limit, ProductResponse.From, item => item.Position));
+        return TypedResults.Ok(items.ToPage(limit, ProductResponse.From, item => item.GetPosition(order)));
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> GetAsync(

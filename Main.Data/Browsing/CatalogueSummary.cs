@@ -9,10 +9,11 @@ public sealed class CatalogueSummary
 
     private readonly Dictionary<string, Category> _byKey;
 
-    private CatalogueSummary(int total, bool hasPrices, List<Category> categories)
+    private CatalogueSummary(int total, bool hasPrices, bool hasFeatured, List<Category> categories)
     {
         Total = total;
         HasPrices = hasPrices;
+        HasFeatured = hasFeatured;
         Categories = categories;
         Largest = [.. categories.Intersect(categories.OrderByDescending(category => category.Products).Take(MaxLargest))];
         _byKey = categories.ToDictionary(category => Category.GetKey(category.Name));
@@ -21,6 +22,8 @@ public sealed class CatalogueSummary
     public int Total { get; }
 
     public bool HasPrices { get; }
+
+    public bool HasFeatured { get; }
 
     /// <summary>All categories, sorted by name.</summary>
     public IReadOnlyList<Category> Categories { get; }
@@ -39,7 +42,10 @@ public sealed class CatalogueSummary
         var hasPrices = await db
             .Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_price)")
             .AnyAsync(product => product.DeletedAt == null && product.Price != null);
-        return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, categories);
+        var hasFeatured = await db
+            .Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_featured)")
+            .AnyAsync(product => product.DeletedAt == null && product.Featured != null);
+        return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, hasFeatured, categories);
     }
 
     private static IQueryable<Product> ByCategory(MainDbContext db) =>

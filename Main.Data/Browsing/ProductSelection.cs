@@ -20,7 +20,7 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
     /// <summary>Returns the IDs of a page. The time grows with <paramref name="skip"/>.</summary>
     public async Task<List<int>> ListAsync(int skip, int take, CancellationToken cancellationToken)
     {
-        var parts = ProductOrder.Divide(Filter(), sort);
+        var parts = Divide();
         if (matches is null)
             return await SkipAsync(parts, skip, take, cancellationToken);
         if (category is not null)
@@ -35,7 +35,7 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
     /// <summary>Returns the IDs that follow a position, or the first ones if it is null.</summary>
     public Task<List<int>> ListAfterAsync(ProductPosition? last, int take, CancellationToken cancellationToken) =>
         TakeAsync(
-            last is null ? ProductOrder.Divide(Filter(), sort) : ProductOrder.DivideAfter(Filter(), sort, last),
+            last is null ? Divide() : ProductOrder.DivideAfter(Filter(), Filter(ProductOrder.FeaturedIndex), sort, last),
             take,
             cancellationToken
         );
@@ -69,10 +69,14 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
         return ids;
     }
 
-    private IQueryable<Product> Filter()
+    private IQueryable<Product>[] Divide() => ProductOrder.Divide(Filter(), Filter(ProductOrder.FeaturedIndex), sort);
+
+    private IQueryable<Product> Filter() => Filter(ProductOrder.GetIndex(sort, category is not null));
+
+    private IQueryable<Product> Filter(string index)
     {
         // Without the hint, the servers can choose an index that has the order but not the filter. A search may need the primary key.
-        var indexed = $"SELECT * FROM product FORCE INDEX ({ProductOrder.GetIndex(sort, category is not null)})";
+        var indexed = $"SELECT * FROM product FORCE INDEX ({index})";
         var visible = (matches is null ? db.Products.FromSqlRaw(indexed) : db.Products).Where(product => product.DeletedAt == null);
         return category is null ? visible : visible.InCategory(category);
     }

@@ -18,6 +18,12 @@ public enum LikeOutcome
 
     /// <summary>The shop refused to make the client a visitor. <see cref="LikeStore"/> does not return this value.</summary>
     TooManyNewVisitors,
+
+    /// <summary>The shop has issued a cookie, and the browser must repeat the request. <see cref="LikeStore"/> does not return this value.</summary>
+    CookieIssued,
+
+    /// <summary>The request needs the cookie of a visitor. <see cref="LikeStore"/> does not return this value.</summary>
+    CookieMissing,
 }
 
 /// <param name="Likes">The total of the product after the change; 0 if the product isn't in the shop.</param>

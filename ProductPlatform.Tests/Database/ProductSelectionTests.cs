@@ -60,11 +60,27 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
         }
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("Mugs")]
+    public async Task A_list_continues_after_each_featured_product(string? category)
+    {
+        var sorted = Sort(Sorting.Featured, category);
+        var selection = new ProductSelection(shop.Db, Sorting.Featured, await FindAsync(category));
+        Assert.NotNull(sorted[2].Featured);
+        for (var skip = 0; skip < 15; skip++)
+        {
+            var page = sorted.Skip(skip).Take(3).Select(product => product.Id).ToList();
+            Assert.Equal(page, await selection.ListAsync(skip, 3, default));
+            Assert.Equal(page, await selection.ListAfterAsync(GetPositionBefore(sorted, skip), 3, default));
+        }
+    }
+
     private async Task<Category?> FindAsync(string? name) =>
         name is null ? null : await (await CatalogueSummary.ReadAsync(shop.Db)).FindAsync(shop.Db, name, default);
 
     private static ProductPosition? GetPositionBefore(List<Product> products, int index) =>
-        products.ElementAtOrDefault(index - 1) is { } last ? new(last.Id, last.Likes, last.Price) : null;
+        products.ElementAtOrDefault(index - 1) is { } last ? new(last.Id, last.Likes, last.Price) { Featured = last.Featured } : null;
 
     private List<Product> Sort(Sorting sort, string? category)
     {
@@ -76,6 +92,7 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
             Sorting.MostLiked => newest.OrderByDescending(product => product.Likes),
             Sorting.HighestPrice => newest.OrderByDescending(product => product.Price),
             Sorting.LowestPrice => newest.OrderBy(product => product.Price is { } price ? (price, product.Id) : (decimal.MaxValue, 0)),
+            Sorting.Featured => newest.OrderBy(product => product.Featured ?? int.MaxValue),
             _ => newest,
         };
         return [.. sorted];
@@ -108,6 +125,7 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
                 WITH RECURSIVE hundred (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM hundred WHERE n < 99)
                 SELECT id, id, '', 1, id % 5, NULLIF(id % 3, 2) * 9.5, IF(id % 2, ELT(id % 7 + 1, 'Mugs', 'Mugs', 'Mugs', 'Mugs', 'MUGS', 'mugs', 'Mügs'), NULL), IF(id % 13, NULL, NOW())
                 FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids;
+                UPDATE product SET featured = id % 4 + 1 WHERE id % 777 = 0;
                 ANALYZE TABLE product
                 """
             );

@@ -53,13 +53,14 @@ public sealed class MainApiFixture : IAsyncLifetime
         string title = "t",
         string image = "i",
         DateTime? deletedAt = null,
-        ProductDetails? details = null
+        ProductDetails? details = null,
+        ProductDisplay? display = null
     )
     {
         var product = new Product
         {
             Id = RandomNumberGenerator.GetInt32(1, int.MaxValue),
-            Content = new(title, image) { Details = details ?? ProductDetails.None },
+            Content = new(title, image) { Details = details ?? ProductDetails.None, Display = display ?? ProductDisplay.None },
             Version = 1,
             DeletedAt = deletedAt,
             ChangedAt = DateTime.UtcNow,

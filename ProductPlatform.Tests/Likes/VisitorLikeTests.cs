@@ -67,6 +67,7 @@ public sealed class VisitorLikeTests(MainApiFixture main) : IClassFixture<MainAp
     [Theory]
     [InlineData("alone=true", "/products/{id}")]
     [InlineData("mine=True&page=2", "/likes?page=2#p{id}")]
+    [InlineData("mine=true&products=3-x-1&sort=price", "/likes?products=3-1&sort=price#p{id}")]
     [InlineData("q=a%26b&category=K%C3%BCche&sort=-price&page=3", "/?q=a%26b&category=K%C3%BCche&sort=-price&page=3#p{id}")]
     [InlineData("sort=unknown&page=x&alone=maybe", "/#p{id}")]
     public async Task A_form_returns_to_its_page_with_a_message(string fields, string page)
@@ -85,6 +86,33 @@ public sealed class VisitorLikeTests(MainApiFixture main) : IClassFixture<MainAp
         Assert.Equal(HttpStatusCode.Found, response.StatusCode);
         Assert.Equal(page.Replace("{id}", $"{id}", StringComparison.Ordinal), response.Headers.Location!.OriginalString);
         Assert.Matches("data-message>You like this.", await browser.GetStringAsync($"/products/{id}"));
+    }
+
+    [Fact]
+    public async Task The_form_of_a_browser_that_blocks_cookies_adds_no_like_and_says_why()
+    {
+        var id = await main.AddProductAsync();
+        using var browser = new HttpClient(new SocketsHttpHandler { UseCookies = false })
+        {
+            BaseAddress = main.Http.BaseAddress,
+            DefaultRequestHeaders = { { "Accept", "text/html" } },
+        };
+        using var form = new FormUrlEncodedContent([new("alone", "true"), new("check", "true")]);
+
+        using var response = await browser.PostAsync($"/products/{id}/like", form);
+
+        Assert.Contains("<h1>Hearts need cookies</h1>", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(new Heart(1, true), await PostAsync(id, "like"));
+    }
+
+    [Fact]
+    public async Task A_removal_without_a_cookie_does_not_report_success()
+    {
+        using var visitor = Open(_cookies);
+
+        var answer = await Answer.GetAsync(visitor.Http, "POST", $"/products/{await main.AddProductAsync()}/unlike");
+
+        Assert.StartsWith("""{"kind":"info","text":"Hearts need cookies.""", answer.Body, StringComparison.Ordinal);
     }
 
     [Fact]

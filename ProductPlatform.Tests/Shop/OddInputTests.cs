@@ -11,7 +11,10 @@ public sealed class OddInputTests(MainApiFixture main)
     public async Task No_query_causes_an_error_in_the_shop()
     {
         foreach (var value in OddInput.Texts.Select(Uri.EscapeDataString).Concat(OddInput.Encoded))
+        {
             await AssertNoErrorAsync(await main.Http.GetAsync($"/?q={value}&page={value}"), value);
+            await AssertNoErrorAsync(await main.Http.GetAsync($"/likes?products={value}&sort=price"), value);
+        }
     }
 
     [Fact]

@@ -16,7 +16,9 @@ public sealed class ShopLanguageTests(MainApiFixture main)
     [InlineData("de;q=0, es", "es", "Más recientes")]
     public async Task A_page_uses_the_language_of_the_browser(string? asked, string language, string newest)
     {
-        using var answer = await SendAsync(HttpMethod.Get, "/", asked);
+        var word = Guid.NewGuid().ToString("N");
+        await main.AddProductAsync(word);
+        using var answer = await SendAsync(HttpMethod.Get, $"/?q={word}", asked);
         var page = WebUtility.HtmlDecode(await answer.Content.ReadAsStringAsync());
 
         Assert.Contains($"<html lang=\"{language}\"", page, StringComparison.Ordinal);

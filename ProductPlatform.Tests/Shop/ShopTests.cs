@@ -24,14 +24,23 @@ public sealed partial class ShopTests(MainApiFixture main)
 
         Assert.Equal($"{BaseUrl}/products/{id}", Canonical(page));
         Assert.Equal($"{BaseUrl}/products/{id}", Property(page, "og:url"));
-        Assert.Equal($"{BaseUrl}/pictures/mug.svg", Property(page, "og:image"));
+        Assert.Equal($"{BaseUrl}/shop/preview.png", Property(page, "og:image"));
         Assert.Equal("Tea & \"coffee\"", Property(page, "og:title"));
+    }
+
+    [Fact]
+    public async Task The_link_preview_of_an_uploaded_picture_is_its_JPEG_file()
+    {
+        var name = Guid.NewGuid().ToString("N");
+        var id = await main.AddProductAsync(image: $"https://earlier.example/pictures/{name}.webp");
+
+        Assert.Equal($"{BaseUrl}/pictures/{name}-preview.jpg", Property(await main.Http.GetStringAsync($"/products/{id}"), "og:image"));
     }
 
     [Theory]
     [InlineData("/", "/")]
     [InlineData("/?page=1&utm_source=x", "/")]
-    [InlineData("/?sort=likes", "/?sort=likes")]
+    [InlineData("/?sort=likes", "/")]
     [InlineData("/?sort=unknown", "/")]
     [InlineData("/?q=x", null)]
     public async Task A_list_has_a_canonical_URL_and_searches_are_not_indexed(string path, string? expected)
@@ -145,16 +154,29 @@ public sealed partial class ShopTests(MainApiFixture main)
         var id = await main.AddProductAsync();
         var deleted = await main.AddProductAsync(deletedAt: DateTime.UnixEpoch);
         var files = await LocationsAsync("/sitemap.xml");
-        var file = $"{BaseUrl}/sitemap/{((id - 1) / 50_000) + 1}.xml";
+        var file = $"{BaseUrl}/sitemap-{((id - 1) / 50_000) + 1}.xml";
         Assert.Contains(file, files);
 
         var products = await LocationsAsync(file);
         Assert.Contains($"{BaseUrl}/products/{id}", products);
+        Assert.Equal(products, await LocationsAsync(file.Replace("sitemap-", "sitemap/", StringComparison.Ordinal)));
         foreach (var other in files)
             Assert.DoesNotContain($"{BaseUrl}/products/{deleted}", await LocationsAsync(other));
     }
 
+    [Fact]
+    public async Task The_sitemap_contains_the_home_page_and_the_categories()
+    {
+        await main.AddProductAsync(details: new() { Category = "Maps & globes" });
+
+        Assert.Contains($"{BaseUrl}/sitemap-pages.xml", await LocationsAsync("/sitemap.xml"));
+        var pages = await LocationsAsync("/sitemap-pages.xml");
+        Assert.Contains($"{BaseUrl}/", pages);
+        Assert.Contains($"{BaseUrl}/?category=Maps%20%26%20globes", pages);
+    }
+
     [Theory]
+    [InlineData("/sitemap-0.xml")]
     [InlineData("/sitemap/0.xml")]
     [InlineData("/sitemap/2147483647.xml")]
     [InlineData("/sitemap/x.xml")]

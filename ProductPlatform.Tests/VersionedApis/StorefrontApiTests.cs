@@ -41,6 +41,7 @@ public sealed class StorefrontApiTests(VersionedApiFixture apis)
                 title = "A",
                 category = "Vases",
                 price = 10,
+                featured = 1,
             }
         );
         var liked = await apis.CreateAsync(new { title = "B", category = "Vases" });
@@ -67,6 +68,7 @@ public sealed class StorefrontApiTests(VersionedApiFixture apis)
         foreach (var list in (string[])[$"{Products}?limit=1&category=Vases", $"{Products}?limit=1&search=vases"])
         {
             Assert.Equal(["C", "B", "A"], await http.ListTitlesAsync(list));
+            Assert.Equal(["A", "C", "B"], await http.ListTitlesAsync($"{list}&sort=featured"));
             Assert.Equal(["B", "C", "A"], await http.ListTitlesAsync($"{list}&sort=likes"));
             Assert.Equal(["C", "A", "B"], await http.ListTitlesAsync($"{list}&sort=price"));
             Assert.Equal(["A", "C", "B"], await http.ListTitlesAsync($"{list}&sort=-price"));

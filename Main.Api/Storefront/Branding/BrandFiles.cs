@@ -34,7 +34,7 @@ internal static class BrandFiles
 
     /// <summary>Returns a raster picture, because link previews don't show SVG.</summary>
     internal static string GetPreview(ShopIdentity shop) =>
-        shop.Logo is { } logo ? $"{PictureName.Path}/{PictureName.LargeFile(logo.Picture)}" : "/shop/preview.png";
+        shop.Logo is { } logo ? $"{PictureName.Path}/{PictureName.PreviewFile(logo.Picture)}" : "/shop/preview.png";
 
     private static IResult Serve(HttpResponse response, string digits, string mediaType, Func<string, string> write)
     {

@@ -3,7 +3,11 @@
 
 /** @typedef {{ liked: boolean, likes: number }} State */
 /** @typedef {{ kind: string, text: string, state?: State }} Answer The state is missing if the request failed. */
-/** @typedef {{ stamp: string | null, products: number[], at?: number }} Copy The liked products, valid while a cookie has the stamp. */
+/** @typedef {{ address: string, state: State, total: number }} Change A like or its removal, and the visitor's number of likes after it. */
+/**
+ * The liked products, valid while a cookie has the stamp. The count omits hidden products. The change is for the other tabs.
+ * @typedef {{ stamp: string | null, products: number[], count?: number, at?: number, change?: Change }} Copy
+ */
 
 /** After a like, the visitor gets pages of their own for this time, until the counts of the shared pages include it. */
 const sharedPageMilliseconds = 3000;
@@ -17,6 +21,32 @@ const translated = JSON.parse(document.getElementById('texts')?.textContent ?? '
 
 /** @type {(english: string, ...values: unknown[]) => string} */
 const T = (english, ...values) => (translated[english] ?? english).replace(/\{(\d)\}/g, (_, place) => `${values[place]}`);
+
+const counter = /** @type {HTMLElement} */ (document.getElementById('heart-count'));
+const getTotal = () => Number(counter.textContent);
+
+/** @param {number} total The number of products that the visitor likes. */
+function showTotal(total) {
+  counter.textContent = total > 0 ? `${total}` : '';
+}
+
+/** Whether the cookie of a like on this page didn't come back, although scripts may set cookies. */
+let isCookieLost = false;
+let hasLiked = false;
+
+/** Without a cookie, each like would make a new visitor. Some browsers report navigator.cookieEnabled although they block cookies. */
+function acceptsCookies() {
+  try {
+    // biome-ignore lint/suspicious/noDocumentCookie: The Cookie Store API needs HTTPS.
+    document.cookie = 'cookie-check=1; path=/; samesite=lax';
+    const isStored = document.cookie.includes('cookie-check=1');
+    // biome-ignore lint/suspicious/noDocumentCookie: The Cookie Store API needs HTTPS.
+    document.cookie = 'cookie-check=; path=/; samesite=lax; max-age=0';
+    return isStored && !isCookieLost;
+  } catch {
+    return false;
+  }
+}
 
 /** @type {Promise<unknown>} */
 let lastRequest = Promise.resolve();
@@ -74,9 +104,10 @@ function storeCopy(copy) {
 }
 
 /** @param {Copy} copy */
-function showCopy({ products }) {
+function showCopy({ products, count = products.length }) {
   const addresses = new Set(products.map(id => `/products/${id}`));
-  for (const update of hearts) update(addresses);
+  for (const heart of hearts) heart.fill(addresses.has(heart.address));
+  showTotal(count);
 }
 
 async function renewCopy() {
@@ -120,9 +151,11 @@ function addHearts(areIncluded) {
 
 /**
  * @param {HTMLFormElement} form
- * @returns {(liked: Set<string>) => void} Sets the heart from the addresses of the liked products.
+ * @returns {{ address: string, fill: (liked: boolean) => void, replace: (state: State) => void }}
  */
 function connect(form) {
+  const address = form.dataset.like ?? '';
+
   /** @param {string} selector */
   const part = selector => /** @type {HTMLElement} */ (form.querySelector(selector));
 
@@ -144,12 +177,26 @@ function connect(form) {
 
   async function save() {
     if (wanted === stored.liked) return;
+    if (!acceptsCookies()) {
+      wanted = stored.liked;
+      return show('bad', T('Hearts need cookies. Allow them for this shop, then reload the page.'));
+    }
+
+    const isLike = wanted;
     // The copy is outdated even if the answer gets lost.
     storeCopy({ stamp: null, products: [] });
-    const { kind, text, state } = await post(`${form.dataset.like}/${wanted ? 'like' : 'unlike'}`);
+    const { kind, text, state } = await post(`${address}/${isLike ? 'like' : 'unlike'}`);
     renewCopyLater();
-    if (state) stored = state;
-    else wanted = stored.liked;
+    // The server answers a removal with this kind only if the request had no cookie.
+    if (!isLike && kind === 'info' && hasLiked) isCookieLost = true;
+    if (state) {
+      hasLiked ||= state.liked;
+      showTotal(getTotal() + Number(state.liked) - Number(stored.liked));
+      storeCopy({ stamp: null, products: [], change: { address, state, total: getTotal() } });
+      stored = state;
+    } else {
+      wanted = stored.liked;
+    }
     // After another click, the next request shows its message.
     if (wanted === stored.liked) show(kind, text);
   }
@@ -161,15 +208,22 @@ function connect(form) {
     enqueue(save);
   });
 
-  return addresses => {
-    const liked = addresses.has(form.dataset.like ?? '');
-    if (liked === stored.liked) return;
+  /** @param {State} state */
+  function replace(state) {
+    stored = state;
     // If a click is waiting, it wants the same state.
-    wanted = liked;
-    const uncounted = isRestored ? Number(liked) - Number(stored.liked) : 0;
-    stored = { liked, likes: Math.max(stored.likes + uncounted, Number(liked)) };
+    wanted = state.liked;
     show();
-  };
+  }
+
+  /** @param {boolean} liked */
+  function fill(liked) {
+    if (liked === stored.liked) return;
+    const uncounted = isRestored ? Number(liked) - Number(stored.liked) : 0;
+    replace({ liked, likes: Math.max(stored.likes + uncounted, Number(liked)) });
+  }
+
+  return { address, fill, replace };
 }
 
 const hearts = [...document.forms].filter(form => form.dataset.like).map(connect);
@@ -177,4 +231,14 @@ addHearts(dataset.hearts === 'included');
 addEventListener('pageshow', event => {
   isRestored = event.persisted;
   if (isRestored) addHearts(false);
+});
+
+// Browsers raise this event in all other tabs of the shop.
+addEventListener('storage', event => {
+  /** @type {Copy | null} */
+  const copy = event.key === 'hearts' ? JSON.parse(event.newValue ?? 'null') : null;
+  const change = copy?.change;
+  if (!change) return;
+  hearts.find(heart => heart.address === change.address)?.replace(change.state);
+  showTotal(change.total);
 });

@@ -1,13 +1,24 @@
-// Shares the page of a product with the browser's dialog. Without one, it copies the address, or else shows it.
+// Shares a product or the visitor's likes with the browser's dialog. Without one, it copies the address, or else shows it.
 
-const button = /** @type {HTMLElement} */ (document.querySelector('.share'));
+const button = /** @type {HTMLElement | null} */ (document.querySelector('.share'));
 const message = /** @type {HTMLElement} */ (document.querySelector('.shared'));
-const url = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=canonical]')).href;
 
-async function copy() {
+function getUrl() {
+  if (!(button instanceof HTMLAnchorElement)) return /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=canonical]')).href;
+
+  // The visitor can have removed likes since the page was loaded.
+  const removed = [...document.querySelectorAll('.products [aria-pressed=false]')].map(heart => heart.closest('li')?.id);
+  const url = new URL(button.href);
+  const ids = (url.searchParams.get('products') ?? '').split('-').filter(id => !removed.includes(`p${id}`));
+  url.searchParams.set('products', ids.join('-'));
+  return url.href;
+}
+
+/** @param {string} url */
+async function copy(url) {
   try {
     await navigator.clipboard.writeText(url);
-    message.textContent = button.dataset.copied ?? '';
+    message.textContent = button?.dataset.copied ?? '';
   } catch {
     // Browsers offer the clipboard only over HTTPS, and the visitor can deny it.
     message.textContent = url;
@@ -15,11 +26,13 @@ async function copy() {
   }
 }
 
-button.addEventListener('click', async () => {
+button?.addEventListener('click', async event => {
+  event.preventDefault();
+  const url = getUrl();
   try {
     await navigator.share({ title: document.title, url });
   } catch (error) {
     const isCancelled = error instanceof DOMException && error.name === 'AbortError';
-    if (!isCancelled) await copy();
+    if (!isCancelled) await copy(url);
   }
 });

@@ -14,3 +14,14 @@ for (const image of document.querySelectorAll('.picture img')) {
 // On a phone, the categories are one row that scrolls.
 const category = document.querySelector('.categories [aria-current]');
 category?.parentElement.scrollTo(category.offsetLeft - (innerWidth - category.offsetWidth) / 2, 0);
+
+// The sort menu closes like other menus.
+const menu = document.querySelector('.sort');
+document.addEventListener('click', event => {
+  if (menu && !menu.contains(event.target)) menu.open = false;
+});
+menu?.addEventListener('keydown', event => {
+  if (event.key !== 'Escape') return;
+  menu.open = false;
+  menu.querySelector('summary').focus();
+});

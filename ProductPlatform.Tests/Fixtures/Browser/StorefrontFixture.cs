@@ -23,8 +23,12 @@ public sealed class StorefrontFixture : IAsyncLifetime
         await _main.DisposeAsync();
     }
 
-    public Task<int> AddAsync(string title, string image = "/pictures/mug.svg", ProductDetails? details = null) =>
-        _main.AddProductAsync(title, image, details: details);
+    public Task<int> AddAsync(
+        string title,
+        string image = "/pictures/mug.svg",
+        ProductDetails? details = null,
+        ProductDisplay? display = null
+    ) => _main.AddProductAsync(title, image, details: details, display: display);
 
     public Task SetIdentityAsync(ShopIdentity identity) => _main.SetIdentityAsync(identity);
 

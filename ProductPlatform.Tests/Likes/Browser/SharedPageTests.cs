@@ -16,6 +16,7 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
 
         await tab.GoAsync(path);
         await Expect(tab.Page.Locator("html")).ToHaveAttributeAsync("data-hearts", "missing");
+        await Expect(tab.Link("My likes")).ToHaveTextAsync("1");
         await Expect(heart).ToHaveAttributeAsync("aria-pressed", "true");
         Assert.Equal(0, await tab.Page.EvaluateAsync<int>("performance.getEntriesByName(location.origin + '/hearts').length"));
 

@@ -49,6 +49,73 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         tab.AssertNoErrors();
     }
 
+    [SampledTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_header_counts_the_likes_which_can_be_sorted_and_shared(bool script)
+    {
+        var word = BrowserFixture.Word();
+        await storefront.AddAsync($"{word} cheap", details: new() { Price = 1 });
+        await storefront.AddAsync($"{word} dear", details: new() { Price = 2 });
+        await using var tab = await storefront.OpenAsync(new TabOptions { Script = script });
+        await tab.GoAsync($"/?q={word}");
+        await tab.Button($"Like {word} cheap").ClickAsync();
+        await Expect(tab.Link("My likes")).ToHaveTextAsync("1");
+        await tab.Button($"Like {word} dear").ClickAsync();
+        await Expect(tab.Link("My likes")).ToHaveTextAsync("2");
+
+        await tab.Link("My likes").ClickAsync();
+        await Expect(tab.Heading).ToHaveTextAsync("My likes");
+        await Expect(tab.Page.Locator(".products h2")).ToHaveTextAsync([$"{word} dear", $"{word} cheap"]);
+        await tab.Page.ClickAsync(".sort summary");
+        await tab.Link("Lowest price").ClickAsync();
+        await Expect(tab.Page.Locator(".products h2")).ToHaveTextAsync([$"{word} cheap", $"{word} dear"]);
+
+        await using var friend = await storefront.OpenAsync(new TabOptions { Script = script });
+        await friend.GoAsync((await tab.Link("Share this list").GetAttributeAsync("href"))!);
+        Assert.Empty(await friend.Page.Context.CookiesAsync());
+        await friend.Button($"Like {word} dear").ClickAsync();
+        await Expect(friend.Page.Locator(".count")).ToHaveTextAsync(["1 like", "2 likes"]);
+        await Expect(friend.Heading).ToHaveTextAsync("Shared list");
+    }
+
+    [Fact]
+    public async Task A_like_and_its_removal_reach_the_other_tab()
+    {
+        var path = $"/products/{await storefront.AddAsync("Mug")}";
+        await using var tab = await storefront.OpenAsync();
+        await tab.GoAsync(path);
+        var second = await tab.Page.Context.NewPageAsync();
+        await second.GotoAsync(path);
+
+        await tab.Button("Like Mug").ClickAsync();
+        await second.ClickAsync(".like [aria-pressed=true]");
+        await Expect(second.Locator(".message")).ToHaveTextAsync("You no longer like this.");
+
+        await Expect(tab.Button("Like Mug")).ToBeVisibleAsync();
+        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
+        await Expect(tab.Link("My likes")).ToHaveTextAsync("");
+    }
+
+    [Fact]
+    public async Task A_browser_that_blocks_cookies_adds_no_like_and_says_why()
+    {
+        var id = await storefront.AddAsync("Mug");
+        await using var tab = await storefront.OpenAsync(new TabOptions { Width = 390 });
+        var session = await tab.Page.Context.NewCDPSessionAsync(tab.Page);
+        await session.SendAsync("Emulation.setDocumentCookieDisabled", new Dictionary<string, object> { ["disabled"] = true });
+        await tab.GoAsync($"/products/{id}");
+
+        await tab.Button("Like Mug").ClickAsync();
+
+        await Expect(tab.Page.Locator(".message.bad")).ToContainTextAsync("Hearts need cookies.");
+        await Expect(tab.Button("Like Mug")).ToBeVisibleAsync();
+        Assert.Equal(
+            0,
+            (await (await tab.Http.GetAsync($"/storefront/v1/products/{id}")).JsonAsync())!.Value.GetProperty("likes").GetInt32()
+        );
+    }
+
     [Fact]
     public async Task Quick_first_clicks_make_one_visitor()
     {

@@ -31,8 +31,10 @@ public sealed class StorefrontDetailsTests(StorefrontFixture storefront) : IClas
 
         await tab.GoAsync("/");
         await tab.Link("Cups & mugs/jugs").ClickAsync();
+        await tab.Page.ClickAsync(".sort summary");
         await tab.Link("Lowest price").ClickAsync();
         await Expect(titles).ToHaveTextAsync(["Cheap", "Dear", "Unpriced"]);
+        await tab.Page.ClickAsync(".sort summary");
         await tab.Link("Highest price").ClickAsync();
         await tab.Button("Like Dear").ClickAsync();
         await Expect(tab.Page.Locator(".count:visible")).ToHaveTextAsync(["1 like"]);

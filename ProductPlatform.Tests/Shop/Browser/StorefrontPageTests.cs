@@ -47,7 +47,8 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
         await LikeAsync(tab, products.Single(product => product.Title == newest[1]).Id, 1);
         await tab.GoAsync($"/?q={word}");
         await Expect(tab.Page.Locator(".products h2")).ToHaveTextAsync(newest);
-        await tab.Link("Most liked").First.ClickAsync();
+        await tab.Page.ClickAsync(".sort summary");
+        await tab.Link("Most liked").ClickAsync();
 
         await Expect(tab.Page.Locator(".products h2")).ToHaveTextAsync([newest[2], newest[1], newest[0]]);
         await Expect(tab.Page.Locator(".count").First).ToHaveTextAsync("3 likes");
@@ -104,6 +105,7 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
         await tab.Page.FillAsync("[type=search]", BrowserFixture.Word());
         await tab.Button("Search").ClickAsync();
         await Expect(tab.Page.Locator(".empty h2")).ToHaveTextAsync("Nothing found");
+        await Expect(tab.Page.Locator(".sort")).ToHaveCountAsync(0);
         await tab.Link("Clear search").ClickAsync();
 
         await Expect(tab.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex(@"/\?sort=likes$"));

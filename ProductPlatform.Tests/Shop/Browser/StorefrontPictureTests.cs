@@ -22,7 +22,12 @@ public sealed class StorefrontPictureTests(StorefrontFixture storefront) : IClas
     [InlineData(1280, 1, true, 400)]
     [InlineData(390, 3, true, 800)]
     [InlineData(1280, 2, false, 1600)]
-    public async Task The_photo_is_whole_and_sharp(int width, int density, bool hasMediumFile, int expectedHeight)
+    public async Task The_photo_is_sharp_fills_its_tile_and_is_whole_on_its_page(
+        int width,
+        int density,
+        bool hasMediumFile,
+        int expectedHeight
+    )
     {
         var name = Guid.NewGuid().ToString("N");
         Store(PictureName.SmallFile(name), 400);
@@ -38,7 +43,7 @@ public sealed class StorefrontPictureTests(StorefrontFixture storefront) : IClas
 
         await tab.GoAsync("/");
         Assert.Equal(expectedHeight, await photo.EvaluateAsync<int>(FileHeight));
-        await Expect(photo).ToHaveCSSAsync("object-fit", "contain");
+        await Expect(photo).ToHaveCSSAsync("object-fit", "cover");
 
         await tab.GoAsync($"/products/{id}");
         await Expect(photo).ToHaveCSSAsync("object-fit", "contain");

@@ -53,7 +53,8 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
         var word = BrowserFixture.Word();
         await storefront.AddAsync($"{word} first");
         await storefront.AddAsync($"{word} second");
-        var (app, tab) = await storefront.OpenOtherAsync(script, ("LikeLimits:PagePerMinute", "1"));
+        // Without scripts, the first like takes two requests.
+        var (app, tab) = await storefront.OpenOtherAsync(script, ("LikeLimits:PagePerMinute", script ? "1" : "2"));
         await using var ends = app;
         await using var closes = tab;
         await tab.GoAsync($"/?q={word}");

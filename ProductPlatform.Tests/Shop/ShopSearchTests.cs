@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+using ProductPlatform.Tests.Fixtures;
+
+namespace ProductPlatform.Tests.Shop;
+
+/// <summary>Tests what the shop's search finds beyond the exact words of titles.</summary>
+[Collection(MainApiTests.Name)]
+public sealed partial class ShopSearchTests(MainApiFixture main)
+{
+    private readonly string _word = Guid.NewGuid().ToString("N");
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(6, false)]
+    public async Task Similar_products_follow_few_exact_ones(int count, bool showsSimilar)
+    {
+        var similar = await main.AddProductAsync($"{_word} Tulip pot");
+        List<int> exact = [];
+        while (exact.Count < count)
+            exact.Add(await main.AddProductAsync($"{_word} Cardboard pots"));
+
+        var parts = (await main.Http.GetStringAsync($"/?q={_word}+pots")).Split("These products are similar");
+
+        Assert.Equal(exact.OrderDescending(), ListProducts(parts[0]));
+        Assert.Equal(showsSimilar ? [similar] : [], parts.Skip(1).SelectMany(ListProducts));
+    }
+
+    [Fact]
+    public async Task A_search_finds_words_of_titles_and_descriptions()
+    {
+        var stool = await main.AddProductAsync($"{_word} stool", details: new() { Description = "Made of solid ash." });
+        var tray = await main.AddProductAsync($"{_word} ash tray", details: new() { Description = "For ash." });
+        await main.AddProductAsync($"{_word} mug", details: new() { Description = "Safe in the dishwasher." });
+        await main.AddProductAsync($"{_word} hidden", deletedAt: DateTime.UtcNow, details: new() { Description = "Ash" });
+
+        var page = await main.Http.GetStringAsync($"/?q={_word}+ash");
+
+        Assert.Equal(new[] { stool, tray }.OrderDescending(), ListProducts(page));
+        Assert.Contains(">2 products<", page, StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<int> ListProducts(string page) =>
+        Tiles().Matches(page).Select(tile => int.Parse(tile.Groups[1].Value, provider: null));
+
+    [GeneratedRegex("<li id=\"p([0-9]+)\"")]
+    private static partial Regex Tiles();
+}
