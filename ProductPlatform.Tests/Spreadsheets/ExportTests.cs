@@ -17,7 +17,8 @@ namespace ProductPlatform.Tests.Spreadsheets;
 public sealed class ExportTests(DashboardFixture dashboard)
 {
     private const string Basic = "id,title,image,likes";
-    private const string All = $"{Basic},visible,description,price,link,sku,category";
+    private const string Usual = $"{Basic},visible,description,price,link,sku,category";
+    private const string All = $"{Usual},gallery,soldOut,featured";
 
     private readonly string _word = Guid.NewGuid().ToString("N");
 
@@ -100,8 +101,8 @@ public sealed class ExportTests(DashboardFixture dashboard)
     }
 
     [Theory]
-    [InlineData("csv", Basic, All)]
-    [InlineData("xlsx", All, All)]
+    [InlineData("csv", Basic, Usual)]
+    [InlineData("xlsx", Usual, Usual)]
     [InlineData("json", Basic, $"{Basic},description,price,link,sku,category")]
     public async Task Chosen_columns_do_not_depend_on_the_products(string format, string usual, string usualWithDetails)
     {

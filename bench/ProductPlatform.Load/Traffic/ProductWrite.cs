@@ -18,37 +18,43 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
         new("delete", HttpMethod.Delete, $"/api/products/{id}", JsonContent.Create(0), Expected: null);
 
     /// <param name="sku">The SKU of the product to replace; null for a new product.</param>
-    internal static ProductWrite PutBySku(string? sku, string title, Random random)
+    /// <param name="withDisplay">Whether all processes know galleries, places, "sold out" and mailto links.</param>
+    internal static ProductWrite PutBySku(string? sku, string title, bool withDisplay, Random random)
     {
-        var content = CreateContent(title, sku, random);
+        var content = CreateContent(title, sku, withDisplay, random);
         var path = $"/api/v2/products/by-sku/{Uri.EscapeDataString(content.Details.Sku!)}";
         return new("put by SKU", HttpMethod.Put, path, CreateBody(content), content);
     }
 
     /// <summary>Sets all details, or sometimes clears them.</summary>
-    internal static ProductWrite Patch(int id, string title, Random random)
+    internal static ProductWrite Patch(int id, string title, bool withDisplay, Random random)
     {
-        var content = random.Next(4) == 0 ? new ProductContent(title, TestCatalogue.Image) : CreateContent(title, sku: null, random);
+        var content =
+            random.Next(4) == 0 ? new ProductContent(title, TestCatalogue.Image) : CreateContent(title, sku: null, withDisplay, random);
         return new("patch", HttpMethod.Patch, $"/api/v2/products/{id}", CreateBody(content), content);
     }
 
-    private static ProductContent CreateContent(string title, string? sku, Random random) =>
+    private static ProductContent CreateContent(string title, string? sku, bool withDisplay, Random random) =>
         new(title, TestCatalogue.Image)
         {
             Details = new ProductDetails
             {
                 Description = $"Größe 🫖\n{title}",
                 Price = random.Next(100_000) / 100m,
-                Link = random.Next(4) == 0 ? $"mailto:{random.Next()}@shop.example" : $"https://shop.example/{random.Next()}",
+                Link =
+                    withDisplay && random.Next(4) == 0 ? $"mailto:{random.Next()}@shop.example" : $"https://shop.example/{random.Next()}",
                 Sku = sku ?? title.Replace(' ', '/'),
                 Category = $"Category {random.Next(5)}",
             },
-            Display = new ProductDisplay
-            {
-                Gallery = new(Enumerable.Range(0, random.Next(Gallery.MaxCount + 1)).Select(_ => $"/photos/{random.Next()}.jpg")),
-                SoldOut = random.Next(3) == 0,
-                Featured = random.Next(3) == 0 ? random.Next(1, 13) : null,
-            },
+            Display = withDisplay ? CreateDisplay(random) : ProductDisplay.None,
+        };
+
+    private static ProductDisplay CreateDisplay(Random random) =>
+        new()
+        {
+            Gallery = new(Enumerable.Range(0, random.Next(Gallery.MaxCount + 1)).Select(_ => $"/photos/{random.Next()}.jpg")),
+            SoldOut = random.Next(3) == 0,
+            Featured = random.Next(3) == 0 ? random.Next(1, 13) : null,
         };
 
     private static JsonContent CreateOldBody(string title) => JsonContent.Create(new { title, image = TestCatalogue.Image });

@@ -36,6 +36,9 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     /// <summary>Whether half of the changes use /api/v2 and write details. All replicas must have these routes.</summary>
     internal bool WritesDetails { get; init; } = true;
 
+    /// <summary>Whether the details include galleries, places, "sold out" and mailto links, which an earlier release lacks.</summary>
+    internal bool WritesDisplay { get; init; } = true;
+
     /// <summary>The visitors of the shop. They use the products of these clients, but are started separately.</summary>
     internal Visitors Visitors => field ??= new Visitors(() => _known.Keys, options);
 
@@ -129,7 +132,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
         var withDetails = WritesDetails && random.Next(2) == 0;
         if (choice < 2)
         {
-            var creation = withDetails ? ProductWrite.PutBySku(sku: null, title, random) : ProductWrite.Create(title);
+            var creation = withDetails ? ProductWrite.PutBySku(sku: null, title, WritesDisplay, random) : ProductWrite.Create(title);
             var answer = await SendAsync(creation, random);
             RecordRefusal(answer, title);
             if (answer is { Status: HttpStatusCode.Created })
@@ -148,8 +151,8 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
         {
             _ when delete => ProductWrite.Delete(product),
             var current when !withDetails => ProductWrite.Update(product, current, title),
-            { Details.Sku: { } sku } when choice < 5 => ProductWrite.PutBySku(sku, title, random),
-            _ => ProductWrite.Patch(product, title, random),
+            { Details.Sku: { } sku } when choice < 5 => ProductWrite.PutBySku(sku, title, WritesDisplay, random),
+            _ => ProductWrite.Patch(product, title, WritesDisplay, random),
         };
         var change = await SendAsync(write, random);
         RecordRefusal(change, title);

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Testing;
 
@@ -13,6 +14,14 @@ namespace ProductPlatform.Load.Upgrade;
 internal static class DetailsCheck
 {
     private const decimal Price = 19.90m;
+    private const string Link = "mailto:shop@example.org";
+
+    private static readonly ProductDisplay Display = new()
+    {
+        Gallery = new(["/pictures/lamp.svg"]),
+        SoldOut = true,
+        Featured = 1,
+    };
 
     /// <summary>Adds the product with the current API, changes it with the old one, and waits until the old worker has stored it.</summary>
     internal static async Task<int> AddAsync(Scenario scenario, Fleet current, Fleet old)
@@ -21,17 +30,27 @@ internal static class DetailsCheck
         using var http = new HttpClient();
         using var created = await http.PostAsJsonAsync(
             new Uri(current.AdminApi[0].Address, "/api/v2/products"),
-            new { title = "With details", price = Price }
+            new
+            {
+                title = "With details",
+                price = Price,
+                link = Link,
+                gallery = Display.Gallery,
+                soldOut = true,
+                featured = 1,
+            }
         );
         var product = await created.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
         var id = product.GetProperty("id").GetInt32();
+        await using var main = scenario.OpenMain();
+        await Eventually.IsTrueAsync(() => main.Products.AnyAsync(copy => copy.Id == id), "the old worker accepts the current event");
+
         using var changed = await http.PutAsJsonAsync(
             new Uri(old.AdminApi[0].Address, $"/api/products/{id}"),
             new { title = "Renamed", image = "/pictures/mug.svg" }
         );
         changed.EnsureSuccessStatusCode();
 
-        await using var main = scenario.OpenMain();
         await Eventually.IsTrueAsync(
             () => main.Products.AnyAsync(copy => copy.Id == id && copy.Title == "Renamed"),
             "the old worker stores the product"
@@ -43,7 +62,9 @@ internal static class DetailsCheck
     {
         await using var main = scenario.OpenMain();
         await Eventually.IsTrueAsync(
-            () => main.Products.AnyAsync(copy => copy.Id == id && copy.Price == Price),
+            async () =>
+                await main.Products.AsNoTracking().SingleAsync(copy => copy.Id == id) is { Price: Price, Link: Link } copy
+                && copy.Content.Display == Display,
             "Main has the details after resync"
         );
     }

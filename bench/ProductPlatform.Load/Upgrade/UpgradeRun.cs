@@ -79,7 +79,11 @@ internal sealed class UpgradeRun : IAsyncDisposable
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         // LAST_RELEASE can name a release without /api/v2 and without likes of visitors. Both came in the same release.
         var hasDetails = await HasApiV2Async(cancellationToken);
-        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], _options) { WritesDetails = hasDetails };
+        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], _options)
+        {
+            WritesDetails = hasDetails,
+            WritesDisplay = false,
+        };
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
         await PauseAsync(cancellationToken);
