@@ -18,8 +18,8 @@ public sealed record ImportResult(int Created, int Updated, int Unchanged, DateT
 /// <summary>Saves the rows of a spreadsheet in one transaction. Each change has a history entry and an event.</summary>
 public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
 {
-    // Limits the products, history entries and events that are in memory at once.
-    private const int ChunkSize = 200;
+    // Limits the products, history entries and events that are in memory at once. Those that outlast a collection stay for long.
+    private const int ChunkSize = 50;
 
     /// <summary>Saves all drafts or none.</summary>
     /// <returns>Null if there is no plan, a product is deleted or doesn't meet the condition of its draft, or a SKU is in use.</returns>

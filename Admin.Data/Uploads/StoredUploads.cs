@@ -53,7 +53,9 @@ public sealed class StoredUploads(AdminDbContext db, TimeProvider time)
             await parts.Where(part => part.Start == 0).Select(part => (int?)part.FileSize).SingleOrDefaultAsync(cancellationToken)
             is not { } size
         )
+        {
             return null;
+        }
 
         var file = new byte[size];
         var length = 0;

@@ -138,7 +138,7 @@ public sealed class ConfirmationTests(DashboardFixture dashboard)
                 await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = {products[^1].Id} FOR UPDATE");
                 first = ConfirmAsync(visitor, preview);
                 await Eventually.IsTrueAsync(
-                    async () => await ReadProgressAsync(visitor, preview) == new ImportProgress(200, 251),
+                    async () => await ReadProgressAsync(visitor, preview) == new ImportProgress(250, 251),
                     "the import waits"
                 );
                 second = ConfirmAsync(visitor, other);

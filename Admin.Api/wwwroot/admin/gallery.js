@@ -35,14 +35,18 @@ export class Gallery {
     this.others.addEventListener('input', () => this.#show());
     makeSortable(this.list, (from, to) => this.#move(from, to));
     // The form waits for its photos.
-    this.form.addEventListener('submit', event => {
-      if (this.#waiting === 0) return;
-      event.preventDefault();
-      event.stopImmediatePropagation();
-      this.#uploads.then(() => {
-        if (this.status.className !== 'errors') this.form.requestSubmit(event.submitter);
-      });
-    }, true);
+    this.form.addEventListener(
+      'submit',
+      event => {
+        if (this.#waiting === 0) return;
+        event.preventDefault();
+        event.stopImmediatePropagation();
+        this.#uploads.then(() => {
+          if (this.status.className !== 'errors') this.form.requestSubmit(event.submitter);
+        });
+      },
+      true,
+    );
     this.#show();
   }
 
@@ -109,7 +113,9 @@ export class Gallery {
   #show() {
     const { pictures } = this;
     this.list.hidden = pictures.length < 2;
-    this.list.replaceChildren(...(this.list.hidden ? [] : pictures).map((address, place) => this.#createItem(address, place, pictures.length)));
+    this.list.replaceChildren(
+      ...(this.list.hidden ? [] : pictures).map((address, place) => this.#createItem(address, place, pictures.length)),
+    );
   }
 
   /**
@@ -118,7 +124,11 @@ export class Gallery {
    * @param {number} count
    */
   #createItem(address, place, count) {
-    const picture = Object.assign(document.createElement('img'), { alt: T('Picture {0}', place + 1), referrerPolicy: 'no-referrer', draggable: false });
+    const picture = Object.assign(document.createElement('img'), {
+      alt: T('Picture {0}', place + 1),
+      referrerPolicy: 'no-referrer',
+      draggable: false,
+    });
     if (/^(https?:\/\/|\/)/i.test(address)) picture.src = thumbnailOf(address);
     picture.dataset.handle = '';
 

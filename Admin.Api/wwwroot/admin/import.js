@@ -47,5 +47,7 @@ if (button && panel) {
     timer = setTimeout(follow, interval, panel, button.dataset.progress);
   });
   // The user can return with Back.
-  addEventListener('pageshow', event => { if (event.persisted) panel.hidden = true; });
+  addEventListener('pageshow', event => {
+    if (event.persisted) panel.hidden = true;
+  });
 }

@@ -19,18 +19,26 @@ export const makeSortable = (list, moved) => {
     list.setPointerCapture(start.pointerId);
     item.classList.add('dragged');
 
-    list.addEventListener('pointermove', event => {
-      const other = document.elementFromPoint(event.clientX, event.clientY)?.closest('li');
-      if (!other || other === item || other.parentElement !== list) return;
-      if (placeOf(other) > placeOf(item)) other.after(item);
-      else other.before(item);
-    }, options);
+    list.addEventListener(
+      'pointermove',
+      event => {
+        const other = document.elementFromPoint(event.clientX, event.clientY)?.closest('li');
+        if (!other || other === item || other.parentElement !== list) return;
+        if (placeOf(other) > placeOf(item)) other.after(item);
+        else other.before(item);
+      },
+      options,
+    );
 
-    list.addEventListener('lostpointercapture', event => {
-      if (event.target !== list) return;
-      drag.abort();
-      item.classList.remove('dragged');
-      if (placeOf(item) !== from) moved(from, placeOf(item));
-    }, options);
+    list.addEventListener(
+      'lostpointercapture',
+      event => {
+        if (event.target !== list) return;
+        drag.abort();
+        item.classList.remove('dragged');
+        if (placeOf(item) !== from) moved(from, placeOf(item));
+      },
+      options,
+    );
   });
 };

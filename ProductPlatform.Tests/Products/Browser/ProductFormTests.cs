@@ -18,6 +18,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard)
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("[name=title]", $"  {title} ");
         await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=likes]", "7");
         await tab.Button("Save").ClickAsync();
 
@@ -34,6 +35,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard)
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("[name=title]", new string('t', 201));
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=likes]", "-1");
         await tab.Button("Save").ClickAsync();
 
@@ -139,7 +141,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard)
         await using var tab = await dashboard.OpenAsync(new TabOptions { Person = "vera|products.view" });
         await tab.GoAsync($"/admin/products/{product.Id}?list=%3Fq%3D{product.Title}");
 
-        await Expect(tab.Page.Locator(".plain")).ToHaveTextAsync([product.Title, product.Image]);
+        await Expect(tab.Page.Locator(".plain")).ToHaveTextAsync([product.Title]);
         await Expect(tab.Page.Locator("main input:not([type=hidden])")).ToHaveCountAsync(0);
         await Expect(tab.Button("Save")).ToHaveCountAsync(0);
         await Expect(tab.Button("Delete")).ToHaveCountAsync(0);
