@@ -5,42 +5,38 @@ internal static class PictureLock
     internal const string PathPrefix = "/pictures/";
     private const int NameLength = 32;
 
-    /// <summary>Makes the deletion of the pictures in these images wait for the current transaction, which adds them to the history.</summary>
-    internal static async Task LockPicturesAsync(this AdminDbContext db, IEnumerable<string> images, CancellationToken cancellationToken)
+    /// <summary>
+    /// Makes the deletion of the pictures in these entries wait for the current transaction, which adds them to the history. It also records
+    /// which of them are in galleries.
+    /// </summary>
+    internal static async Task LockPicturesAsync(
+        this AdminDbContext db,
+        IReadOnlyList<ProductRevision> entries,
+        CancellationToken cancellationToken
+    )
     {
-        var names = GetNames(images).ToHashSet();
+        var names = GetNames(entries.SelectMany(entry => entry.Content.GetPictures())).ToHashSet();
         if (names.Count == 0)
             return;
 
         var parameters = string.Join(", ", Enumerable.Range(0, names.Count).Select(number => $"{{{number}}}"));
         var statement = $"SELECT name FROM pictures WHERE name IN ({parameters}) LOCK IN SHARE MODE";
-        await db.Database.ExecuteSqlRawAsync(statement, names, cancellationToken);
+        var stored = (await db.ReadRowsAsync(statement, names, reader => reader.GetString(0), cancellationToken)).ToHashSet();
+        var inGalleries = entries.SelectMany(
+            entry => GetNames(entry.Content.Display.Gallery).Where(stored.Contains),
+            (entry, name) => new object[] { name, entry.ProductId }
+        );
+        await AddToGalleriesAsync(db, [.. inGalleries], cancellationToken);
     }
 
-    /// <summary>Records the uploaded pictures in the galleries of these entries.</summary>
-    internal static async Task AddGalleryPicturesAsync(
-        this AdminDbContext db,
-        IEnumerable<ProductRevision> entries,
-        CancellationToken cancellationToken
-    )
+    private static async Task AddToGalleriesAsync(AdminDbContext db, List<object[]> rows, CancellationToken cancellationToken)
     {
-        var used = entries
-            .SelectMany(entry => GetNames(entry.Content.Display.Gallery), (entry, name) => (Name: name, entry.ProductId))
-            .ToList();
-        var names = used.Select(picture => picture.Name).Distinct().ToList();
-        var stored =
-            names.Count == 0
-                ? []
-                : await db.Pictures.Select(picture => picture.Name).Where(name => names.Contains(name)).ToHashSetAsync(cancellationToken);
-        var values = used.Where(picture => stored.Contains(picture.Name))
-            .SelectMany(picture => new object[] { picture.Name, picture.ProductId })
-            .ToList();
-        if (values.Count == 0)
+        if (rows.Count == 0)
             return;
 
-        var rows = Enumerable.Range(0, values.Count / 2).Select(row => $"({{{2 * row}}}, {{{2 * row + 1}}})");
-        var statement = "INSERT IGNORE INTO gallery_pictures (picture_name, product_id) VALUES " + string.Join(", ", rows);
-        await db.Database.ExecuteSqlRawAsync(statement, values, cancellationToken);
+        var parameters = string.Join(", ", Enumerable.Range(0, rows.Count).Select(row => $"({{{2 * row}}}, {{{2 * row + 1}}})"));
+        var statement = $"INSERT IGNORE INTO gallery_pictures (picture_name, product_id) VALUES {parameters}";
+        await db.Database.ExecuteSqlRawAsync(statement, rows.SelectMany(row => row), cancellationToken);
     }
 
     private static IEnumerable<string> GetNames(IEnumerable<string> images) =>

@@ -22,8 +22,7 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             .Where(entry => entry.State == EntityState.Added)
             .Select(entry => entry.Entity)
             .ToList();
-        await db.LockPicturesAsync(added.SelectMany(revision => revision.Content.GetPictures()), cancellationToken);
-        await db.AddGalleryPicturesAsync(added, cancellationToken);
+        await db.LockPicturesAsync(added, cancellationToken);
         if (added.Exists(revision => revision.Kind == RevisionKind.Updated))
             await SaveMissingOriginalsAsync(db, cancellationToken);
         await db.InsertAddedAsync<ProductRevision>(cancellationToken);
