@@ -23,6 +23,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ProductImporter>();
         builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddScoped<ShopStore>();
+        builder.Services.AddScoped<PageStore>();
     }
 
     /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>

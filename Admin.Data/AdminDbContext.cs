@@ -32,6 +32,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<Replay> Replays => Set<Replay>();
     public DbSet<StoredPicture> Pictures => Set<StoredPicture>();
     public DbSet<PictureCopy> PictureCopies => Set<PictureCopy>();
+    public DbSet<StoredPage> Pages => Set<StoredPage>();
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
     /// <summary>Saves all changes, and ends the links of the accounts that they affect.</summary>

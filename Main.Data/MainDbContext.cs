@@ -17,6 +17,8 @@ public sealed class MainDbContext(DbContextOptions<MainDbContext> options) : Ser
 
     public DbSet<RemovedLike> RemovedLikes => Set<RemovedLike>();
 
+    public DbSet<StoredPage> Pages => Set<StoredPage>();
+
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)

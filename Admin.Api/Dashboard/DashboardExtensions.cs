@@ -40,6 +40,7 @@ internal static class DashboardExtensions
         builder.AddMail();
         builder.Services.AddSingleton<ProductCounter>();
         builder.Services.AddSingleton<CategoryChoices>();
+        builder.Services.AddSingleton<LastSeen>();
         builder.Services.AddScoped<LikesOverTime>();
         builder.Services.AddSingleton<LikeStreams>();
         builder.Services.AddScoped<ActorNames>();

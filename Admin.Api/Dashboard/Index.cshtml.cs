@@ -19,7 +19,8 @@ internal sealed class IndexModel(
     QueueDepth depth,
     SampleRemoval samples,
     AccessWarnings warnings,
-    BackupStatusFile backups
+    BackupStatusFile backups,
+    LastSeen seen
 ) : PageModel
 {
     private const int RecentCount = 10;
@@ -37,6 +38,8 @@ internal sealed class IndexModel(
 
     /// <summary>Whether sample data exists and the user is allowed to remove it.</summary>
     internal bool OffersSampleRemoval { get; private set; }
+
+    internal NextSteps? Steps { get; private set; }
 
     internal IReadOnlyList<string> Warnings { get; private set; } = [];
 
@@ -88,6 +91,7 @@ internal sealed class IndexModel(
             Health = await checks.CheckHealthAsync(cancellationToken);
             Waiting = await db.Outbox.CountAsync(cancellationToken);
             Queues = await CountQueuesAsync(cancellationToken);
+            seen.HasNoDeadLetters = Queues?.All(queue => queue.Dead == 0) ?? false;
         }
 
         await ReadRecentAsync(cancellationToken);
@@ -96,6 +100,7 @@ internal sealed class IndexModel(
 
         LikesToday = await likes.TodayAsync(HttpContext.Zone(), cancellationToken);
         ProductCount = await products.CountAsync();
+        Steps = await NextSteps.FindAsync(HttpContext, db, hasOwnProducts: ProductCount > 0 && !OffersSampleRemoval);
         Edited = await FindEditedAsync(cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);
         Top = await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);

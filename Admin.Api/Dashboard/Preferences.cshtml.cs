@@ -6,7 +6,7 @@ internal sealed class PreferencesModel : PageModel
 {
     public NotFoundResult OnGet() => NotFound();
 
-    public IActionResult OnPost(string? theme, string? side, string? view, bool closePasswordNotice, string? back)
+    public IActionResult OnPost(string? theme, string? side, string? view, bool closePasswordNotice, bool closeNextSteps, string? back)
     {
         if (Preference.Themes.Contains(theme))
             Preference.Store(Response, Preference.ThemeCookie, theme);
@@ -16,6 +16,8 @@ internal sealed class PreferencesModel : PageModel
             Preference.Store(Response, Preference.ViewCookie, view);
         if (closePasswordNotice)
             Preference.Store(Response, Preference.PasswordNoticeCookie, "closed");
+        if (closeNextSteps)
+            Preference.Store(Response, Preference.NextStepsCookie, "closed");
         return LocalRedirect(Addresses.OrRoot(back));
     }
 }

@@ -70,6 +70,11 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase NoLongerStaff = Define("no-longer-staff", "no longer staff");
     public static readonly AuditPhrase NoLongerSuperuser = Define("no-longer-superuser", "no longer superuser");
 
+    // Text pages
+    public static readonly AuditPhrase PageAdded = Define("page-added", "page {0} added");
+    public static readonly AuditPhrase PageChanged = Define("page-changed", "page {0} changed");
+    public static readonly AuditPhrase PageDeleted = Define("page-deleted", "page {0} deleted");
+
     // Dead letters
     public static readonly AuditPhrase OneMessage = Define("one-message", "1 message");
     public static readonly AuditPhrase Messages = Define("messages", "{0} messages");

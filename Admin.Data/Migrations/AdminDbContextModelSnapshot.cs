@@ -1181,16 +1181,67 @@ namespace Admin.Data.Migrations
                     b.ToTable("user_logins", (string)null);
                 });
 
+            modelBuilder.Entity("ProductPlatform.Catalogue.StoredPage", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Slug")
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("slug");
+
+                    b.Property<string>("Text")
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("text");
+
+                    b.Property<string>("Title")
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("title");
+
+                    b.Property<long>("Version")
+                        .HasColumnType("bigint")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("text_pages");
+                });
+
             modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")
                         .HasColumnName("id");
 
-                    b.Property<string>("Identity")
+                    b.Property<string>("Basics")
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("identity");
+
+                    b.Property<string>("DefaultLink")
+                        .HasMaxLength(500)
+                        .HasColumnType("varchar(500)")
+                        .HasColumnName("default_link");
+
+                    b.Property<bool>("HidesName")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("hides_name");
+
+                    b.Property<string>("RenamesJson")
+                        .HasColumnType("text")
+                        .HasColumnName("renames");
+
+                    b.Property<long>("RenamesVersion")
+                        .HasColumnType("bigint")
+                        .HasColumnName("renames_version");
+
+                    b.Property<string>("TileShape")
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("tile_shape");
 
                     b.Property<long>("Version")
                         .HasColumnType("bigint")

@@ -37,7 +37,7 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Publishes the identity with a version above that of Main, unless both services still have the default.</summary>
+    /// <summary>Publishes identity, pages and renames with versions above those of Main, unless both services still have the default.</summary>
     public Task<bool> ResyncAsync(long mainVersion, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
@@ -47,10 +47,46 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                     return false;
 
                 await AnnounceAsync(shop, ProductVersions.Next(shop.Version, mainVersion), token);
+                shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion, mainVersion);
+                db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
+
+                // Free places are published too, because Main can have a page that Admin has lost in a restore.
+                var pages = await StoredPage.ReadAllAsync(db, token);
+                var version = ProductVersions.Next(pages.Max(page => page.Version), mainVersion);
+                foreach (var page in pages)
+                {
+                    page.Version = version;
+                    db.Outbox.Add(OutgoingEvents.PageChanged(shop, page, Now));
+                }
+
+                await db.SaveChangesAsync(token);
                 return true;
             },
             cancellationToken
         );
+
+    /// <summary>Lets the address of a category lead to its new name. It doesn't change products.</summary>
+    public Task<bool> AddRenameAsync(CategoryRename rename, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                var shop = await LockForEventAsync(db, token);
+                shop.Renames = rename.AddTo(shop.Renames);
+                shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion);
+                db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
+                await db.SaveChangesAsync(token);
+                return true;
+            },
+            cancellationToken
+        );
+
+    /// <summary>Locks the shop for an event that repeats its identity. The default identity gets a version, because an event needs one.</summary>
+    internal static async Task<StoredShop> LockForEventAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var shop = await StoredShop.LockAsync(db, cancellationToken);
+        shop.Version = Math.Max(shop.Version, ProductVersions.First);
+        return shop;
+    }
 
     private async Task AnnounceAsync(StoredShop shop, long version, CancellationToken cancellationToken)
     {

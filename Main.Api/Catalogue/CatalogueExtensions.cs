@@ -11,6 +11,7 @@ internal static class CatalogueExtensions
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<ShopSearch>();
         builder.Services.AddSingleton<CurrentShop>();
+        builder.Services.AddSingleton<RenamedCategories>();
         builder.Services.AddSingleton<CurrentSummary>();
     }
 }

@@ -3,17 +3,37 @@ using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;
 
-/// <summary>Keeps the shop's identity in memory. A new identity increments the version of the products.</summary>
+/// <summary>Keeps the shop's identity, list of pages and renames in memory. Their changes increment the version of the products.</summary>
 internal sealed class CurrentShop(VersionReader<MainDbContext> versions, TimeProvider time)
 {
-    private readonly VersionedCopy<StoredShop> _copy = new(
-        versions.ReadAsync,
-        () => versions.ReadWithVersionAsync(db => StoredShop.ReadAsync(db, CancellationToken.None)),
-        time
-    );
+    private readonly VersionedCopy<State> _copy = new(versions.ReadAsync, () => versions.ReadWithVersionAsync(ReadAsync), time);
 
     /// <summary>The identity that was read last. It needs no database, so that error pages can use it.</summary>
     internal ShopIdentity LastKnown => _copy.Last?.Identity ?? ShopIdentity.Default;
 
+    /// <summary>The pages that were read with <see cref="LastKnown"/>.</summary>
+    internal IReadOnlyList<PageSummary> LastKnownPages => _copy.Last?.Pages ?? [];
+
     internal async ValueTask<ShopIdentity> GetAsync() => (await _copy.GetAsync()).Identity;
+
+    internal async ValueTask<IReadOnlyList<PageSummary>> GetPagesAsync() => (await _copy.GetAsync()).Pages;
+
+    internal async Task<TextPage?> FindPageAsync(MainDbContext db, string slug, CancellationToken cancellationToken) =>
+        (await GetPagesAsync()).FirstOrDefault(page => page.Slug == slug) is { } found
+            ? (
+                await db.Pages.AsNoTracking().SingleOrDefaultAsync(page => page.Id == found.Id && page.Slug == slug, cancellationToken)
+            )?.Content
+            : null;
+
+    internal async ValueTask<IReadOnlyList<CategoryRename>> GetRenamesAsync() => (await _copy.GetAsync()).Renames;
+
+    private static async Task<State> ReadAsync(MainDbContext db)
+    {
+        var shop = await StoredShop.ReadAsync(db, CancellationToken.None);
+        // Every page and rename arrives together with an identity.
+        var pages = shop.Version == 0 ? [] : await StoredPage.ListAsync(db, CancellationToken.None);
+        return new State(shop.Identity, pages, shop.Renames);
+    }
+
+    private sealed record State(ShopIdentity Identity, IReadOnlyList<PageSummary> Pages, IReadOnlyList<CategoryRename> Renames);
 }

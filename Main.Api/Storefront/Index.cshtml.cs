@@ -6,7 +6,8 @@ using ProductPlatform.Database.Searching;
 namespace Main.Api.Storefront;
 
 [SharedResponse("q", "category", "sort", "page")]
-internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopSearch search, Hearts hearts) : ListPage
+internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopSearch search, Hearts hearts, RenamedCategories renamed)
+    : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task<IActionResult> OnGetAsync(
@@ -19,6 +20,9 @@ internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopS
     {
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
+
+        if (await renamed.FindNewNameAsync(db, category, cancellationToken) is { } newName)
+            return LocalRedirect("~" + CatalogueQuery.From(q, newName, sort, page).GetUrl());
 
         Summary = await summary.GetAsync();
         Catalogue = await CataloguePage.FindAsync(db, Summary, search, CatalogueQuery.From(q, category, sort, page), cancellationToken);

@@ -1,4 +1,5 @@
 using Main.Api.Catalogue;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 
@@ -57,10 +58,11 @@ internal static class Sitemap
         return new SitemapFile("sitemapindex", "sitemap", paths.ToAsyncEnumerable());
     }
 
-    private static async Task<SitemapFile> GetPagesAsync(CurrentSummary summary)
+    private static async Task<SitemapFile> GetPagesAsync(CurrentSummary summary, CurrentShop shop)
     {
         var categories = (await summary.GetAsync()).Categories;
         List<string> paths = ["/", .. categories.Take(MaxCategories).Select(category => CatalogueQuery.From(category.Name).GetUrl())];
+        paths.AddRange((await shop.GetPagesAsync()).Select(page => TextPage.GetPath(page.Slug)));
         return new SitemapFile("urlset", "url", paths.ToAsyncEnumerable());
     }
 

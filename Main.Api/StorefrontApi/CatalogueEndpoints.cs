@@ -48,6 +48,7 @@ internal static class CatalogueEndpoints
         MainDbContext db,
         ProductTitles titles,
         CurrentSummary summary,
+        RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
         Cursor<ProductPosition>? after,
@@ -58,7 +59,8 @@ internal static class CatalogueEndpoints
     )
     {
         var matches = string.IsNullOrWhiteSpace(search) ? null : await titles.FindAsync(new TitleQuery(search), cancellationToken);
-        var found = string.IsNullOrEmpty(category) ? null : await summary.FindCategoryAsync(db, category, cancellationToken);
+        var name = await renamed.FindNewNameAsync(db, category, cancellationToken) ?? category;
+        var found = string.IsNullOrEmpty(name) ? null : await summary.FindCategoryAsync(db, name, cancellationToken);
         var order = ProductOrder.Parse(sort)!.Value;
         var selection = new ProductSelection(db, order, found, matches);
 

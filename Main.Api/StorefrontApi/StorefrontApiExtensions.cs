@@ -19,6 +19,7 @@ internal static class StorefrontApiExtensions
     {
         var api = app.MapGroup(Root);
         CatalogueEndpoints.Map(api);
+        PageEndpoints.Map(api);
         ShopperEndpoints.Map(api);
     }
 }

@@ -5,18 +5,44 @@ using ProductPlatform.Messaging.Receiving;
 
 namespace Main.Data.Shop;
 
-/// <summary>Stores the identity with the highest version, so duplicates and the order of arrival don't affect the result.</summary>
+/// <summary>Stores each part of the shop with its highest version, so duplicates and the order of arrival don't affect the result.</summary>
 public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
 {
     public async Task HandleAsync(MainDbContext db, IReadOnlyList<ShopChanged> events, CancellationToken cancellationToken)
     {
         var shop = await StoredShop.LockAsync(db, cancellationToken);
-        if (events.MaxBy(change => change.Version) is not { } newest || newest.Version <= shop.Version)
-            return;
+        var pages = events.Any(change => change.Page is not null) ? await StoredPage.ReadAllAsync(db, cancellationToken) : [];
+        foreach (var change in events)
+        {
+            if (change.Version > shop.Version)
+            {
+                shop.Version = change.Version;
+                shop.Identity = change.IsComplete ? change.Identity : Complete(change.Identity, shop.Identity);
+            }
 
-        shop.Version = newest.Version;
-        shop.Identity = newest.Identity;
-        // Makes every Main.Api read the identity again.
-        await db.CountChangeAsync(cancellationToken);
+            if (change.Renames is { } renames && renames.Version > shop.RenamesVersion)
+            {
+                shop.RenamesVersion = renames.Version;
+                shop.Renames = renames.Names;
+            }
+
+            if (change.Page is { } page && pages[page.Id - 1] is var stored && page.Version > stored.Version)
+            {
+                stored.Version = page.Version;
+                stored.Content = page.ReadContent();
+            }
+        }
+
+        // Makes every Main.Api read the shop again.
+        if (db.ChangeTracker.HasChanges())
+            await db.CountChangeAsync(cancellationToken);
     }
+
+    private static ShopIdentity Complete(ShopIdentity sent, ShopIdentity stored) =>
+        sent with
+        {
+            HidesName = stored.HidesName,
+            TileShape = stored.TileShape,
+            DefaultLink = stored.DefaultLink,
+        };
 }

@@ -164,6 +164,7 @@ public sealed class RetentionTests : IAsyncLifetime
                 "current_import",
                 "product_feed",
                 "shop",
+                "text_pages",
                 "product_changes",
                 // Admin.Worker deletes the rows of unused pictures together with their files.
                 "picture_file_names",
@@ -179,7 +180,7 @@ public sealed class RetentionTests : IAsyncLifetime
         await AssertAllTablesAreLimitedAsync(
             await _scenario.StartMainWorkerAsync(),
             _scenario.OpenMain(),
-            ["outbox", "product_changes", "protection_keys", "shop"]
+            ["outbox", "product_changes", "protection_keys", "shop", "text_pages"]
         );
 
     private static async Task AssertAllTablesAreLimitedAsync<TContext>(IHost worker, TContext db, string[] bounded)

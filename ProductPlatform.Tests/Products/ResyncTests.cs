@@ -53,6 +53,24 @@ public sealed class ResyncTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_resync_repairs_pages_and_renames_and_deletes_a_page_that_Admin_does_not_have()
+    {
+        await using var admin = _platform.Scenario.OpenAdmin();
+        await using var main = _platform.Scenario.OpenMain();
+        await new PageStore(admin, TimeProvider.System).SaveAsync(null, 0, new("about", "About", "Text"), _ => { }, default);
+        await new ShopStore(admin, TimeProvider.System).AddRenameAsync(new("Mugs", "Cups"), default);
+        await Eventually.GetAsync(() => StoredPage.ListAsync(main, default), pages => pages is [{ Title: "About" }]);
+        await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), shop => shop.Renames.Count == 1);
+        await _platform.MainSqlAsync($"UPDATE text_pages SET version = 100, slug = id, title = 'a', text = 'a' WHERE id < 3");
+        await _platform.MainSqlAsync($"UPDATE shop SET renames_version = 200, renames = NULL");
+
+        await ResyncAsync();
+
+        await Eventually.GetAsync(() => StoredPage.ListAsync(main, default), pages => pages is [{ Title: "About" }]);
+        await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), shop => shop.Renames is [{ To: "Cups" }]);
+    }
+
+    [Fact]
     public async Task A_resync_repairs_damaged_rows_with_any_version()
     {
         var products = new[] { await CreateAsync("a"), await CreateAsync("b"), await CreateAsync("c") };

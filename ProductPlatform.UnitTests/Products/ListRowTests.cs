@@ -1,5 +1,8 @@
 using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Api.Fields;
 using Admin.Data.Products;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace ProductPlatform.UnitTests.Products;
 
@@ -44,6 +47,37 @@ public sealed class ListRowTests
 
         Assert.Equal((5, "Red lamp"), (row.Before.Version, row.Content.Title));
     }
+
+    [Fact]
+    public void The_form_of_an_earlier_version_changes_the_picture_and_keeps_the_other_fields()
+    {
+        var stored = new ProductEdit(
+            1,
+            5,
+            Lamp.Content with
+            {
+                Details = new() { Price = 9, Category = "Light" },
+            },
+            IsHidden: true
+        );
+
+        var edit = Read("image-1=red.svg&image-was-1=lamp.svg").Validate().WithCurrentVersion(stored).Edit(stored);
+
+        Assert.Equal(stored with { Content = stored.Content with { Image = "red.svg" } }, edit);
+    }
+
+    [Fact]
+    public void An_invalid_price_stays_in_its_field()
+    {
+        var row = Read("price-1=cheap&price-was-1=").Validate().WithCurrentVersion(Lamp).WithCurrentProduct(Lamp, null);
+
+        Assert.Equal(("price", "cheap"), (Assert.Single(row.Errors).Key, row.GetText(ProductField.Price)));
+    }
+
+    private static ListRow Read(string fields) =>
+        Assert.Single(
+            ListRow.Read(new FormCollection(QueryHelpers.ParseQuery($"id=1&version-1=4&title-1=Lamp&title-was-1=Lamp&{fields}")), 1, "USD")
+        );
 
     [Fact]
     public void Line_endings_that_the_browser_changes_are_no_change() =>

@@ -13,7 +13,33 @@ public sealed class StoredShop
     /// <summary>Increases like the version of a product; 0 for the default identity.</summary>
     public long Version { get; set; }
 
-    public ShopIdentity Identity { get; set; } = ShopIdentity.Default;
+    public ShopIdentity Identity
+    {
+        get => Basics with { HidesName = HidesName, TileShape = TileShape, DefaultLink = DefaultLink };
+        set
+        {
+            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null };
+            HidesName = value.HidesName;
+            TileShape = value.TileShape;
+            DefaultLink = value.DefaultLink;
+        }
+    }
+
+    public IReadOnlyList<CategoryRename> Renames
+    {
+        get => RenamesJson is null ? [] : JsonSerializer.Deserialize<List<CategoryRename>>(RenamesJson, JsonSerializerOptions.Web)!;
+        set => RenamesJson = JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
+    }
+
+    /// <summary>The renames have a version of their own, so that they cause no conflict in the form of the identity.</summary>
+    public long RenamesVersion { get; set; }
+
+    /// <summary>The members that all versions know. An earlier version replaces this column, so the other members have their own.</summary>
+    internal ShopIdentity Basics { get; private set; } = ShopIdentity.Default;
+    internal bool HidesName { get; private set; }
+    internal string? TileShape { get; private set; }
+    internal string? DefaultLink { get; private set; }
+    internal string? RenamesJson { get; private set; }
 
     /// <summary>Returns the row without tracking it, or the default identity.</summary>
     public static async Task<StoredShop> ReadAsync(DbContext db, CancellationToken cancellationToken) =>
@@ -38,7 +64,16 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
     {
         builder.ToTable("shop");
         builder.Property(shop => shop.Id).ValueGeneratedNever();
-        builder.Property(shop => shop.Identity).HasColumnType("text").HasConversion(identity => Serialize(identity), json => Parse(json));
+        builder.Ignore(shop => shop.Identity).Ignore(shop => shop.Renames);
+        builder
+            .Property(shop => shop.Basics)
+            .HasColumnName("identity")
+            .HasColumnType("text")
+            .HasConversion(identity => Serialize(identity), json => Parse(json));
+        builder.Property(shop => shop.HidesName);
+        builder.Property(shop => shop.TileShape).HasMaxLength(20);
+        builder.Property(shop => shop.DefaultLink).HasMaxLength(ShopIdentity.MaxAddressLength);
+        builder.Property(shop => shop.RenamesJson).HasColumnName("renames").HasColumnType("text");
     }
 
     internal static string Serialize(ShopIdentity identity) => JsonSerializer.Serialize(identity, JsonSerializerOptions.Web);

@@ -24,6 +24,9 @@ internal sealed record Change(DateTime At, string Actor)
 
     internal bool IsBatch => Products.Count > 0 && Product is null;
 
+    /// <summary>Whether an import is known to have changed nothing but prices.</summary>
+    internal bool ChangesOnlyPrices { get; init; }
+
     internal int ProductCount => Products.Sum(count => count.Count);
 
     internal string Action =>
@@ -48,6 +51,7 @@ internal sealed record Change(DateTime At, string Actor)
     internal string Details =>
         Products.Count == 0 ? EntryText.TranslateDetails(Entry!)
         : Entry is null ? ProductDetails
+        : ChangesOnlyPrices ? T("Import: {0} prices changed", Numbers.Format(ProductCount))
         : ProductDetails.Length == 0 ? T("by import")
         : T("{0} by import", ProductDetails);
 

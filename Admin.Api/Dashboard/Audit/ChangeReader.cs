@@ -1,3 +1,5 @@
+using Admin.Api.Fields;
+
 namespace Admin.Api.Dashboard.Audit;
 
 /// <summary>
@@ -9,6 +11,9 @@ internal sealed class ChangeReader(AdminDbContext db)
 {
     internal const int PageSize = 50;
     internal const int MaxScannedEntries = 50_000;
+
+    /// <summary>Larger imports are described by an example, because comparing all their products would slow down the list.</summary>
+    private const int MaxComparedProducts = 200;
 
     // An export reads many pages. They share a floor until they reach it; otherwise each page would look for its own.
     private (DateTime? Time, bool IsKnown) _floor;
@@ -99,6 +104,9 @@ internal sealed class ChangeReader(AdminDbContext db)
             Example = products.GetValueOrDefault(batch.First().First),
             Total = totals.GetValueOrDefault(batch.Key),
         });
+        for (var index = 0; index < changes.Count; index++)
+            changes[index] = changes[index] with { ChangesOnlyPrices = await IsPriceImportAsync(changes[index], cancellationToken) };
+
         var others = logged.Except(changes.Select(change => change.Entry).OfType<AuditEntry>());
         return
         [
@@ -107,6 +115,34 @@ internal sealed class ChangeReader(AdminDbContext db)
                 .OrderByDescending(change => change.At)
                 .ThenByDescending(change => change.Entry?.Id),
         ];
+    }
+
+    private async Task<bool> IsPriceImportAsync(Change change, CancellationToken cancellationToken)
+    {
+        if (
+            change
+                is not {
+                    Entry: not null,
+                    Products: [{ Count: > 1 and <= MaxComparedProducts }],
+                    Total: <= MaxComparedProducts,
+                    Example: { } example
+                }
+            || !IsPriceChange(example)
+        )
+        {
+            return false;
+        }
+
+        var all = await db
+            .ProductHistory.AsNoTracking()
+            .Where(entry => entry.ChangedAt == change.At && entry.Actor == change.Actor)
+            .ReadWithPreviousAsync(db, cancellationToken);
+        return all.All(IsPriceChange);
+
+        static bool IsPriceChange(ChangedRevision product) =>
+            product is { Revision: { Kind: RevisionKind.Updated } now, Previous: { } before }
+            && now.Hidden == before.Hidden
+            && ContentField.FindChanged(before.Content, now.Content).SequenceEqual([ProductField.Price]);
     }
 
     /// <summary>Counts the products per user and time. All changes of a bulk change have the same time.</summary>

@@ -14,6 +14,9 @@ internal static class Preference
     /// <summary>Exists if the user has closed the notice about the initial password.</summary>
     internal const string PasswordNoticeCookie = "password-notice";
 
+    /// <summary>Is <c>viewed</c> after the user has opened the shop from the overview, and <c>closed</c> if the steps were hidden.</summary>
+    internal const string NextStepsCookie = "next-steps";
+
     internal static readonly string[] Cookies =
     [
         ThemeCookie,
@@ -23,6 +26,7 @@ internal static class Preference
         LanguageCookie,
         ViewCookie,
         PasswordNoticeCookie,
+        NextStepsCookie,
     ];
 
     internal static readonly string[] Themes = ["auto", "light", "dark"];

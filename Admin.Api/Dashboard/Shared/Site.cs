@@ -17,6 +17,8 @@ internal sealed record SiteApplication(string Name, IReadOnlyList<SiteModel> Mod
 
 internal static class Site
 {
+    internal const string DeadLetters = "/admin/deadletters";
+
     private static readonly IReadOnlyList<SiteApplication> Applications =
     [
         new(
@@ -24,7 +26,8 @@ internal static class Site
             [
                 new(Translatable("Products"), "products", "/admin/products", Permissions.ViewProducts, Permissions.AddProducts),
                 new(Translatable("Likes"), "likes", "/admin/likes", Permissions.ViewProducts),
-                new(Translatable("Shop"), "site", "/admin/shop", Permissions.ChangeShop),
+                new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
+                new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
             ]
         ),
         new(
@@ -35,7 +38,7 @@ internal static class Site
                 new(Translatable("API tokens"), "tokens", "/admin/tokens", Permissions.ViewTokens, Permissions.AddTokens),
             ]
         ),
-        new(Translatable("System"), [new(Translatable("Failed messages"), "letters", "/admin/deadletters", Permissions.ViewDeadLetters)]),
+        new(Translatable("System"), [new(Translatable("Failed messages"), "letters", DeadLetters, Permissions.ViewDeadLetters)]),
         new(Translatable("History"), [new(Translatable("Changes"), "audit", "/admin/changes", Permissions.ViewChanges)]),
     ];
 
@@ -43,8 +46,16 @@ internal static class Site
     internal static IEnumerable<SiteModel> Filtered =>
         Applications.SelectMany(application => application.Models).Where(model => model.Key is "products" or "users" or "changes");
 
-    internal static IEnumerable<SiteApplication> For(ClaimsPrincipal user) =>
+    internal static IEnumerable<SiteApplication> For(ClaimsPrincipal user, bool hidesDeadLetters = false) =>
         Applications
-            .Select(application => application with { Models = [.. application.Models.Where(model => user.Can(model.View))] })
+            .Select(application =>
+                application with
+                {
+                    Models =
+                    [
+                        .. application.Models.Where(model => user.Can(model.View) && !(hidesDeadLetters && model.Url == DeadLetters)),
+                    ],
+                }
+            )
             .Where(application => application.Models.Count > 0);
 }

@@ -20,6 +20,7 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore store, PictureUplo
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
+        Form.Complete(await store.ReadAsync(cancellationToken));
         await TakeUploadAsync(cancellationToken);
         var identity = Form.Check(ModelState, await FindLogoAsync(cancellationToken));
         if (!ModelState.IsValid)
@@ -50,7 +51,8 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore store, PictureUplo
         }
         catch (PictureException exception)
         {
-            ModelState.AddModelError("file", PictureInput.Describe(exception.Fault));
+            var isSvg = file.FileName.EndsWith(".svg", StringComparison.OrdinalIgnoreCase);
+            ModelState.AddModelError("file", isSvg ? T("SVG isn’t supported. Use PNG.") : PictureInput.Describe(exception.Fault));
         }
     }
 

@@ -12,12 +12,19 @@ internal sealed class FooterLinkForm
 
 internal sealed class ShopForm
 {
+    private const string Square = "square";
+
     public long Version { get; set; }
     public string? Name { get; set; }
     public string? Tagline { get; set; }
     public string? Accent { get; set; }
     public string? Currency { get; set; }
     public string? LinkText { get; set; }
+    public bool ShowsName { get; set; }
+    public string? DefaultLink { get; set; }
+
+    /// <summary>Null if an earlier version has rendered the form. It then lacks <see cref="ShowsName"/> and the default link too.</summary>
+    public string? TileShape { get; set; }
     public List<FooterLinkForm> Links { get; set; } = [];
 
     /// <summary>The name of the picture. It keeps an upload while the user corrects other fields.</summary>
@@ -34,15 +41,31 @@ internal sealed class ShopForm
             Accent = shop.Accent ?? AccentColor.Default,
             Currency = shop.Currency,
             LinkText = shop.LinkText,
+            ShowsName = !shop.HidesName,
+            DefaultLink = shop.DefaultLink,
+            TileShape = shop.TileShape ?? Square,
             Links = [.. shop.FooterLinks.Select(link => new FooterLinkForm { Text = link.Text, Address = link.Address })],
             Logo = shop.Logo?.Picture,
         };
+
+    /// <summary>Gives the stored values to the fields that the form of an earlier version lacks.</summary>
+    internal void Complete(ShopIdentity stored)
+    {
+        if (TileShape is not null)
+            return;
+
+        ShowsName = !stored.HidesName;
+        DefaultLink ??= stored.DefaultLink;
+        TileShape = stored.TileShape ?? Square;
+    }
 
     /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>
     internal ShopIdentity Check(ModelStateDictionary state, ShopLogo? logo)
     {
         if (!ShopIdentity.IsCurrency(Currency ?? ""))
             state.AddModelError("currency", T("Choose a currency from the list."));
+        if (!ShopIdentity.TileShapes.Contains(TileShape))
+            state.AddModelError("tileShape", T("Choose a shape from the list."));
         if (Links.Count > ShopIdentity.MaxFooterLinks)
             state.AddModelError("", T("The footer can have up to {0} links.", ShopIdentity.MaxFooterLinks));
 
@@ -52,6 +75,9 @@ internal sealed class ShopForm
             Logo = logo,
             Accent = CheckAccent(state),
             LinkText = CheckOptional(state, "linkText", T("Text of the link button"), LinkText, ShopIdentity.MaxLabelLength),
+            HidesName = !ShowsName,
+            TileShape = TileShape,
+            DefaultLink = CheckDefaultLink(state),
             FooterLinks = [.. Links.Select((link, index) => CheckLink(state, link, index)).OfType<FooterLink>()],
         };
     }
@@ -66,10 +92,24 @@ internal sealed class ShopForm
 
         var text = state.CheckText($"links[{index}].text", T("Text {0}", index + 1), link.Text, ShopIdentity.MaxLabelLength);
         var field = $"links[{index}].address";
-        var address = state.CheckText(field, T("Address {0}", index + 1), link.Address, ShopIdentity.MaxAddressLength);
+        var address = state.CheckText(
+            field,
+            T("Address {0}", index + 1),
+            TypedLinks.Complete(link.Address ?? ""),
+            ShopIdentity.MaxAddressLength
+        );
         if (!string.IsNullOrEmpty(address) && !FooterLink.IsAddress(address))
             state.AddModelError(field, T("Enter a complete address that begins with https://, http://, mailto: or tel:."));
         return new FooterLink(text ?? "", address ?? "");
+    }
+
+    private string? CheckDefaultLink(ModelStateDictionary state)
+    {
+        var label = T("Default link");
+        var link = CheckOptional(state, "defaultLink", label, TypedLinks.Complete(DefaultLink ?? ""), ShopIdentity.MaxAddressLength);
+        if (link is not null && !ShopIdentity.IsDefaultLink(link))
+            state.AddModelError("defaultLink", FieldErrors.NotLink(label));
+        return link;
     }
 
     private string? CheckAccent(ModelStateDictionary state)

@@ -1,6 +1,7 @@
 // Improves the pages. All of them work without JavaScript.
 import './copies.js';
 import './drafts.js';
+import './featured.js';
 import './filters.js';
 import './import.js';
 import './keyboard.js';
@@ -8,6 +9,7 @@ import './lines.js';
 import { keyOf } from './keys.js';
 import './lists.js';
 import './live.js';
+import './next-steps.js';
 import './photo-batch.js';
 import './photos.js';
 import './pictures.js';

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Products.Browser;
 
-/// <summary>Tests editing titles and pictures directly in the list.</summary>
+/// <summary>Tests editing products directly in the list.</summary>
 [Collection(BrowserTests.Name)]
 public sealed class EditListTests(BrowserFixture dashboard)
 {
@@ -22,7 +22,9 @@ public sealed class EditListTests(BrowserFixture dashboard)
         await tab.Page.Locator(".tools summary").ClickAsync();
         await tab.Link("Quick edit").ClickAsync();
         await Field(tab, "Title", lamp).FillAsync($"{_word} red lamp");
-        await Field(tab, "Picture", mug).FillAsync("/pictures/teapot.svg");
+        await Field(tab, "Price", mug).FillAsync("$1,234");
+        await Field(tab, "Category", mug).FillAsync(_word);
+        await Field(tab, "Visible in the shop", mug).UncheckAsync();
         if (script)
             await tab.AssertAccessibleAsync();
         await tab.Button("Save changes").ClickAsync();
@@ -30,7 +32,8 @@ public sealed class EditListTests(BrowserFixture dashboard)
         await Expect(tab.Message).ToContainTextAsync("2 products were changed.");
         Assert.EndsWith($"/admin/products?q={_word}&sort=title", tab.Page.Url, StringComparison.Ordinal);
         Assert.Equal($"{_word} red lamp", (await dashboard.FindAsync(lamp))!.Title);
-        Assert.Equal("/pictures/teapot.svg", (await dashboard.FindAsync(mug))!.Image);
+        var saved = (await dashboard.FindAsync(mug))!;
+        Assert.Equal((1234m, _word, true, "/pictures/mug.svg"), (saved.Price, saved.Category, saved.IsHidden, saved.Image));
         Assert.Equal(1, (await dashboard.FindAsync(chair))!.Version);
 
         await tab.Button("Undo").ClickAsync();
@@ -94,12 +97,12 @@ public sealed class EditListTests(BrowserFixture dashboard)
         var lamp = await AddAsync("lamp\nof two lines");
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync($"/admin/products/edit?q={_word}");
-        await Field(tab, "Picture", lamp).FillAsync("/pictures/teapot.svg");
+        await Field(tab, "Price", lamp).FillAsync("12");
         await tab.Button("Save changes").ClickAsync();
 
         await Expect(tab.Message).ToContainTextAsync("1 product was changed.");
         var saved = (await dashboard.FindAsync(lamp))!;
-        Assert.Equal(($"{_word} lamp\nof two lines", "/pictures/teapot.svg"), (saved.Title, saved.Image));
+        Assert.Equal(($"{_word} lamp\nof two lines", 12m), (saved.Title, saved.Price));
     }
 
     [Fact]

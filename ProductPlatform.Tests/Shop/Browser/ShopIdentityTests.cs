@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Shop.Browser;
 
-/// <summary>Tests the dashboard's page "Shop". It has its own database, because there is only one identity.</summary>
+/// <summary>Tests the dashboard's page "Shop settings". It has its own database, because there is only one identity.</summary>
 public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {
     [SampledTheory]
@@ -31,13 +31,13 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         await tab.Field("Accent colour").FillAsync("#ffffff");
         await tab.Field("Currency").SelectOptionAsync("EUR");
         await tab.Field("Text 1").FillAsync("Contact");
-        await tab.Field("Address 1").FillAsync("shop@example.org");
+        await tab.Field("Address 1").FillAsync("write to us");
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Page.Locator(".errors")).ToContainTextAsync(["hard to read", "Enter a complete address"]);
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
-        await tab.Field("Address 1").FillAsync("mailto:shop@example.org");
+        await tab.Field("Address 1").FillAsync("shop@example.org");
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Message).ToContainTextAsync("Visitors see it");
@@ -100,6 +100,50 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         await using var tab = await dashboard.OpenAsync(new TabOptions { Person = person });
 
         Assert.Equal(status, (await tab.Http.GetAsync("/admin/shop")).Status);
+    }
+
+    [Fact]
+    public async Task A_form_without_the_newer_fields_keeps_them_and_the_dashboard_names_the_shop()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/shop");
+        await Expect(tab.Page.Locator("option[value=GBP]")).ToHaveTextAsync("British Pound (£)");
+        await tab.Page.FillAsync("#id_name", "Oak");
+        await tab.Field("Show the name beside the logo").UncheckAsync();
+        await tab.Field("Default link").FillAsync("shop@example.org?subject={title}");
+        await tab.Field("Shape of pictures").SelectOptionAsync("portrait");
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Page.Locator(".brand")).ToHaveTextAsync("Oak admin");
+
+        await tab.GoAsync("/admin/shop");
+        await tab
+            .Page.Locator("#id_showsName, #id_defaultLink, #id_tileShape")
+            .EvaluateAllAsync<object>("all => all.forEach(one => one.remove())");
+        await tab.Page.FillAsync("#id_name", "Ash");
+        await tab.Button("Save").ClickAsync();
+
+        await Expect(tab.Page).ToHaveTitleAsync("Shop settings · Ash admin");
+        var shop = await ReadAsync();
+        Assert.Equal((true, "portrait", "mailto:shop@example.org?subject={title}"), (shop.HidesName, shop.TileShape, shop.DefaultLink));
+    }
+
+    [Fact]
+    public async Task An_SVG_logo_is_refused_with_the_format_to_use()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/shop");
+        await tab.Page.SetInputFilesAsync(
+            "#id_file",
+            new FilePayload
+            {
+                Name = "logo.svg",
+                MimeType = "image/svg+xml",
+                Buffer = "<svg/>"u8.ToArray(),
+            }
+        );
+        await tab.Button("Save").ClickAsync();
+
+        await Expect(tab.Page.Locator(".errors")).ToHaveTextAsync("SVG isn’t supported. Use PNG.");
     }
 
     private Task<ShopIdentity> ReadAsync() => dashboard.WithAsync((ShopStore store) => store.ReadAsync(default));

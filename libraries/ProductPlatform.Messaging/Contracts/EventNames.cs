@@ -17,6 +17,6 @@ public static class EventNames
     /// <summary>A visitor removed a like.</summary>
     public const string ProductUnliked = "product_unliked";
 
-    /// <summary>The identity of the shop changed.</summary>
+    /// <summary>The identity of the shop, a text page or the name of a category changed.</summary>
     public const string ShopChanged = "shop_changed";
 }

@@ -3,7 +3,10 @@ using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 
-/// <summary>The whole identity of the shop at a version.</summary>
+/// <summary>
+/// The whole identity of the shop at a version. The event can also carry one text page or the renamed categories, each with a version of
+/// its own. Earlier workers ignore these members, whereas they would reject a new event.
+/// </summary>
 public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomingEvent<ShopChanged>
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -14,6 +17,13 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
 
     public int ProductId => 0;
 
+    /// <summary>False if the sender doesn't know the hidden name, the tile shape and the default link. They then keep their values.</summary>
+    public bool IsComplete { get; private init; }
+
+    public PageMessage? Page { get; private init; }
+
+    public RenamesMessage? Renames { get; private init; }
+
     public static ShopChanged? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.ShopChanged)
@@ -22,9 +32,18 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         var version = message.ReadVersion() ?? throw new InvalidMessageException($"Header '{MessageHeaders.Version}' is missing.");
         try
         {
-            var identity = message.ReadObject().Deserialize<ShopIdentity>(Json)!;
+            var body = message.ReadObject();
+            var identity = body.Deserialize<ShopIdentity>(Json)!;
+            var parts = body.Deserialize<Parts>(Json)!;
             Check(identity);
-            return new ShopChanged(identity, version);
+            _ = parts.Page?.ReadContent();
+            Require("renamedCategories", parts.RenamedCategories is null || IsValid(parts.RenamedCategories));
+            return new ShopChanged(identity, version)
+            {
+                IsComplete = body.TryGetProperty("hidesName", out _) || identity.TileShape is not null || identity.DefaultLink is not null,
+                Page = parts.Page,
+                Renames = parts.RenamedCategories,
+            };
         }
         catch (JsonException)
         {
@@ -46,6 +65,13 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         Require("defaultLink", shop.DefaultLink is null || ShopIdentity.IsDefaultLink(shop.DefaultLink));
     }
 
+    private static bool IsValid(RenamesMessage renames) =>
+        ProductVersions.IsValid(renames.Version)
+        && renames.Names.Count <= CategoryRename.MaxCount
+        && renames.Names.All(rename =>
+            rename is not null && Fits(rename.From, ProductDetails.MaxCategoryLength) && Fits(rename.To, ProductDetails.MaxCategoryLength)
+        );
+
     private static bool IsValid(ShopLogo logo) =>
         logo is { Picture.Length: 32, Width: > 0, Height: > 0 } && logo.Picture.All(char.IsAsciiHexDigitLower);
 
@@ -62,4 +88,6 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         if (!isValid)
             throw new InvalidMessageException($"'{member}' is empty, too long or has the wrong form. See docs/shop.md#identity.");
     }
+
+    private sealed record Parts(PageMessage? Page = null, RenamesMessage? RenamedCategories = null);
 }

@@ -64,6 +64,26 @@ public static class OutgoingEvents
             Version = version,
         };
 
+    public static OutboxMessage PageChanged(StoredShop shop, StoredPage page, DateTime occurredAt) =>
+        CreateShopEvent(shop, "page", PageMessage.From(page), occurredAt);
+
+    public static OutboxMessage CategoriesRenamed(StoredShop shop, DateTime occurredAt) =>
+        CreateShopEvent(shop, "renamedCategories", new RenamesMessage(shop.RenamesVersion, shop.Renames), occurredAt);
+
+    /// <summary>Repeats the current identity, which all workers require, and adds one member.</summary>
+    private static OutboxMessage CreateShopEvent(StoredShop shop, string member, object value, DateTime occurredAt)
+    {
+        OrderedDictionary<string, object> members = [];
+        foreach (var known in JsonSerializer.SerializeToElement(shop.Identity, DetailedJson).EnumerateObject())
+            members[known.Name] = known.Value;
+
+        members[member] = value;
+        return new(Topology.ShopExchange, EventNames.ShopChanged, JsonSerializer.SerializeToUtf8Bytes(members, DetailedJson), occurredAt)
+        {
+            Version = shop.Version,
+        };
+    }
+
     private static OutboxMessage CreateProductEvent(string type, ProductState product, long version, DateTime occurredAt)
     {
         var message = new ProductMessage(product.Id, product.Content.Title, product.Content.Image, product.Likes);

@@ -1,10 +1,11 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Edits a page of the list. A row that another user has changed meanwhile isn't saved, but shown with both values.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class EditListModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
 {
     internal IReadOnlyList<ListRow> Rows { get; private set; } = [];
 
@@ -24,7 +25,7 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches) :
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        Rows = ListRow.Read(Request.Form, ProductFilter.PageSize);
+        Rows = ListRow.Read(Request.Form, ProductFilter.PageSize, (await shop.ReadAsync(cancellationToken)).Currency);
         if (Rows.Count == 0)
             return LocalRedirect(Back);
 

@@ -1,0 +1,60 @@
+using Admin.Api.Fields;
+using Microsoft.AspNetCore.Mvc.ModelBinding;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Messaging.Contracts;
+
+namespace Admin.Api.Dashboard.TextPages;
+
+internal sealed class PageForm
+{
+    /// <summary>Null for a new page.</summary>
+    public int? Id { get; set; }
+    public long Version { get; set; }
+    public string? Title { get; set; }
+    public string? Slug { get; set; }
+    public string? Text { get; set; }
+
+    internal static PageForm From(StoredPage page) =>
+        new()
+        {
+            Id = page.Id,
+            Version = page.Version,
+            Title = page.Title,
+            Slug = page.Slug,
+            Text = page.Text,
+        };
+
+    /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>
+    internal TextPage Check(ModelStateDictionary state)
+    {
+        var title = state.CheckText("title", T("Title"), Title, TextPage.MaxTitleLength) ?? "";
+        var slug = string.IsNullOrWhiteSpace(Slug) ? CreateSlug(title) : Slug.Trim().ToLowerInvariant();
+        if (title.Length > 0 && !TextPage.IsSlug(slug))
+            state.AddModelError("slug", T("Enter up to {0} letters from a to z, digits and hyphens.", TextPage.MaxSlugLength));
+
+        Text = (Text ?? "").ReplaceLineEndings("\n").Trim();
+        if (FindError(Text) is { } error)
+            state.AddModelError("text", error);
+        return new TextPage(slug, title, Text);
+    }
+
+    private static string? FindError(string text) =>
+        text switch
+        {
+            "" => FieldErrors.Missing(T("Text")),
+            { Length: > TextPage.MaxTextLength } => FieldErrors.TooLong(T("Text"), text.Length, TextPage.MaxTextLength),
+            _ when text.Contains('\0') => FieldErrors.Unprintable(T("Text")),
+            _ when !PageMessage.Fits(text) => T("This text is too large for one page. Move a part of it to another page."),
+            _ => null,
+        };
+
+    private static string CreateSlug(string title)
+    {
+        var letters = string.Concat(title.EnumerateRunes().Select(rune => Rune.IsLetterOrDigit(rune) ? rune.ToString() : " "))
+            .ToLowerInvariant()
+            .Replace("ß", "ss", StringComparison.Ordinal)
+            .Normalize(NormalizationForm.FormD)
+            .Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == ' ');
+        return string.Join('-', string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+    }
+}

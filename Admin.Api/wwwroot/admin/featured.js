@@ -1,0 +1,14 @@
+// Saves the order of the featured products after a drag, through the button that moves the dragged product.
+import { makeSortable } from './sortable.js';
+
+const list = document.querySelector('[data-featured]');
+if (list instanceof HTMLElement) {
+  makeSortable(list, (_from, to) => {
+    const button = list.children[to]?.querySelector('button');
+    if (!button) return;
+    const address = new URL(button.formAction);
+    address.searchParams.set('to', String(to));
+    button.formAction = address.href;
+    button.click();
+  });
+}

@@ -1,0 +1,20 @@
+using Main.Api.Catalogue;
+using Main.Api.Storefront.Caching;
+using ProductPlatform.Catalogue;
+
+namespace Main.Api.Storefront;
+
+[SharedResponse]
+internal sealed class TextPageModel(MainDbContext db, CurrentShop shop) : PageModel
+{
+    internal TextPage Shown { get; private set; } = null!;
+
+    public async Task<IActionResult> OnGetAsync([FromRoute] string slug, CancellationToken cancellationToken)
+    {
+        if (await shop.FindPageAsync(db, slug ?? "", cancellationToken) is not { } page)
+            return NotFound();
+
+        Shown = page;
+        return Page();
+    }
+}

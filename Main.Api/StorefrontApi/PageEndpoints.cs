@@ -1,0 +1,44 @@
+using Main.Api.Catalogue;
+using Main.Api.Storefront.Caching;
+using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Web.Versioned;
+
+namespace Main.Api.StorefrontApi;
+
+/// <param name="Text">Markdown, as the owner wrote it. Render it without raw HTML and script links.</param>
+internal sealed record TextPageResponse(string Slug, string Title, string Text)
+{
+    internal static TextPageResponse From(TextPage page) => new(page.Slug, page.Title, page.Text);
+}
+
+internal static class PageEndpoints
+{
+    internal static void Map(RouteGroupBuilder api)
+    {
+        var pages = api.MapGroup("/pages").WithTags("Storefront").WithMetadata(new SharedResponseAttribute { IsPage = false });
+        pages.MapGetAndHead("", ListAsync).WithName("listPages").WithSummary("List the text pages");
+        pages.MapGetAndHead("/{slug}", GetAsync).WithName("getPage").WithSummary("Get a text page").ProducesProblem(404);
+    }
+
+    private static async Task<Ok<Page<TextPageResponse>>> ListAsync(MainDbContext db, CurrentShop shop, CancellationToken cancellationToken)
+    {
+        var ids = (await shop.GetPagesAsync()).Select(page => page.Id).ToList();
+        var pages = await db
+            .Pages.AsNoTracking()
+            .Where(page => ids.Contains(page.Id) && page.Slug != null)
+            .OrderBy(page => page.Id)
+            .ToListAsync(cancellationToken);
+        return TypedResults.Ok(new Page<TextPageResponse>(pages.ConvertAll(page => TextPageResponse.From(page.Content!)), null));
+    }
+
+    private static async Task<Results<Ok<TextPageResponse>, ProblemHttpResult>> GetAsync(
+        string slug,
+        MainDbContext db,
+        CurrentShop shop,
+        CancellationToken cancellationToken
+    ) =>
+        await shop.FindPageAsync(db, slug, cancellationToken) is { } page
+            ? TypedResults.Ok(TextPageResponse.From(page))
+            : TypedResults.Problem("The shop has no page with this slug.", statusCode: StatusCodes.Status404NotFound);
+}

@@ -1,0 +1,133 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Main.Data.Shop;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Transactions;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Messaging.Publishing;
+using ProductPlatform.Tests.Fixtures;
+using RabbitMQ.Client;
+
+namespace ProductPlatform.Tests.Shop;
+
+/// <summary>Tests what Main does with the events of pages and renames. It has its own database, because there is only one shop.</summary>
+public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFixture>
+{
+    private static readonly StoredShop Shop = new() { Version = 1 };
+
+    [Fact]
+    public async Task A_page_is_in_the_footer_the_sitemap_and_the_API()
+    {
+        await ApplyAsync(Page(1, 1, new("legal", "Legal <notice>", "# Owner\n<b>Ada</b>")));
+
+        var html = await ReadAsync("/pages/legal", "<h2>Owner</h2>");
+        Assert.Contains("&lt;b&gt;Ada", html, StringComparison.Ordinal);
+        Assert.Contains("href=\"/pages/legal\" dir=\"auto\">Legal &lt;notice&gt;</a>", html, StringComparison.Ordinal);
+        await ReadAsync("/sitemap-pages.xml", "/pages/legal</loc>");
+        await ReadAsync("/storefront/v1/pages", "\"slug\":\"legal\"");
+        var page = await main.Http.GetFromJsonAsync<JsonElement>("/storefront/v1/pages/legal");
+        Assert.Equal("# Owner\n<b>Ada</b>", page.GetProperty("text").GetString());
+    }
+
+    [Fact]
+    public async Task Late_events_neither_restore_a_page_nor_take_back_its_slug()
+    {
+        await ApplyAsync(Page(2, 3, null));
+        await ApplyAsync(Page(2, 2, new("gone", "Gone", "Text")));
+        await ApplyAsync(Page(4, 9, new("about", "About", "Newer")));
+        await ApplyAsync(Page(3, 7, new("about", "About", "Older")));
+
+        await ReadAsync("/pages/about", "Newer");
+        foreach (var path in (string[])["/pages/gone", "/storefront/v1/pages/gone"])
+        {
+            using var answer = await main.Http.GetAsync(path);
+            Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task The_old_address_of_a_category_leads_to_the_new_one_until_its_name_is_used_again()
+    {
+        await main.AddProductAsync("Blue beaker", details: new() { Category = "Cups" });
+        await ApplyAsync(
+            OutgoingEvents.CategoriesRenamed(
+                new()
+                {
+                    Version = 1,
+                    RenamesVersion = 2,
+                    Renames = [new("Mugs", "Cups")],
+                },
+                DateTime.UtcNow
+            )
+        );
+        await ApplyAsync(OutgoingEvents.CategoriesRenamed(new() { Version = 1, RenamesVersion = 1 }, DateTime.UtcNow));
+
+        await ReadAsync("/storefront/v1/products?category=mugs", "Blue beaker");
+        using var answer = await main.Http.GetAsync("/?category=Mugs&sort=price");
+        Assert.EndsWith(
+            "/?category=Cups&sort=price",
+            $"{answer.Headers.Location ?? answer.RequestMessage!.RequestUri}",
+            StringComparison.Ordinal
+        );
+
+        await main.AddProductAsync("Red tankard", details: new() { Category = "Mugs" });
+        Assert.DoesNotContain(
+            "Blue beaker",
+            await ReadAsync("/storefront/v1/products?category=mugs", "Red tankard"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task An_identity_from_an_earlier_version_keeps_the_newer_members()
+    {
+        await ApplyAsync(OutgoingEvents.ShopChanged(new("Oak", "EUR") { HidesName = true, DefaultLink = "tel:1" }, 2, DateTime.UtcNow));
+
+        await ApplyAsync("""{"name":"Ash","currency":"EUR"}"""u8.ToArray(), 3);
+
+        var shop = (await main.WithDatabaseAsync(db => StoredShop.ReadAsync(db, default))).Identity;
+        Assert.Equal(("Ash", true, "tel:1"), (shop.Name, shop.HidesName, shop.DefaultLink));
+    }
+
+    private static OutboxMessage Page(int id, long version, TextPage? content) =>
+        OutgoingEvents.PageChanged(
+            Shop,
+            new StoredPage
+            {
+                Id = id,
+                Version = version,
+                Content = content,
+            },
+            DateTime.UtcNow
+        );
+
+    private Task ApplyAsync(OutboxMessage message) => ApplyAsync(message.Body, message.Version);
+
+    private Task<int> ApplyAsync(byte[] body, long? version)
+    {
+        var properties = new BasicProperties { Headers = new Dictionary<string, object?> { ["x-version"] = version } };
+        var change = ShopChanged.Read(EventNames.ShopChanged, new IncomingMessage(properties, body))!;
+        return main.WithDatabaseAsync(db =>
+            db.InTransactionAsync(
+                async token =>
+                {
+                    await new ShopProjector().HandleAsync(db, [change], token);
+                    return await db.SaveChangesAsync(token);
+                },
+                default
+            )
+        );
+    }
+
+    /// <summary>Waits for a text, because answers are cached for a second.</summary>
+    private Task<string> ReadAsync(string path, string expected) =>
+        Testing.Eventually.GetAsync(
+            async () =>
+            {
+                using var answer = await main.Http.GetAsync(path);
+                return await answer.Content.ReadAsStringAsync();
+            },
+            text => text.Contains(expected, StringComparison.Ordinal)
+        );
+}

@@ -1,0 +1,25 @@
+namespace ProductPlatform.Catalogue;
+
+/// <summary>A former name of a category, whose address leads to the current one.</summary>
+public sealed record CategoryRename(string From, string To)
+{
+    /// <summary>This many of the longest names fit into a message.</summary>
+    public const int MaxCount = 30;
+
+    /// <summary>Returns the list with this rename at its end. Earlier names of the category lead directly to the new one.</summary>
+    public IReadOnlyList<CategoryRename> AddTo(IEnumerable<CategoryRename> earlier) =>
+        [
+            .. earlier
+                .Where(rename => !IsSame(rename.From, From))
+                .Select(rename => IsSame(rename.To, From) ? rename with { To = To } : rename)
+                .Append(this)
+                .Where(rename => !IsSame(rename.From, To))
+                .TakeLast(MaxCount),
+        ];
+
+    /// <summary>Returns the name that has replaced this one, or null.</summary>
+    public static string? Find(IEnumerable<CategoryRename> renames, string name) =>
+        renames.FirstOrDefault(rename => IsSame(rename.From, name))?.To;
+
+    private static bool IsSame(string first, string second) => Category.GetKey(first) == Category.GetKey(second);
+}

@@ -1,0 +1,56 @@
+using System.IO.Compression;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.Messaging.Contracts;
+
+/// <summary>The member <c>page</c> of <c>shop_changed</c>. A deleted page has only its ID and version.</summary>
+/// <param name="Brotli">The text in UTF-8, compressed with Brotli. Otherwise, a long privacy statement wouldn't fit into a message.</param>
+public sealed record PageMessage(int Id, long Version, string? Slug = null, string? Title = null, byte[]? Brotli = null)
+{
+    /// <summary>In Base64, this leaves room for the largest identity.</summary>
+    private const int MaxCompressedBytes = 30_000;
+
+    /// <summary>Higher qualities take much longer and save little.</summary>
+    private const int Quality = 9;
+    private const int WindowBits = 19;
+    private const int MaxBytesPerCharacter = 3;
+
+    public static PageMessage From(StoredPage page) =>
+        new(page.Id, page.Version, page.Slug, page.Title, page.Text is null ? null : Compress(page.Text));
+
+    /// <summary>Whether a text fits into a message. The limit of characters doesn't ensure that for all scripts.</summary>
+    public static bool Fits(string text) => Compress(text).Length <= MaxCompressedBytes;
+
+    /// <returns>Null for a deleted page.</returns>
+    /// <exception cref="InvalidMessageException">The shop can't show the page.</exception>
+    public TextPage? ReadContent()
+    {
+        if (Id is < 1 or > TextPage.MaxCount || !ProductVersions.IsValid(Version))
+            throw Invalid();
+        if (Slug is null)
+            return null;
+
+        var buffer = new byte[TextPage.MaxTextLength * MaxBytesPerCharacter];
+        return
+            TextPage.IsSlug(Slug)
+            && Title is { Length: > 0 and <= TextPage.MaxTitleLength }
+            && BrotliDecoder.TryDecompress(Brotli, buffer, out var length)
+            ? new TextPage(Slug, Title, Encoding.UTF8.GetString(buffer, 0, length))
+            : throw Invalid();
+    }
+
+    private static InvalidMessageException Invalid() =>
+        new("A member of 'page' is missing, too long or has the wrong form. See docs/messages.md#text-pages-and-renamed-categories.");
+
+    private static byte[] Compress(string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var buffer = new byte[BrotliEncoder.GetMaxCompressedLength(bytes.Length)];
+        return BrotliEncoder.TryCompress(bytes, buffer, out var length, Quality, WindowBits)
+            ? buffer[..length]
+            : throw new InvalidOperationException("The text of the page can't be compressed.");
+    }
+}
+
+/// <summary>The member <c>renamedCategories</c> of <c>shop_changed</c>. It replaces the whole list.</summary>
+public sealed record RenamesMessage(long Version, IReadOnlyList<CategoryRename> Names);
