@@ -100,7 +100,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
         await clients;
         var report = await CreateReportAsync(load, migrations);
         if (report.Succeeded)
-            await CheckDetailsAsync(running, old, cancellationToken);
+            await CheckDetailsAsync(running, old, hasDetails, cancellationToken);
         return report;
     }
 
@@ -111,17 +111,22 @@ internal sealed class UpgradeRun : IAsyncDisposable
         return response.StatusCode != HttpStatusCode.NotFound;
     }
 
-    private async Task CheckDetailsAsync(Fleet running, ReleaseBuild old, CancellationToken cancellationToken)
+    /// <param name="knowsShop">Whether the last release consumes the events of the shop's identity.</param>
+    private async Task CheckDetailsAsync(Fleet running, ReleaseBuild old, bool knowsShop, CancellationToken cancellationToken)
     {
         ReportProgress("Checking that the details survive a change by the last release");
         var earlier = await StartAsync(old, cancellationToken);
         var product = await DetailsCheck.AddAsync(_scenario, running, earlier);
+        if (knowsShop)
+            await PageCheck.AddAsync(_scenario);
         foreach (var process in earlier.All)
             await process.StopAsync();
 
         var upgraded = await StartAsync(ReleaseBuild.Current, cancellationToken);
         await ReleaseBuild.Current.ResyncAsync(_scenario, upgraded.MainWorker[0].Address, _fleet.Password, cancellationToken);
         await DetailsCheck.WaitForDetailsAsync(_scenario, product);
+        if (knowsShop)
+            await PageCheck.WaitForPageAsync(_scenario);
     }
 
     /// <summary>Runs both versions for a while, then stops the old processes.</summary>
