@@ -42,11 +42,7 @@ internal static class PictureInput
     /// <summary>Adds the photos that a browser without scripts sends with the form.</summary>
     private static async Task AddPhotosAsync(this PictureUploads uploads, PageModel page, ProductForm form)
     {
-        var pictures = GalleryField
-            .Split(form.Texts[ProductField.Gallery])
-            .Prepend(form.Image.Trim())
-            .Where(picture => picture is not ("" or ProductContent.NoPicture))
-            .ToList();
+        var pictures = form.Pictures;
         foreach (var photo in form.Photos)
         {
             try

@@ -14,6 +14,15 @@ internal sealed class ProductForm
 
     internal string Image => Texts[ProductField.Image];
 
+    /// <summary>The first picture and the gallery, without the placeholder.</summary>
+    internal List<string> Pictures =>
+        [
+            .. GalleryField
+                .Split(Texts.GetValueOrDefault(ProductField.Gallery, ""))
+                .Prepend(Image.Trim())
+                .Where(picture => picture is not ("" or ProductContent.NoPicture)),
+        ];
+
     internal bool IsSoldOut => YesNo.Parse(Texts.GetValueOrDefault(ProductField.SoldOut, "")) == true;
 
     public string? Likes { get; set; }
