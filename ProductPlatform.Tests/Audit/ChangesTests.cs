@@ -156,23 +156,6 @@ public sealed partial class ChangesTests(DashboardFixture dashboard)
         Assert.Contains("127.0.0.1", row, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("Mugs", false)]
-    public async Task An_import_is_described_as_new_prices_only_if_it_changed_nothing_else(string category, bool onlyPrices)
-    {
-        var (first, second) = (await AddAsync("one"), await AddAsync("two"));
-        using var visitor = await dashboard.VisitAsSuperuserAsync();
-        await ImportSteps.ImportAsync(
-            visitor,
-            System.Text.Encoding.UTF8.GetBytes($"id,price,category\n{first.Id},5,\n{second.Id},6,{category}\n")
-        );
-
-        var row = Assert.Single(await RowsAsync(visitor, $"who={visitor.User!.UserName}&kind=Products"));
-
-        Assert.Equal(onlyPrices, row.Contains("Import: 2 prices changed", StringComparison.Ordinal));
-    }
-
     [Fact]
     public async Task Changes_can_be_filtered_by_user_kind_and_day()
     {

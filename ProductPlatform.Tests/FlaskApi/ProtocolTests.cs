@@ -150,6 +150,8 @@ public sealed class ProtocolTests(MainApiFixture main)
                 "GET /flask/api/health",
                 "GET /flask/api/products",
                 "GET /ready",
+                "GET /storefront/v1/pages",
+                "GET /storefront/v1/pages/{slug}",
                 "GET /storefront/v1/products",
                 "GET /storefront/v1/products/{id}",
                 "GET /storefront/v1/shop",

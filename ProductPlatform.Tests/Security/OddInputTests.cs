@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Tests.Fixtures.Faults;
+using static ProductPlatform.Tests.Security.DashboardRoutes;
 
 namespace ProductPlatform.Tests.Security;
 
@@ -205,68 +206,6 @@ public sealed class OddInputTests(DashboardFixture dashboard)
         ).Id;
     }
 
-    private static readonly string[] Templates =
-    [
-        "/admin",
-        "/admin/login",
-        "/admin/login/code",
-        "/admin/logout",
-        "/admin/password",
-        "/admin/account",
-        "/admin/account/second-factor",
-        "/admin/account/second-factor/recovery-codes",
-        "/admin/account/second-factor/turn-off",
-        "/admin/search",
-        "/admin/shop",
-        "/admin/pages",
-        "/admin/pages/edit",
-        "/admin/products/featured",
-        "/admin/products/sold-out",
-        "/admin/products/category",
-        "/admin/lists",
-        "/admin/preferences",
-        "/admin/error/404",
-        "/admin/welcome",
-        "/admin/forgotten",
-        "/admin/products",
-        "/admin/products/add",
-        "/admin/products/{id:int}",
-        "/admin/products/{id:int}/delete",
-        "/admin/products/{id:int}/history",
-        "/admin/products/delete",
-        "/admin/products/restore",
-        "/admin/products/change",
-        "/admin/products/edit",
-        "/admin/products/undo",
-        "/admin/products/export",
-        "/admin/products/import",
-        "/admin/products/photos",
-        "/admin/products/copies",
-        "/admin/products/visibility",
-        "/admin/sample-data/remove",
-        "/admin/likes",
-        "/admin/users",
-        "/admin/users/add",
-        "/admin/users/{id:int}",
-        "/admin/users/{id:int}/delete",
-        "/admin/users/{id:int}/password",
-        "/admin/users/{id:int}/link",
-        "/admin/groups",
-        "/admin/groups/add",
-        "/admin/groups/{id:int}",
-        "/admin/groups/{id:int}/delete",
-        "/admin/tokens",
-        "/admin/tokens/add",
-        "/admin/audit",
-        "/admin/changes",
-        "/admin/changes/batch",
-        "/admin/changes/export",
-        "/admin/deadletters",
-        "/admin/deadletters/letter",
-        "/admin/deadletters/discard",
-        "/admin/deadletters/replays/{id:int}",
-    ];
-
     [Fact]
     public void All_pages_are_covered_by_these_tests()
     {
@@ -284,18 +223,4 @@ public sealed class OddInputTests(DashboardFixture dashboard)
             );
         Assert.Empty(pages.Except(Templates).Distinct());
     }
-
-    private static string[] Handlers(string page) =>
-        page switch
-        {
-            "/admin/tokens" => ["", "?handler=Revoke"],
-            "/admin/users/{id:int}" => ["", "?handler=Revoke", "?handler=Disconnect"],
-            "/admin/account" => ["?handler=Revoke", "?handler=Settings", "?handler=Disconnect"],
-            "/admin/lists" => ["?handler=Save", "?handler=Rename", "?handler=Delete", "?handler=Columns"],
-            "/admin/products/copies" => ["", "?handler=Retry"],
-            "/admin/products/featured" => ["", "?handler=Move", "?handler=Remove"],
-            "/admin/deadletters" => ["?handler=Replay"],
-            "/admin/products/import" => ["", "?handler=Wrong", "?handler=Columns"],
-            _ => [""],
-        };
 }

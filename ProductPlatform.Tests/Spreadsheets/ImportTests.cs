@@ -89,6 +89,20 @@ public sealed class ImportTests(DashboardFixture dashboard)
         Assert.Contains("1 unchanged", page, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("Mugs", false)]
+    public async Task An_import_is_described_as_new_prices_only_if_it_changed_nothing_else(string category, bool onlyPrices)
+    {
+        var (first, second) = (await AddAsync($"{Guid.NewGuid():N}"), await AddAsync($"{Guid.NewGuid():N}"));
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+        await ImportSteps.ImportAsync(visitor, Encoding.UTF8.GetBytes($"id,price,category\n{first.Id},5,\n{second.Id},6,{category}\n"));
+
+        var page = await visitor.ReadAsync($"/admin/changes?who={visitor.User!.UserName}&kind=Products");
+
+        Assert.Equal(onlyPrices, page.Contains("Import: 2 prices changed", StringComparison.Ordinal));
+    }
+
     public static TheoryData<string, string> Dialects =>
         new()
         {

@@ -63,6 +63,8 @@ public sealed class RemovedProductTests(VersionedApiFixture apis)
         (
             from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<SharedResponseAttribute>() is not null
+            // Text pages show no products.
+            where !endpoint.RoutePattern.RawText!.Contains("pages", StringComparison.Ordinal)
             from product in products
             select Routes.GetAddress(endpoint, product)
         ).Distinct();
