@@ -1,6 +1,7 @@
 using Admin.Data.Audit;
 using Admin.Data.Auth;
 using Admin.Data.DeadLetters;
+using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Lists;
 using Admin.Data.Pictures;
@@ -19,6 +20,8 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<ProductRevision> ProductHistory => Set<ProductRevision>();
     public DbSet<ProductHandle> ProductHandles => Set<ProductHandle>();
     public DbSet<LikePeriod> LikePeriods => Set<LikePeriod>();
+    public DbSet<ProductVisits> ProductVisits => Set<ProductVisits>();
+    public DbSet<SearchCount> Searches => Set<SearchCount>();
     public DbSet<User> Users => Set<User>();
     public DbSet<Group> Groups => Set<Group>();
     public DbSet<UserGrant> UserGrants => Set<UserGrant>();

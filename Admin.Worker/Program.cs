@@ -1,8 +1,10 @@
 using Admin.Data.Auth;
+using Admin.Data.Insights;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Seeding;
+using Admin.Data.Shop;
 using Admin.Worker.Import;
 using Admin.Worker.Pictures;
 using Admin.Worker.Reconcile;
@@ -14,12 +16,13 @@ using ProductPlatform.Pictures;
 
 namespace Admin.Worker;
 
-/// <summary>Counts likes and maintains Admin's data.</summary>
+/// <summary>Counts likes and visits, and maintains Admin's data.</summary>
 internal sealed class AdminWorker : IWorker
 {
     public static string Name => "admin-worker";
 
-    public static string Description => "Admin.Worker consumes the queues 'admin' and 'admin.unlikes' and maintains Admin's data.";
+    public static string Description =>
+        "Admin.Worker consumes the queues 'admin', 'admin.unlikes' and 'admin.visits', and maintains Admin's data.";
 
     public static string Queue => Topology.AdminQueue;
 
@@ -48,6 +51,7 @@ internal sealed class AdminWorker : IWorker
     {
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Queue);
         builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
+        builder.AddConsumer<AdminDbContext, VisitsCounted, VisitCounter>(Topology.VisitQueue);
         builder.AddAdminRetention();
         builder.Services.AddHostedService<LikeTotals>();
         builder.Services.AddHostedService<HiddenProductAnnouncer>();
@@ -68,6 +72,7 @@ internal sealed class AdminWorker : IWorker
     private static async Task SeedAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
         await services.GetRequiredService<AdminDbContext>().CopyLegacyInitialPasswordAsync(cancellationToken);
+        await services.GetRequiredService<ShopStore>().CountVisitsIfNewAsync(cancellationToken);
         if (services.GetRequiredService<IHostEnvironment>().IsDevelopment())
             await services.GetRequiredService<DemoData>().SeedEmptyAsync(cancellationToken);
         // Binds the links of earlier versions to the current state of their accounts.

@@ -9,6 +9,7 @@ using Main.Api.Storefront;
 using Main.Api.Storefront.Branding;
 using Main.Api.Storefront.Caching;
 using Main.Api.StorefrontApi;
+using Main.Api.Visits;
 using ProductPlatform.Pictures;
 using ProductPlatform.ServiceDefaults.Management;
 
@@ -27,9 +28,10 @@ builder.AddHttpDefaults(isShop: true);
 builder.AddPictureStorage();
 builder.AddCatalogue();
 
-// Likes
+// Likes and visits
 builder.AddVisitorLikes();
 builder.AddLikeLimits();
+builder.AddVisits();
 
 // The shop and its API
 builder.AddApiDescription();
@@ -83,6 +85,7 @@ app.MapServiceStatus("/flask/api/health", "main");
 // The shop
 app.MapLikeButton();
 app.MapHearts();
+app.MapVisits();
 app.MapSitemap();
 app.MapBrandFiles();
 app.MapStaticAssets();

@@ -8,7 +8,7 @@ namespace ProductPlatform.ServiceDefaults;
 
 internal static class TelemetryExtensions
 {
-    private static readonly string[] PolledPaths = ["/alive", "/health", "/metrics", "/ready", "/admin/likes/live"];
+    private static readonly string[] PolledPaths = ["/alive", "/health", "/metrics", "/ready", "/admin/likes/live", "/visits"];
 
     /// <summary>The key of an account's link, and the authorization code of an OpenID Connect provider.</summary>
     private static readonly string[] CredentialArguments = ["key", "code"];
@@ -97,7 +97,7 @@ internal static class TelemetryExtensions
         }
     }
 
-    /// <summary>Excludes probes, live counts and files, which are so frequent that their traces would hide the others.</summary>
+    /// <summary>Excludes probes, live counts, reports of visits and files, which are so frequent that their traces would hide the others.</summary>
     private static bool IsWorthTracing(HttpContext context) =>
         !Path.HasExtension(context.Request.Path.Value)
         && !PolledPaths.Any(path => context.Request.Path.StartsWithSegments(path, StringComparison.Ordinal));

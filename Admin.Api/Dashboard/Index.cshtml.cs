@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
+using Admin.Api.Dashboard.Insights;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.SignIn;
@@ -20,7 +21,8 @@ internal sealed class IndexModel(
     SampleRemoval samples,
     AccessWarnings warnings,
     BackupStatusFile backups,
-    LastSeen seen
+    LastSeen seen,
+    TimeProvider time
 ) : PageModel
 {
     private const int RecentCount = 10;
@@ -70,7 +72,9 @@ internal sealed class IndexModel(
     public bool OnlyMine { get; set; }
 
     internal IReadOnlyList<TopProduct> Top { get; private set; } = [];
-    internal LikeChart Chart { get; private set; } = null!;
+    internal BarChart Chart { get; private set; } = null!;
+
+    internal WeekInsights? Week { get; private set; }
 
     internal bool SeesProducts => User.Can(Permissions.ViewProducts);
 
@@ -103,6 +107,7 @@ internal sealed class IndexModel(
         Steps = await NextSteps.FindAsync(HttpContext, db, hasOwnProducts: ProductCount > 0 && !OffersSampleRemoval);
         Edited = await FindEditedAsync(cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);
+        Week = await WeekInsights.ReadAsync(db, time, cancellationToken);
         Top = await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);
     }
 

@@ -27,6 +27,7 @@ internal static class ApiDescription
                 "Admin API",
                 Introduction,
                 ("Products v2", "Products with all their fields, and the list of their changes."),
+                ("Insights", "What visitors of the shop view, click, like and search for."),
                 ("Products", "The routes of the Python service. They neither show nor change the optional fields of a product."),
                 ("Pictures", "Pictures for products."),
                 ("Users", "Users who like products.")

@@ -20,13 +20,14 @@ internal static class ApiV2Extensions
     internal static void MapApiV2(this IEndpointRouteBuilder app)
     {
         var routes = app.MapGroup(Negotiation.VersionedRoot)
-            .WithTags("Products v2")
             // Any of these routes can reveal a hidden product.
             .RequireToken(isOptional: api => api is { AnonymousWrites: true, HiddenProductsNeedToken: not true })
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
-        ProductEndpoints.Map(routes);
-        ChangeEndpoints.Map(routes);
+        var products = routes.MapGroup("").WithTags("Products v2");
+        ProductEndpoints.Map(products);
+        ChangeEndpoints.Map(products);
+        InsightEndpoints.Map(routes);
     }
 }

@@ -17,6 +17,7 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase Products = Define("products", "products");
     public static readonly AuditPhrase Changes = Define("changes", "changes");
     public static readonly AuditPhrase SampleUsers = Define("sample-users", "sample users");
+    public static readonly AuditPhrase Insights = Define("insights", "insights");
     public static readonly AuditPhrase Shop = Define("shop", "shop");
 
     // Refused sign-ins

@@ -398,6 +398,71 @@ namespace Admin.Data.Migrations
                     b.ToTable("dead_letter_replay", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Insights.ProductVisits", b =>
+                {
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<bool>("IsSample")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_sample");
+
+                    b.Property<long>("Clicks")
+                        .HasColumnType("bigint")
+                        .HasColumnName("clicks");
+
+                    b.Property<long>("Views")
+                        .HasColumnType("bigint")
+                        .HasColumnName("views");
+
+                    b.HasKey("Day", "ProductId", "IsSample");
+
+                    b.HasIndex("ProductId")
+                        .HasDatabaseName("ix_product_visits_product_id");
+
+                    b.ToTable("product_visits", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Insights.SearchCount", b =>
+                {
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<long>("TextKey")
+                        .HasColumnType("bigint")
+                        .HasColumnName("text_key");
+
+                    b.Property<bool>("Found")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("found");
+
+                    b.Property<bool>("IsSample")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_sample");
+
+                    b.Property<long>("Searches")
+                        .HasColumnType("bigint")
+                        .HasColumnName("searches");
+
+                    b.Property<string>("Text")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("text");
+
+                    b.HasKey("Day", "TextKey", "Found", "IsSample");
+
+                    b.HasIndex("IsSample")
+                        .HasDatabaseName("ix_searches_is_sample");
+
+                    b.ToTable("searches", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Likes.LikePeriod", b =>
                 {
                     b.Property<int>("ProductId")
@@ -1220,6 +1285,10 @@ namespace Admin.Data.Migrations
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("identity");
+
+                    b.Property<bool>("CountsVisits")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("counts_visits");
 
                     b.Property<string>("DefaultLink")
                         .HasMaxLength(500)

@@ -19,7 +19,14 @@ public sealed class RetentionOptions
 
     /// <summary>Likes by quarter hour, which the charts show.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
-    public TimeSpan HourlyLikes { get; set; } = TimeSpan.FromDays(400);
+    public TimeSpan HourlyLikes { get; set; } = TimeSpan.FromDays(800);
+
+    /// <summary>Views and clicks by day. With the default, a year can be compared with the one before.</summary>
+    [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
+    public TimeSpan Visits { get; set; } = TimeSpan.FromDays(800);
+
+    [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
+    public TimeSpan Searches { get; set; } = TimeSpan.FromDays(400);
 
     [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
     public TimeSpan AuditLog { get; set; } = TimeSpan.FromDays(365);
@@ -47,6 +54,8 @@ public static class RetentionExtensions
                 (db, _, token) => ProductHandles.DeleteUnusedAsync(db, token)
             ),
             RetentionRule.Create<AdminDbContext>("product_likes_hourly", "hour < {0}", Option(options => options.HourlyLikes)),
+            RetentionRule.Create<AdminDbContext>("product_visits", "day < DATE({0})", Option(options => options.Visits)),
+            RetentionRule.Create<AdminDbContext>("searches", "day < DATE({0})", Option(options => options.Searches)),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),

@@ -1,9 +1,11 @@
+using Admin.Data.Insights;
+
 namespace Admin.Data.Seeding;
 
 /// <summary>The number of added users, added products and previously deleted products.</summary>
 public sealed record DemoDataResult(int Users, int Products, int Deleted);
 
-/// <summary>The demonstration data for development: 100 users and 12 products.</summary>
+/// <summary>The demonstration data for development: 100 users, and 12 products with a month of visits.</summary>
 public sealed class DemoData(AdminDbContext db, ProductCreator products, ProductBatches batches, TimeProvider time)
 {
     /// <summary>The author of the sample products in the product history.</summary>
@@ -33,6 +35,7 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
     {
         var ids = await db.Products.Select(product => product.Id).ToListAsync(cancellationToken);
         var deletion = await batches.DeleteAsync(ids, Samples.Actor, cancellationToken);
+        await SampleVisits.RemoveAsync(db, cancellationToken);
         return await AddMissingAsync(cancellationToken) with { Deleted = deletion.Count };
     }
 
@@ -72,6 +75,7 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
         foreach (var sample in missing)
             await products.CreateAsync(new ProductCreation(sample.Content, InitialLikes: 0, Samples.Actor), cancellationToken);
 
+        await SampleVisits.AddAsync(db, DayRange.Today(time), cancellationToken);
         return missing.Count;
     }
 }

@@ -2,17 +2,21 @@ using Admin.Data.Audit;
 
 namespace Admin.Data.Seeding;
 
-/// <summary>Sample products and users that are unchanged.</summary>
-public sealed record UnchangedSamples(IReadOnlyList<Product> Products, IReadOnlyList<int> UserIds)
+/// <summary>Sample products and users that are unchanged, and whether sample visits exist.</summary>
+public sealed record UnchangedSamples(IReadOnlyList<Product> Products, IReadOnlyList<int> UserIds, bool HasVisits)
 {
-    public bool IsEmpty => Products.Count == 0 && UserIds.Count == 0;
+    public bool IsEmpty => Products.Count == 0 && UserIds.Count == 0 && !HasVisits;
 }
 
 /// <summary>Finds and removes the data of <see cref="DemoData"/>. Everything that a person has added or changed stays.</summary>
 public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, AuditLog audit)
 {
     public async Task<UnchangedSamples> FindAsync(CancellationToken cancellationToken) =>
-        new(await FindProductsAsync(cancellationToken), await FindUsersAsync(cancellationToken));
+        new(
+            await FindProductsAsync(cancellationToken),
+            await FindUsersAsync(cancellationToken),
+            await SampleVisits.ExistAsync(db, cancellationToken)
+        );
 
     /// <summary>Removes the samples in one transaction and returns them. Likes that sample users gave to other products stay.</summary>
     /// <param name="address">The client's IP address, for the audit log.</param>
@@ -34,7 +38,7 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
                 }
 
                 await db.SaveChangesAsync(token);
-                return new UnchangedSamples(products, users);
+                return new UnchangedSamples(products, users, await SampleVisits.RemoveAsync(db, token));
             },
             cancellationToken
         );
@@ -45,6 +49,7 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
         var deleted = await batches.DeleteWhereAsync([.. found.Select(product => product.Id)], IsUnchanged, actor, cancellationToken);
         var ids = deleted.Select(product => product.Id).ToList();
         await db.LikePeriods.Where(period => ids.Contains(period.ProductId)).ExecuteDeleteAsync(cancellationToken);
+        await db.ProductVisits.Where(visits => ids.Contains(visits.ProductId)).ExecuteDeleteAsync(cancellationToken);
         return deleted;
     }
 

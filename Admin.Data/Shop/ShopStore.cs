@@ -37,6 +37,17 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Turns on the counting of visits in a database that has no users, products or identity yet. Otherwise, the owner decides.</summary>
+    public async Task CountVisitsIfNewAsync(CancellationToken cancellationToken)
+    {
+        var isUsed =
+            await db.Users.AnyAsync(cancellationToken)
+            || await db.Products.AnyAsync(cancellationToken)
+            || await db.ProductHistory.AnyAsync(cancellationToken);
+        if (!isUsed)
+            await TrySaveAsync(ShopIdentity.Default with { CountsVisits = true }, seenVersion: 0, _ => { }, cancellationToken);
+    }
+
     /// <summary>Publishes identity, pages and renames with versions above those of Main, unless both services still have the default.</summary>
     public Task<bool> ResyncAsync(long mainVersion, CancellationToken cancellationToken) =>
         db.InTransactionAsync(

@@ -7,6 +7,8 @@ namespace Main.Api.Http;
 /// <summary>Writes a body for error responses without one, such as unknown paths, unsupported methods and exceptions.</summary>
 internal static class ApiErrors
 {
+    internal const string OtherSite = "Requests from other sites are not allowed. Use the pages of the shop.";
+
     /// <summary>Creates a problem that repeats its detail in <c>message</c>, which older clients read.</summary>
     internal static ProblemResponse Create(int status, string detail, IDictionary<string, string[]>? errors = null) =>
         new(status, detail, errors) { Message = detail };
@@ -22,7 +24,7 @@ internal static class ApiErrors
     {
         var detail = context.Response.StatusCode switch
         {
-            StatusCodes.Status403Forbidden => "Requests from other sites are not allowed. Use the pages of the shop.",
+            StatusCodes.Status403Forbidden => OtherSite,
             StatusCodes.Status404NotFound => "Not found.",
             StatusCodes.Status405MethodNotAllowed => $"Method \"{context.Request.Method.ToUpperInvariant()}\" not allowed.",
             StatusCodes.Status429TooManyRequests =>

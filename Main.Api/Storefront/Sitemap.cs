@@ -36,6 +36,7 @@ internal static class Sitemap
                 Disallow: /flask/
                 Disallow: /openapi/
                 Disallow: /scalar/
+                Disallow: /visits
                 Disallow: /*?q=
 
                 Sitemap: {AbsoluteUrl.Create(context.Request, "/sitemap.xml")}

@@ -240,6 +240,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("text")
                         .HasColumnName("identity");
 
+                    b.Property<bool>("CountsVisits")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("counts_visits");
+
                     b.Property<string>("DefaultLink")
                         .HasMaxLength(500)
                         .HasColumnType("varchar(500)")

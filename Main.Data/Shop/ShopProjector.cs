@@ -17,7 +17,7 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             if (change.Version > shop.Version)
             {
                 shop.Version = change.Version;
-                shop.Identity = change.IsComplete ? change.Identity : Complete(change.Identity, shop.Identity);
+                shop.Identity = Complete(change, shop.Identity);
             }
 
             if (change.Renames is { } renames && renames.Version > shop.RenamesVersion)
@@ -38,11 +38,17 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             await db.CountChangeAsync(cancellationToken);
     }
 
-    private static ShopIdentity Complete(ShopIdentity sent, ShopIdentity stored) =>
-        sent with
-        {
-            HidesName = stored.HidesName,
-            TileShape = stored.TileShape,
-            DefaultLink = stored.DefaultLink,
-        };
+    /// <summary>Keeps the stored values of the members that the sender doesn't know.</summary>
+    private static ShopIdentity Complete(ShopChanged change, ShopIdentity stored)
+    {
+        var sent = change.KnowsVisits ? change.Identity : change.Identity with { CountsVisits = stored.CountsVisits };
+        return change.IsComplete
+            ? sent
+            : sent with
+            {
+                HidesName = stored.HidesName,
+                TileShape = stored.TileShape,
+                DefaultLink = stored.DefaultLink,
+            };
+    }
 }

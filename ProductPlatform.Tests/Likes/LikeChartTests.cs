@@ -35,8 +35,8 @@ public sealed class LikeChartTests
 
         var likes = new LikesOverTime(db, time);
         var hours = await likes.ChartAsync(days: 1, product: null, viewer, CancellationToken.None);
-        Assert.Equal(DateTime.Parse(hour, CultureInfo.InvariantCulture), Assert.Single(hours.Bars, bar => bar.Likes == 1).Begin);
+        Assert.Equal(DateTime.Parse(hour, CultureInfo.InvariantCulture), Assert.Single(hours.Bars, bar => bar.Value == 1).Begin);
         Assert.Equal(1, await likes.TodayAsync(viewer, CancellationToken.None));
-        Assert.Equal(1, (await likes.ChartAsync(days: 7, product: null, viewer, CancellationToken.None)).Bars[^1].Likes);
+        Assert.Equal(1, (await likes.ChartAsync(days: 7, product: null, viewer, CancellationToken.None)).Bars[^1].Value);
     }
 }

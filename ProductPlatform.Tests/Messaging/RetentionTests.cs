@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Admin.Data;
 using Admin.Data.Audit;
 using Admin.Data.Auth;
+using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Products;
 using Admin.Data.Users;
@@ -54,12 +55,17 @@ public sealed class RetentionTests : IAsyncLifetime
         var worker = await _scenario.StartAdminWorkerAsync(
             ("Retention:ProductHistory", "10.00:00:00"),
             ("Retention:HourlyLikes", "20.00:00:00"),
+            ("Retention:Visits", "50.00:00:00"),
+            ("Retention:Searches", "60.00:00:00"),
             ("Retention:AuditLog", "30.00:00:00"),
             ("Retention:EndedTokens", "40.00:00:00")
         );
         await using (var db = _scenario.OpenAdmin())
         {
             db.AddRange(Revision(1, 11), Revision(1, 9), Hour(21), Hour(19), Audit(31), Audit(29));
+            var today = DateOnly.FromDateTime(Now);
+            db.AddRange(new ProductVisits { Day = today.AddDays(-52) }, new ProductVisits { Day = today.AddDays(-49), Views = 49 });
+            db.AddRange(new SearchCount { Day = today.AddDays(-62) }, new SearchCount { Day = today.AddDays(-59), Searches = 59 });
             var owner = new User
             {
                 Name = "owner",
@@ -86,6 +92,7 @@ public sealed class RetentionTests : IAsyncLifetime
         Assert.Equal(Now.AddDays(-9), Assert.Single(await after.ProductHistory.ToListAsync()).ChangedAt, TimeSpan.FromSeconds(1));
         Assert.Equal(Now.AddDays(-19), Assert.Single(await after.LikePeriods.ToListAsync()).Start, TimeSpan.FromSeconds(1));
         Assert.Equal(Now.AddDays(-29), Assert.Single(await after.AuditLog.ToListAsync()).At, TimeSpan.FromSeconds(1));
+        Assert.Equal((49, 59), ((await after.ProductVisits.SingleAsync()).Views, (await after.Searches.SingleAsync()).Searches));
         Assert.Equal(["2", "4", "5"], await after.ApiTokens.OrderBy(token => token.Name).Select(token => token.Name).ToListAsync());
         Assert.Equal("perhaps open", Assert.Single(await after.Sessions.ToListAsync()).Id);
         Assert.Equal(Now.AddHours(-23), Assert.Single(await after.SignInFailures.ToListAsync()).At, TimeSpan.FromSeconds(1));

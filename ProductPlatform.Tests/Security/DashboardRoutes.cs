@@ -43,6 +43,7 @@ internal static class DashboardRoutes
         "/admin/products/visibility",
         "/admin/sample-data/remove",
         "/admin/likes",
+        "/admin/likes/export",
         "/admin/users",
         "/admin/users/add",
         "/admin/users/{id:int}",

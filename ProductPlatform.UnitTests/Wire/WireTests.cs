@@ -20,7 +20,7 @@ public sealed class WireTests
     };
 
     public static TheoryData<string> Events =>
-        ["product_created", "product_updated", "product_deleted", "product_liked", "product_unliked", "shop_changed"];
+        ["product_created", "product_updated", "product_deleted", "product_liked", "product_unliked", "shop_changed", "visits_counted"];
 
     [Theory]
     [MemberData(nameof(Events))]
@@ -75,6 +75,7 @@ public sealed class WireTests
                 3,
                 Occurred
             ),
+            "visits_counted" => OutgoingEvents.VisitsCounted(new(new(2026, 1, 2), [new(1, 3, 1)], [new("größe", false, 2)]), Occurred),
             _ => OutgoingEvents.ProductLiked(1, 42, Occurred),
         };
     }

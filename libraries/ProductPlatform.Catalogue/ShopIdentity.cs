@@ -41,6 +41,9 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>The link of products that have none. It can contain <c>{title}</c> and <c>{sku}</c>.</summary>
     public string? DefaultLink { get; init; }
 
+    /// <summary>Whether the shop counts views, clicks and searches.</summary>
+    public bool CountsVisits { get; init; }
+
     public static bool IsDefaultLink(string text) => ProductDetails.IsLink(Fill(text, "title", "sku"));
 
     /// <summary>Returns the address of a product's button, or null if it has no button.</summary>

@@ -15,13 +15,14 @@ public sealed class StoredShop
 
     public ShopIdentity Identity
     {
-        get => Basics with { HidesName = HidesName, TileShape = TileShape, DefaultLink = DefaultLink };
+        get => Basics with { HidesName = HidesName, TileShape = TileShape, DefaultLink = DefaultLink, CountsVisits = CountsVisits };
         set
         {
-            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null };
+            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null, CountsVisits = false };
             HidesName = value.HidesName;
             TileShape = value.TileShape;
             DefaultLink = value.DefaultLink;
+            CountsVisits = value.CountsVisits;
         }
     }
 
@@ -39,6 +40,7 @@ public sealed class StoredShop
     internal bool HidesName { get; private set; }
     internal string? TileShape { get; private set; }
     internal string? DefaultLink { get; private set; }
+    internal bool CountsVisits { get; private set; }
     internal string? RenamesJson { get; private set; }
 
     /// <summary>Returns the row without tracking it, or the default identity.</summary>
@@ -73,6 +75,7 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
         builder.Property(shop => shop.HidesName);
         builder.Property(shop => shop.TileShape).HasMaxLength(20);
         builder.Property(shop => shop.DefaultLink).HasMaxLength(ShopIdentity.MaxAddressLength);
+        builder.Property(shop => shop.CountsVisits);
         builder.Property(shop => shop.RenamesJson).HasColumnName("renames").HasColumnType("text");
     }
 

@@ -1,4 +1,5 @@
 using Admin.Data;
+using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Retention;
 using Main.Data;
@@ -20,6 +21,7 @@ internal static class Consumers
     {
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Topology.AdminQueue);
         builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
+        builder.AddConsumer<AdminDbContext, VisitsCounted, VisitCounter>(Topology.VisitQueue);
         builder.AddAdminRetention();
     }
 

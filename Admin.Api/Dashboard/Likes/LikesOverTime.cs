@@ -6,7 +6,7 @@ internal sealed record TopProduct(int Id, string Title, string Image, ulong Like
 internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Likes of all products or of one, per hour for a single day and otherwise per day.</summary>
-    internal async Task<LikeChart> ChartAsync(int days, int? product, TimeZoneInfo zone, CancellationToken cancellationToken)
+    internal async Task<BarChart> ChartAsync(int days, int? product, TimeZoneInfo zone, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow().UtcDateTime;
         var hourly = days == 1;
@@ -25,8 +25,9 @@ internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
         var bars = Enumerable
             .Range(0, hourly ? 24 : days)
             .Select(step => hourly ? first.AddHours(step) : first.AddDays(step))
-            .Select(begin => new LikeBar(begin, sums.GetValueOrDefault(begin)));
-        return new LikeChart([.. bars], hourly);
+            .Select(begin => new Bar(begin, sums.GetValueOrDefault(begin)) { Days = hourly ? 0 : 1 })
+            .ToList();
+        return new BarChart(bars, T("Likes"), Counted(bars.Sum(bar => bar.Value), "{0} like", "{0} likes"), T("No likes in this period"));
     }
 
     internal async Task<long> TodayAsync(TimeZoneInfo zone, CancellationToken cancellationToken)

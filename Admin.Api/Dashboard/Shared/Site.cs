@@ -25,7 +25,7 @@ internal static class Site
             Translatable("Catalogue"),
             [
                 new(Translatable("Products"), "products", "/admin/products", Permissions.ViewProducts, Permissions.AddProducts),
-                new(Translatable("Likes"), "likes", "/admin/likes", Permissions.ViewProducts),
+                new(Translatable("Insights"), "insights", "/admin/likes", Permissions.ViewProducts),
                 new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
                 new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
             ]

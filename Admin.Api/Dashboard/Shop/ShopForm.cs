@@ -25,6 +25,9 @@ internal sealed class ShopForm
 
     /// <summary>Null if an earlier version has rendered the form. It then lacks <see cref="ShowsName"/> and the default link too.</summary>
     public string? TileShape { get; set; }
+
+    /// <summary>Null if an earlier version has rendered the form.</summary>
+    public bool? CountsVisits { get; set; }
     public List<FooterLinkForm> Links { get; set; } = [];
 
     /// <summary>The name of the picture. It keeps an upload while the user corrects other fields.</summary>
@@ -44,6 +47,7 @@ internal sealed class ShopForm
             ShowsName = !shop.HidesName,
             DefaultLink = shop.DefaultLink,
             TileShape = shop.TileShape ?? Square,
+            CountsVisits = shop.CountsVisits,
             Links = [.. shop.FooterLinks.Select(link => new FooterLinkForm { Text = link.Text, Address = link.Address })],
             Logo = shop.Logo?.Picture,
         };
@@ -51,6 +55,7 @@ internal sealed class ShopForm
     /// <summary>Gives the stored values to the fields that the form of an earlier version lacks.</summary>
     internal void Complete(ShopIdentity stored)
     {
+        CountsVisits ??= stored.CountsVisits;
         if (TileShape is not null)
             return;
 
@@ -78,6 +83,7 @@ internal sealed class ShopForm
             HidesName = !ShowsName,
             TileShape = TileShape,
             DefaultLink = CheckDefaultLink(state),
+            CountsVisits = CountsVisits is true,
             FooterLinks = [.. Links.Select((link, index) => CheckLink(state, link, index)).OfType<FooterLink>()],
         };
     }

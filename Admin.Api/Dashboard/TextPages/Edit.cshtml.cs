@@ -24,7 +24,8 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, AuditLog aud
         if (id is null)
         {
             IsPrivacyDraft = privacy;
-            Form = privacy ? new PageForm { Title = T("Privacy"), Text = PrivacyText.Create() } : new PageForm();
+            var shop = await StoredShop.ReadAsync(db, cancellationToken);
+            Form = privacy ? new PageForm { Title = T("Privacy"), Text = PrivacyText.Create(shop.Identity.CountsVisits) } : new PageForm();
             return Page();
         }
 

@@ -1,11 +1,12 @@
 namespace Admin.Api.Dashboard.TextPages;
 
-/// <summary>The starting text of a privacy page. Keep it in line with "What is stored about a visitor" in docs/shop.md.</summary>
+/// <summary>The starting text of a privacy page. Keep it in line with "What is stored about a visitor" in docs/shop.md, and with docs/insights.md.</summary>
 internal static class PrivacyText
 {
-    internal static string Create() =>
-        string.Join(
-            "\n\n",
+    internal static string Create(bool countsVisits) => string.Join("\n\n", CreateParagraphs(countsVisits));
+
+    private static string[] CreateParagraphs(bool countsVisits) =>
+        [
             "# " + T("Who is responsible"),
             T("[Your name, postal address and email address]"),
             "# " + T("When you look around"),
@@ -15,6 +16,7 @@ internal static class PrivacyText
             T(
                 "If a picture is stored on another site, your browser loads it from there, and that site receives your IP address. Buttons and links can also lead to other sites."
             ),
+            .. countsVisits ? DescribeCounting() : [],
             "# " + T("When you like a product"),
             "- "
                 + T(
@@ -32,6 +34,15 @@ internal static class PrivacyText
             "# " + T("Your rights"),
             T(
                 "You can remove your likes in the shop and delete the cookies in your browser at any time. [Add the legal basis, the rights of visitors and the supervisory authority for your country.]"
-            )
-        );
+            ),
+        ];
+
+    private static string[] DescribeCounting() =>
+        [
+            "# " + T("What we count"),
+            T(
+                "Your browser tells us which product you open, whether you select its button, and what you search for. We keep only sums for each day, without a cookie, your IP address or the time. Searches that look like an email address or a phone number are dropped."
+            ),
+            T("To limit abuse, the server counts these reports by a hash of the IP address in its memory for one hour."),
+        ];
 }

@@ -33,6 +33,7 @@ internal static class DashboardPages
         "/admin/products/{product}/delete",
         "/admin/likes",
         "/admin/likes?days=1",
+        "/admin/likes?days=365",
         "/admin/likes?product={product}",
         "/admin/shop",
         "/admin/pages",

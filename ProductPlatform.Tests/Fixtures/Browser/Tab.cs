@@ -131,6 +131,13 @@ internal sealed class Tab : IAsyncDisposable
             )
         );
 
+    /// <summary>Runs a script before those of each page.</summary>
+    internal Task AddInitScriptAsync(string script)
+    {
+        _isReusable = false;
+        return Page.AddInitScriptAsync(script);
+    }
+
     /// <summary>Removes the features that did not exist in 2022.</summary>
     internal Task UseOldBrowserAsync()
     {

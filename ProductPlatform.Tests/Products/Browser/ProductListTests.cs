@@ -38,7 +38,7 @@ public sealed class ProductListTests(BrowserFixture dashboard)
         await dashboard.AddAsync($"{word} b", likes: 50);
         await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
         await tab.GoAsync($"/admin/products?q={word}");
-        await tab.Link("Likes").Nth(1).ClickAsync();
+        await tab.Link("Likes").ClickAsync();
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{word} b", $"{word} a"]);
         await tab.Page.Locator("thead").GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Likes" }).ClickAsync();
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{word} a", $"{word} b"]);

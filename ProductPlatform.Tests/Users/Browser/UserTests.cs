@@ -37,7 +37,7 @@ public sealed class UserTests(AccountsFixture accounts)
             script: false
         );
         await theirs.GoAsync("/admin");
-        await Expect(theirs.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Likes", "Changes"]);
+        await Expect(theirs.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Insights", "Changes"]);
     }
 
     [Fact]

@@ -22,10 +22,11 @@ internal static class ChaosRun
         await AddUsersAsync(scenario);
         await SlowReaders.AddUserAsync(scenario);
         await TestCatalogue.AddAsync(scenario);
+        await ReportedVisits.PrepareAsync(scenario);
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
         var fleetOptions = FleetOptions.ForChaos(options.Replicas) with { Route = routes.For };
         await using var fleet = await Fleet.StartAsync(scenario, fleetOptions, cancellationToken);
-        foreach (var queue in (string[])["main", "admin", "admin.unlikes", "main.shop", "main.dead", "admin.dead"])
+        foreach (var queue in (string[])["main", "admin", "admin.unlikes", "admin.visits", "main.shop", "main.dead", "admin.dead"])
             await scenario.WaitForQueueAsync(queue);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -34,6 +35,7 @@ internal static class ChaosRun
         using var faults = new Faults(fleet, scenario, servers, routes, load, tamperer.Poison, options);
         await using var foreign = new ForeignProducer(scenario, faults, options);
         var slowReaders = new SlowReaders(fleet, options);
+        var visits = new ReportedVisits(fleet, options);
         await slowReaders.SignInAsync();
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
@@ -42,6 +44,7 @@ internal static class ChaosRun
         await Task.WhenAll(
             clients,
             load.Visitors.RunAsync(fleet, stopping.Token),
+            visits.RunAsync(stopping.Token),
             slowReaders.RunAsync(stopping.Token),
             foreign.RunAsync(stopping.Token),
             faults.RunAsync(stopping.Token),
@@ -49,7 +52,7 @@ internal static class ChaosRun
         );
 
         options.OnProgress?.Invoke("All processes are running again. Checking the data");
-        var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign, options);
+        var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign, options, visits: visits);
         Dictionary<string, int> happened = new([
             .. faults.Log.Counts,
             .. tamperer.Counts,

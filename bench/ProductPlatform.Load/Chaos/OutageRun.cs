@@ -29,6 +29,7 @@ internal static class OutageRun
         await using var servers = await ServerPair.StartAsync();
         await using var scenario = await Scenario.CreateAsync(servers);
         await ChaosRun.AddUsersAsync(scenario);
+        await ReportedVisits.PrepareAsync(scenario);
         await using var fleet = await Fleet.StartAsync(scenario, FleetOptions.ForChaos(options.Replicas), cancellationToken);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -36,6 +37,8 @@ internal static class OutageRun
         load.Begin(WarmUp);
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
+        var visits = new ReportedVisits(fleet, options);
+        var reports = visits.RunAsync(stopping.Token);
         var phase = TimeSpan.FromTicks(Math.Min(options.Duration.Ticks, TimeSpan.FromSeconds(20).Ticks));
         await PauseAsync(phase, stopping.Token);
         load.Begin(Before);
@@ -50,10 +53,10 @@ internal static class OutageRun
         load.Begin(After);
         await servers.RabbitMq.StartAsync();
         await stopping.CancelAsync();
-        await clients;
+        await Task.WhenAll(clients, reports);
 
         var tamperer = new Tamperer(scenario, options);
-        var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign: null, options);
+        var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign: null, options, visits: visits);
         var failed = load.Responses.Where(answer => !ExpectedStatuses.Contains(answer.Key.Split(": ")[1])).Sum(answer => answer.Value);
         var slowdown = Median(load, During) / Median(load, Before);
         var report = new Report()

@@ -42,6 +42,9 @@ internal sealed record Verdict(
 
     private bool IsInTime { get; init; }
 
+    /// <summary>Null for a run without reports of visits.</summary>
+    private VisitBalance? Visits { get; init; }
+
     private bool IsComplete =>
         Lost == 0
         && Double == 0
@@ -52,6 +55,7 @@ internal sealed record Verdict(
         && RepeatedChanges == 0
         && StoredRefusals == 0
         && WronglyNotFound == 0
+        && Visits is null or { Accepted: > 0, Lost: 0, TooMany: 0 }
         && Pending.Count == 0
         && PoisonMissing == 0
         && PoisonDuplicates == 0
@@ -65,7 +69,8 @@ internal sealed record Verdict(
         Tamperer tamperer,
         ForeignProducer? foreign,
         ChaosOptions options,
-        Func<string[], Task<string>>? control = null
+        Func<string[], Task<string>>? control = null,
+        ReportedVisits? visits = null
     )
     {
         var started = Stopwatch.GetTimestamp();
@@ -79,7 +84,10 @@ internal sealed record Verdict(
             {
                 var pending = await Backlog.CountAsync(scenario, tamperer.Poison);
                 elapsed = Stopwatch.GetElapsedTime(started);
-                verdict = await CompareAsync(scenario, load, tamperer, foreign, pending);
+                verdict = await CompareAsync(scenario, load, tamperer, foreign, pending) with
+                {
+                    Visits = visits is null ? null : await visits.CompareAsync(scenario),
+                };
             }
             catch (Exception exception)
                 when (DatabaseFailure.IsDatabaseError(exception) && Stopwatch.GetElapsedTime(started) <= options.GiveUpAfter)
@@ -208,6 +216,15 @@ internal sealed record Verdict(
             .Line("messages of 8 MB dead-lettered more than once", PoisonDuplicates)
             .Line("valid messages in the dead-letter queues", UnexpectedDeadLetters);
         Foreign.Describe(report);
+        if (Visits is not null)
+        {
+            report
+                .Line("reports of visits accepted", Visits.Accepted)
+                .Line("visits lost by a process that wasn't killed", Visits.Lost)
+                .Line("visits lost with a killed process, which is allowed", Visits.LostByKill)
+                .Line("visits counted too often", Visits.TooMany);
+        }
+
         report
             .Line("time from the last fault to consistent data", Report.Seconds(Converged))
             .Line("time from the last fault to the last acknowledgement", Report.Seconds(Settled));

@@ -39,6 +39,7 @@ internal sealed class Tamperer(Scenario scenario, ChaosOptions options)
                     var queue = Poison.Queues[random.Next(2)];
                     await ShuffleAsync(channel, queue, random);
                     await ShuffleAsync(channel, Topology.UnlikeQueue, random);
+                    await ShuffleAsync(channel, Topology.VisitQueue, random);
                     await Poison.SendAsync(channel, queue, random);
                     await Task.Delay(random.Next(250), CancellationToken.None);
                 }

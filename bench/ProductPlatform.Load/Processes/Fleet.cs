@@ -24,6 +24,8 @@ internal sealed class Fleet : IAsyncDisposable
             // All visitors have the same address.
             ["LikeLimits__PagePerMinute"] = "1000000",
             ["LikeLimits__NewVisitorsPerHour"] = "0",
+            ["Visits__SamePerHour"] = "0",
+            ["Visits__AllPerHour"] = "0",
             ["Logging__LogLevel__Default"] = "Warning",
         };
 

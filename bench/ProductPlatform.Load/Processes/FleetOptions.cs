@@ -39,6 +39,7 @@ internal sealed record FleetOptions(int Replicas)
                 // Avoids the startup cost of W^X, which .NET documents.
                 ["DOTNET_EnableWriteXorExecute"] = "0",
                 ["OTEL_TRACES_SAMPLER"] = "always_off",
+                ["Visits__Interval"] = "00:00:01",
             },
         };
 }

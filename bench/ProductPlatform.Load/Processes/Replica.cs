@@ -37,6 +37,9 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
 
     internal int ProcessId => _process!.Id;
 
+    /// <summary>How often the process was started.</summary>
+    internal int Starts { get; private set; }
+
     internal Uri Address { get; } = new($"http://127.0.0.1:{LoopbackPort.Find()}");
 
     /// <summary>Starts the process and waits until it responds.</summary>
@@ -53,6 +56,7 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
             start.Environment[key] = value;
         start.Environment["ASPNETCORE_URLS"] = Address.ToString();
 
+        Starts++;
         var process = Process.Start(start)!;
         process.OutputDataReceived += (_, line) => Write(line.Data);
         process.ErrorDataReceived += (_, line) => Write(line.Data);

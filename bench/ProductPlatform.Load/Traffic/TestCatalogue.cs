@@ -14,13 +14,13 @@ internal static class TestCatalogue
     internal const string Image = "/pictures/mug.svg";
     private const int TextLength = 200;
 
-    internal static async Task AddAsync(Scenario scenario)
+    internal static async Task AddAsync(Scenario scenario, int first = 1, int count = Size)
     {
         await using (var admin = scenario.OpenAdmin())
         {
             admin.Products.AddRange(
                 Enumerable
-                    .Range(1, Size)
+                    .Range(first, count)
                     .Select(id => new AdminProduct
                     {
                         Id = id,
@@ -34,7 +34,7 @@ internal static class TestCatalogue
         await using var main = scenario.OpenMain();
         main.Products.AddRange(
             Enumerable
-                .Range(1, Size)
+                .Range(first, count)
                 .Select(id => new MainProduct
                 {
                     Id = id,

@@ -20,6 +20,9 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
     /// <summary>False if the sender doesn't know the hidden name, the tile shape and the default link. They then keep their values.</summary>
     public bool IsComplete { get; private init; }
 
+    /// <summary>False if the sender doesn't know <see cref="ShopIdentity.CountsVisits"/>, which then keeps its value.</summary>
+    public bool KnowsVisits { get; private init; }
+
     public PageMessage? Page { get; private init; }
 
     public RenamesMessage? Renames { get; private init; }
@@ -41,6 +44,7 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
             return new ShopChanged(identity, version)
             {
                 IsComplete = body.TryGetProperty("hidesName", out _) || identity.TileShape is not null || identity.DefaultLink is not null,
+                KnowsVisits = body.TryGetProperty("countsVisits", out _),
                 Page = parts.Page,
                 Renames = parts.RenamedCategories,
             };

@@ -20,6 +20,9 @@ public static class Topology
     /// <summary>The topic exchange for the shop's identity, which consumers of <see cref="ProductExchange"/> would reject.</summary>
     public const string ShopExchange = "admin.shop_changed";
 
+    /// <summary>The topic exchange for the sums of views, clicks and searches.</summary>
+    public const string VisitExchange = "main.visits_counted";
+
     /// <summary>The direct exchange for dead letters. The routing key is the name of the dead-letter queue.</summary>
     public const string DeadLetterExchange = "dead-letters";
 
@@ -32,6 +35,9 @@ public static class Topology
     /// <summary>The queue with removed likes for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
     public const string UnlikeQueue = "admin.unlikes";
 
+    /// <summary>The queue with sums of visits for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    public const string VisitQueue = "admin.visits";
+
     /// <summary>The queue with the shop's identity for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
     public const string ShopQueue = "main.shop";
 
@@ -41,6 +47,9 @@ public static class Topology
     /// <summary>Only Main declares this binding, because Admin's broker account may not read from the exchange.</summary>
     public static readonly QueueBinding UnlikeBinding = new(UnlikeQueue, UnlikeExchange, "#");
 
+    /// <inheritdoc cref="UnlikeBinding"/>
+    public static readonly QueueBinding VisitBinding = new(VisitQueue, VisitExchange, "#");
+
     /// <summary>Only Admin declares this binding, because Main's broker account may not read from the exchange.</summary>
     public static readonly QueueBinding ShopBinding = new(ShopQueue, ShopExchange, "#");
 
@@ -49,6 +58,7 @@ public static class Topology
         ProductExchange,
         LikeExchange,
         UnlikeExchange,
+        VisitExchange,
         ShopExchange,
         DeadLetterExchange,
     ];
@@ -56,6 +66,7 @@ public static class Topology
     internal static readonly IReadOnlyList<string> Queues =
     [
         UnlikeQueue,
+        VisitQueue,
         ShopQueue,
         MainQueue,
         AdminQueue,
@@ -75,7 +86,7 @@ public static class Topology
     public static string DeadQueue(string queue) =>
         queue switch
         {
-            UnlikeQueue => DeadQueue(AdminQueue),
+            UnlikeQueue or VisitQueue => DeadQueue(AdminQueue),
             ShopQueue => DeadQueue(MainQueue),
             _ => queue + ".dead",
         };
@@ -84,7 +95,7 @@ public static class Topology
     public static IReadOnlyList<string> WorkerQueues(string queue) =>
         queue switch
         {
-            AdminQueue => [AdminQueue, UnlikeQueue],
+            AdminQueue => [AdminQueue, UnlikeQueue, VisitQueue],
             MainQueue => [MainQueue, ShopQueue],
             _ => [queue],
         };
@@ -94,6 +105,7 @@ public static class Topology
         (queue, eventName) switch
         {
             (AdminQueue, EventNames.ProductUnliked) => UnlikeQueue,
+            (AdminQueue, EventNames.VisitsCounted) => VisitQueue,
             (MainQueue, EventNames.ShopChanged) => ShopQueue,
             _ => queue,
         };

@@ -58,6 +58,10 @@ public static class OutgoingEvents
             occurredAt
         ).WithTrace(trace);
 
+    /// <param name="visits">A result of <see cref="Contracts.VisitsCounted.Split"/>.</param>
+    public static OutboxMessage VisitsCounted(VisitsCounted visits, DateTime occurredAt) =>
+        new(Topology.VisitExchange, EventNames.VisitsCounted, JsonSerializer.SerializeToUtf8Bytes(visits, DetailedJson), occurredAt);
+
     public static OutboxMessage ShopChanged(ShopIdentity identity, long version, DateTime occurredAt) =>
         new(Topology.ShopExchange, EventNames.ShopChanged, JsonSerializer.SerializeToUtf8Bytes(identity, DetailedJson), occurredAt)
         {

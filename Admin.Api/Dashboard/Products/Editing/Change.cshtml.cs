@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Api.Fields;
+using Admin.Data.Insights;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -16,7 +17,8 @@ internal sealed class ChangeModel(
     LikesOverTime likes,
     ShopLookup shop,
     ShopStore identity,
-    IOptions<StorefrontOptions> storefront
+    IOptions<StorefrontOptions> storefront,
+    TimeProvider time
 ) : PageModel
 {
     private const int ChartDays = 30;
@@ -33,7 +35,10 @@ internal sealed class ChangeModel(
 
     /// <summary>What the user wanted to save, in case of a conflict.</summary>
     internal ProductContent OwnContent { get; private set; } = ProductContent.Empty;
-    internal LikeChart Chart { get; private set; } = null!;
+    internal BarChart Chart { get; private set; } = null!;
+
+    /// <summary>The sums of the days that the chart shows.</summary>
+    internal Figures Recent { get; private set; }
 
     internal ShopPresence Shop { get; private set; } = null!;
 
@@ -122,6 +127,8 @@ internal sealed class ChangeModel(
         Product = product;
         Shop = await shop.FindAsync(product, cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, id, HttpContext.Zone(), cancellationToken);
+        var days = await new VisitReport(db, product: id).ByDayAsync(DayRange.EndingOn(DayRange.Today(time), ChartDays), cancellationToken);
+        Recent = Figures.Sum(days.Values);
         return null;
     }
 

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ProductPlatform.Load.Bench.Limits;
 
-/// <summary>Limit L1. Uses only Kestrel to send the same response to every request, or 304 if the entity tag matches.</summary>
+/// <summary>Limit L1. Uses only Kestrel to send the same response to every request, or 304 if the entity tag matches. No body means 204.</summary>
 internal static class HttpLimit
 {
     /// <param name="port">The port on the loopback interface.</param>
@@ -40,6 +40,12 @@ internal static class HttpLimit
         if (known)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
+            return Task.CompletedTask;
+        }
+
+        if (answer.Body.Length == 0)
+        {
+            response.StatusCode = StatusCodes.Status204NoContent;
             return Task.CompletedTask;
         }
 

@@ -58,6 +58,36 @@ internal static class BulkRows
         await totals.ExecuteNonQueryAsync();
     }
 
+    /// <summary>Adds a year of visits to Admin. Each day has other products, a like for every tenth of them, and as many different searches.</summary>
+    internal static async Task AddVisitsAsync(string database, int products, int viewedPerDay)
+    {
+        const int days = 365;
+        var likedPerDay = Math.Max(1, viewedPerDay / 10);
+        await AddAsync(
+            database,
+            "product_visits (day, product_id, is_sample, views, clicks)",
+            $"{Day(viewedPerDay)}, {Product()}, FALSE, 1 + number % 40, number % 3",
+            days * viewedPerDay
+        );
+        await AddAsync(
+            database,
+            "product_likes_hourly (hour, product_id, likes)",
+            $"{Day(likedPerDay)}, {Product()}, 1",
+            days * likedPerDay
+        );
+        await AddAsync(
+            database,
+            "searches (day, text_key, found, is_sample, text, searches)",
+            $"{Day(likedPerDay)}, {Product()}, number % 2, FALSE, CONCAT('search ', {Product()}), 1 + number % 5",
+            days * likedPerDay
+        );
+
+        static string Day(int rowsPerDay) => $"UTC_DATE() - INTERVAL (number - 1) DIV {rowsPerDay} DAY";
+
+        // A prime number spreads consecutive rows over all products.
+        string Product() => $"number * 7919 % {products} + 1";
+    }
+
     internal static string Title(object number) => $"Product {number} of the catalogue";
 
     private static async Task AddAsync(string database, string table, string values, int count)

@@ -1,0 +1,63 @@
+using Admin.Api.Spreadsheets;
+using Admin.Data.Insights;
+
+namespace Admin.Api.Dashboard.Insights;
+
+/// <summary>Exports all products or all searches of a period. Both writers keep a visitor's text from becoming a formula.</summary>
+[Authorize(Policy = Permissions.ViewProducts)]
+internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvider time) : PageModel
+{
+    private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
+    private static readonly string[] SearchColumns = ["text", "searches", "found"];
+
+    public async Task<IActionResult> OnGetAsync(
+        int days,
+        string table = "products",
+        string format = "csv",
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (table is not ("products" or "searches") || format is not ("csv" or "xlsx"))
+            return NotFound();
+
+        var filter = await InsightFilter.ReadAsync(Request.Query, days, db, time, cancellationToken);
+        await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Insights, $"{format}{Request.QueryString}");
+        var (columns, rows) =
+            table == "products"
+                ? (ProductColumns, await ReadProductsAsync(filter, cancellationToken))
+                : (SearchColumns, await ReadSearchesAsync(filter, cancellationToken));
+        Response.StartDownload($"insights-{table}", format);
+        if (format == "xlsx")
+            await WorkbookWriter.SendAsync(Response, table, columns, rows.ToAsyncEnumerable());
+        else
+            await Csv.SendAsync(Response, columns, rows.Select(row => Array.ConvertAll(row, ToText)).ToAsyncEnumerable());
+        return new EmptyResult();
+    }
+
+    private static object ToCell(double? rate) => rate is { } known ? Math.Round((decimal)known, 4) : "";
+
+    private static string ToText(object cell) => Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "";
+
+    private async Task<IEnumerable<object[]>> ReadProductsAsync(InsightFilter filter, CancellationToken cancellationToken)
+    {
+        var products = await filter.CreateReport(db).ByProductAsync(filter.Days, cancellationToken);
+        return from product in ProductRanking.Sort(products, ProductRanking.ReadOrder(Request.Query))
+            let sums = product.Figures
+            select new[]
+            {
+                product.Id,
+                product.Title,
+                sums.Views,
+                sums.Likes,
+                sums.Clicks,
+                ToCell(sums.LikesPerView),
+                ToCell(sums.ClicksPerView),
+            };
+    }
+
+    private async Task<IEnumerable<object[]>> ReadSearchesAsync(InsightFilter filter, CancellationToken cancellationToken)
+    {
+        var searches = await db.SumSearchesAsync(filter.Days, found: null, skip: 0, int.MaxValue, cancellationToken);
+        return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found });
+    }
+}

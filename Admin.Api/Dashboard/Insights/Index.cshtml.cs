@@ -1,0 +1,119 @@
+using Admin.Api.Dashboard.Likes;
+using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Insights;
+
+/// <summary>A card with a sum, its change and its chart.</summary>
+/// <param name="Chart">Null for a single day.</param>
+internal sealed record Metric(string Heading, Trend Trend, BarChart? Chart);
+
+/// <param name="Views">The views, compared with the period before.</param>
+internal sealed record RankedProduct(ProductFigures Product, string Image, Trend Views);
+
+[Authorize(Policy = Permissions.ViewProducts)]
+internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimeProvider time) : PageModel
+{
+    private const int PageSize = 25;
+    private const int ListedSearches = 10;
+
+    internal InsightFilter Filter { get; private set; } = null!;
+
+    /// <summary>The title of the selected product; null for all.</summary>
+    internal string? Title { get; private set; }
+    internal bool CountsVisits { get; private set; }
+
+    /// <summary>The first day with views, if the period or the one before it begins earlier.</summary>
+    internal DateOnly? CountedSince { get; private set; }
+    internal Figures Total { get; private set; }
+    internal IReadOnlyList<Metric> Metrics { get; private set; } = [];
+
+    /// <summary>The likes of the past 24 hours, which the page shows for today.</summary>
+    internal BarChart? Hours { get; private set; }
+    internal SortOrder Order { get; private set; } = null!;
+    internal PageLinks Links { get; private set; } = null!;
+    internal IReadOnlyList<RankedProduct> Rows { get; private set; } = [];
+    internal IReadOnlyList<SearchSum> NotFoundSearches { get; private set; } = [];
+    internal IReadOnlyList<SearchSum> FoundSearches { get; private set; } = [];
+
+    public async Task<IActionResult> OnGetAsync(int days, int? product, CancellationToken cancellationToken)
+    {
+        if (ModelState[nameof(product)] is { Errors.Count: > 0 })
+            throw new InvalidFilterException(nameof(product));
+
+        Filter = await InsightFilter.ReadAsync(Request.Query, days, db, time, cancellationToken) with { Product = product };
+        if (product is { } id)
+        {
+            Title = await db.Products.Where(row => row.Id == id).Select(row => row.Title).SingleOrDefaultAsync(cancellationToken);
+            if (Title is null)
+                return NotFound();
+        }
+
+        var report = Filter.CreateReport(db);
+        CountsVisits = (await StoredShop.ReadAsync(db, cancellationToken)).Identity.CountsVisits;
+        CountedSince = await report.FindFirstDayAsync(cancellationToken) is { } first && first > Filter.Days.Previous.From ? first : null;
+        await ReadMetricsAsync(report, cancellationToken);
+        if (Filter is { Span: 1, Category: null })
+            Hours = await likes.ChartAsync(days: 1, Filter.Product, HttpContext.Zone(), cancellationToken);
+        if (Filter.Product is not null)
+            return Page();
+
+        await ReadProductsAsync(report, cancellationToken);
+        NotFoundSearches = await db.SumSearchesAsync(Filter.Days, found: false, skip: 0, ListedSearches, cancellationToken);
+        FoundSearches = await db.SumSearchesAsync(Filter.Days, found: true, skip: 0, ListedSearches, cancellationToken);
+        return Page();
+    }
+
+    /// <summary>Returns the URL of an export with the filter and order of this page.</summary>
+    internal string GetExportUrl(string table, string format) =>
+        Url.Page(
+            "/Insights/Export",
+            new
+            {
+                table,
+                format,
+                from = DayRange.ToText(Filter.Days.From),
+                to = DayRange.ToText(Filter.Days.To),
+                category = Filter.Category?.Name,
+                sort = Order.ToString(),
+            }
+        )!;
+
+    private async Task ReadMetricsAsync(VisitReport report, CancellationToken cancellationToken)
+    {
+        var days = await ComparedDays.ReadAsync(report, Filter.Days, cancellationToken);
+        Total = days.Total;
+        Metrics =
+        [
+            Create(figures => figures.Views, T("Views"), Counted(Total.Views, "{0} view", "{0} views"), T("No views in this period")),
+            Create(figures => figures.Likes, T("Likes"), Counted(Total.Likes, "{0} like", "{0} likes"), T("No likes in this period")),
+            Create(figures => figures.Clicks, T("Clicks"), Counted(Total.Clicks, "{0} click", "{0} clicks"), T("No clicks in this period")),
+        ];
+
+        Metric Create(Func<Figures, long> figure, string name, string total, string emptyText) =>
+            new(
+                total,
+                days.Compare(figure),
+                Filter.Days.Length == 1 ? null : new BarChart(days.CreateBars(figure), name, total, emptyText)
+            );
+    }
+
+    private async Task ReadProductsAsync(VisitReport report, CancellationToken cancellationToken)
+    {
+        var products = await report.ByProductAsync(Filter.Days, cancellationToken);
+        Order = ProductRanking.ReadOrder(Request.Query);
+        Links = PageLinks.Create(Request.Query, PageSize, products.Count, Counted(products.Count, "{0} product", "{0} products"));
+        var shown = ProductRanking.Sort(products, Order).Skip(Links.RowsBefore).Take(PageSize).ToList();
+        var ids = shown.ConvertAll(row => row.Id);
+        var viewsBefore = await report.ReadViewsAsync(ids, Filter.Days.Previous, cancellationToken);
+        var images = await db
+            .Products.Where(product => ids.Contains(product.Id))
+            .Select(product => new { product.Id, product.Image })
+            .ToDictionaryAsync(product => product.Id, product => product.Image, cancellationToken);
+        Rows = shown.ConvertAll(row => new RankedProduct(
+            row,
+            images.GetValueOrDefault(row.Id, ""),
+            new Trend(row.Figures.Views, viewsBefore.GetValueOrDefault(row.Id))
+        ));
+    }
+}

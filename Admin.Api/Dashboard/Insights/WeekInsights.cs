@@ -1,0 +1,27 @@
+using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Insights;
+
+/// <summary>What the overview shows of the past seven days.</summary>
+internal sealed record WeekInsights(Trend Views, Trend Clicks, IReadOnlyList<SearchSum> NotFound)
+{
+    internal const int Days = 7;
+
+    private const int ListedSearches = 5;
+
+    /// <returns>Null if the shop doesn't count visits.</returns>
+    internal static async Task<WeekInsights?> ReadAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
+    {
+        if (!(await StoredShop.ReadAsync(db, cancellationToken)).Identity.CountsVisits)
+            return null;
+
+        var week = DayRange.EndingOn(DayRange.Today(time), Days);
+        var days = await ComparedDays.ReadAsync(new VisitReport(db), week, cancellationToken);
+        return new WeekInsights(
+            days.Compare(figures => figures.Views),
+            days.Compare(figures => figures.Clicks),
+            await db.SumSearchesAsync(week, found: false, skip: 0, ListedSearches, cancellationToken)
+        );
+    }
+}

@@ -1,0 +1,97 @@
+using System.ComponentModel.DataAnnotations;
+using Admin.Data.Insights;
+using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Web.Versioned;
+
+namespace Admin.Api.V2;
+
+/// <param name="Clicks">The clicks on the button that opens the product's link.</param>
+/// <param name="Likes">The likes that were given on these days and not removed.</param>
+internal sealed record ProductInsightResponse(int ProductId, long Views, long Clicks, long Likes);
+
+/// <param name="Text">In lower case. It is null for the other searches, whose texts exceeded the limit of a day.</param>
+/// <param name="Found">Whether the searches showed any product. A text with both outcomes is listed twice.</param>
+internal sealed record SearchInsightResponse(string? Text, long Searches, bool Found);
+
+internal static class InsightEndpoints
+{
+    private const string AboutDays =
+        "`from` and `to` are days in UTC, such as 2026-12-26, and both are included. The default is the last 30.";
+
+    internal static void Map(RouteGroupBuilder api)
+    {
+        var insights = api.MapGroup("/insights").WithTags("Insights").ProducesValidationProblem();
+        insights
+            .MapGetAndHead("/products", ListProductsAsync)
+            .WithName("listProductInsights")
+            .WithSummary("List the views, clicks and likes of products")
+            .WithDescription($"The most viewed first. Deleted products and those without figures are left out. {AboutDays}");
+        insights
+            .MapGetAndHead("/searches", ListSearchesAsync)
+            .WithName("listSearchInsights")
+            .WithSummary("List what visitors searched for")
+            .WithDescription($"The most frequent first. {AboutDays}");
+    }
+
+    private static async Task<Results<Ok<Page<ProductInsightResponse>>, ValidationProblem>> ListProductsAsync(
+        AdminDbContext db,
+        TimeProvider time,
+        string? from,
+        string? to,
+        Cursor<int>? after,
+        [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (CheckDays(from, to, time, out var days) is { } problem)
+            return problem;
+
+        var skip = CountSkipped(after);
+        var products = await new VisitReport(db).ByProductAsync(days, cancellationToken);
+        var rows = products.Skip(skip).Take(limit + 1).ToList();
+        return TypedResults.Ok(
+            rows.ToPage(
+                limit,
+                row => new ProductInsightResponse(row.Id, row.Figures.Views, row.Figures.Clicks, row.Figures.Likes),
+                _ => skip + limit
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<Page<SearchInsightResponse>>, ValidationProblem>> ListSearchesAsync(
+        AdminDbContext db,
+        TimeProvider time,
+        string? from,
+        string? to,
+        bool? found,
+        Cursor<int>? after,
+        [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (CheckDays(from, to, time, out var days) is { } problem)
+            return problem;
+
+        var skip = CountSkipped(after);
+        var rows = await db.SumSearchesAsync(days, found, skip, limit + 1, cancellationToken);
+        return TypedResults.Ok(rows.ToPage(limit, row => new SearchInsightResponse(row.Text, row.Searches, row.Found), _ => skip + limit));
+    }
+
+    /// <summary>A cursor is the number of rows before it, because a sum doesn't stay the same either.</summary>
+    private static int CountSkipped(Cursor<int>? after) => Math.Max(0, after?.Position ?? 0);
+
+    /// <returns>Null if the arguments are valid.</returns>
+    private static ValidationProblem? CheckDays(string? from, string? to, TimeProvider time, out DayRange days)
+    {
+        var first = DayRange.ParseDay(from);
+        var last = DayRange.ParseDay(to);
+        days = DayRange.Complete(first, last, time);
+        if (from is not null && first is null)
+            return RequestProblems.FromField("from", "Use a day such as 2026-12-26.");
+        if (to is not null && last is null)
+            return RequestProblems.FromField("to", "Use a day such as 2026-12-26.");
+        return days.From > days.To
+            ? RequestProblems.FromField("from", "Use a day that isn't after 'to', which is today by default.")
+            : null;
+    }
+}

@@ -1,0 +1,101 @@
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Messaging.Receiving;
+
+namespace Admin.Data.Insights;
+
+/// <summary>Adds the sums of events to those of their days. It locks no product, so it never delays a like.</summary>
+public sealed class VisitCounter : IBatchHandler<AdminDbContext, VisitsCounted>
+{
+    /// <summary>Searches for further texts of a day count without their text.</summary>
+    public const int MaxTextsPerDay = 2000;
+
+    private const int MaxRowsPerStatement = 1000;
+
+    public async Task HandleAsync(AdminDbContext db, IReadOnlyList<VisitsCounted> events, CancellationToken cancellationToken)
+    {
+        foreach (var day in events.GroupBy(visits => visits.Day).OrderBy(day => day.Key))
+        {
+            await LockDayAsync(db, day.Key, cancellationToken);
+            await AddProductsAsync(db, day.Key, day.SelectMany(visits => visits.Products), cancellationToken);
+            await AddSearchesAsync(db, day.Key, [.. day.SelectMany(visits => visits.Searches)], cancellationToken);
+        }
+    }
+
+    /// <summary>Locks a row of the day, so that several workers together keep the limit of texts. A new row has no searches.</summary>
+    private static Task<int> LockDayAsync(AdminDbContext db, DateOnly day, CancellationToken cancellationToken) =>
+        db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO searches (day, text_key, found, is_sample, searches) VALUES ({day}, {SearchCount.OtherKey}, FALSE, FALSE, 0)
+            ON DUPLICATE KEY UPDATE searches = searches
+            """,
+            cancellationToken
+        );
+
+    private static Task AddProductsAsync(
+        AdminDbContext db,
+        DateOnly day,
+        IEnumerable<CountedProduct> products,
+        CancellationToken cancellationToken
+    ) =>
+        AddRowsAsync(
+            db,
+            "product_visits (day, product_id, is_sample, views, clicks)",
+            "views = views + VALUES(views), clicks = clicks + VALUES(clicks)",
+            products
+                .GroupBy(product => product.Id)
+                .Select(same =>
+                    new object?[] { day, same.Key, false, same.Sum(part => (long)part.Views), same.Sum(part => (long)part.Clicks) }
+                ),
+            cancellationToken
+        );
+
+    private static async Task AddSearchesAsync(
+        AdminDbContext db,
+        DateOnly day,
+        List<CountedSearch> searches,
+        CancellationToken cancellationToken
+    )
+    {
+        if (searches.Count == 0)
+            return;
+
+        var texts = await db
+            .Searches.Where(row => row.Day == day && !row.IsSample && row.TextKey != SearchCount.OtherKey)
+            .Select(row => row.TextKey)
+            .ToHashSetAsync(cancellationToken);
+        Dictionary<(string? Text, bool Found), long> sums = [];
+        foreach (var (text, found, count) in searches)
+        {
+            var key = SearchCount.GetKey(text);
+            if (text is not null && texts.Count < MaxTextsPerDay)
+                texts.Add(key);
+
+            var row = (texts.Contains(key) ? text : null, found);
+            sums[row] = sums.GetValueOrDefault(row) + count;
+        }
+
+        await AddRowsAsync(
+            db,
+            "searches (day, text_key, found, is_sample, text, searches)",
+            "searches = searches + VALUES(searches)",
+            sums.Select(sum => new object?[] { day, SearchCount.GetKey(sum.Key.Text), sum.Key.Found, false, sum.Key.Text, sum.Value }),
+            cancellationToken
+        );
+    }
+
+    private static async Task AddRowsAsync(
+        AdminDbContext db,
+        string table,
+        string additions,
+        IEnumerable<object?[]> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var chunk in rows.Chunk(MaxRowsPerStatement))
+        {
+            var values = chunk.Select((row, number) => string.Join(", ", row.Select((_, column) => $"{{{number * row.Length + column}}}")));
+            var statement = $"INSERT INTO {table} VALUES ({string.Join("), (", values)}) ON DUPLICATE KEY UPDATE {additions}";
+            await db.Database.ExecuteSqlRawAsync(statement, chunk.SelectMany(row => row)!, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using Admin.Data.Likes;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Data.Insights;
+
+/// <summary>The sums of a product, a day or a range of days.</summary>
+public readonly record struct Figures(long Views, long Likes, long Clicks)
+{
+    /// <summary>With fewer views, a rate says little.</summary>
+    public const int MinViewsForRates = 20;
+
+    /// <summary>Null with too few views. It can exceed 1, because visitors also like products in lists.</summary>
+    public double? LikesPerView => PerView(Likes);
+
+    /// <summary>Null with too few views.</summary>
+    public double? ClicksPerView => PerView(Clicks);
+
+    public static Figures Sum(IEnumerable<Figures> parts) =>
+        parts.Aggregate(default(Figures), (sum, part) => new(sum.Views + part.Views, sum.Likes + part.Likes, sum.Clicks + part.Clicks));
+
+    private double? PerView(long count) => Views < MinViewsForRates ? null : (double)count / Views;
+}
+
+public sealed record ProductFigures(int Id, string Title, Figures Figures);
+
+/// <summary>Adds up the views, likes and clicks of all products, of a category or of one product.</summary>
+public sealed class VisitReport(AdminDbContext db, Category? category = null, int? product = null)
+{
+    /// <summary>Returns the days that have figures. Without a category, they include those of deleted products.</summary>
+    public async Task<Dictionary<DateOnly, Figures>> ByDayAsync(DayRange days, CancellationToken cancellationToken)
+    {
+        var visits = await Visits(days)
+            .GroupBy(row => row.Day)
+            .Select(day => new
+            {
+                Day = day.Key,
+                Views = day.Sum(row => row.Views),
+                Clicks = day.Sum(row => row.Clicks),
+            })
+            .ToDictionaryAsync(day => day.Day, day => new Figures(day.Views, Likes: 0, day.Clicks), cancellationToken);
+        var likes = await Likes(days)
+            .GroupBy(row => row.Start.Date)
+            .Select(day => new { Day = day.Key, Likes = day.Sum(row => (long)row.Likes) })
+            .ToListAsync(cancellationToken);
+        foreach (var (day, count) in likes.Select(sum => (DateOnly.FromDateTime(sum.Day), sum.Likes)))
+            visits[day] = visits.GetValueOrDefault(day) with { Likes = count };
+        return visits;
+    }
+
+    /// <summary>Returns the existing products that have figures, the most viewed first.</summary>
+    public async Task<List<ProductFigures>> ByProductAsync(DayRange days, CancellationToken cancellationToken)
+    {
+        var visited = await Visits(days)
+            .GroupBy(row => row.ProductId)
+            .Select(same => new
+            {
+                Id = same.Key,
+                Views = same.Sum(row => row.Views),
+                Clicks = same.Sum(row => row.Clicks),
+            })
+            .Join(
+                db.Products,
+                sum => sum.Id,
+                row => row.Id,
+                (sum, row) =>
+                    new
+                    {
+                        sum.Id,
+                        row.Title,
+                        sum.Views,
+                        sum.Clicks,
+                    }
+            )
+            .ToDictionaryAsync(
+                sum => sum.Id,
+                sum => new ProductFigures(sum.Id, sum.Title, new(sum.Views, Likes: 0, sum.Clicks)),
+                cancellationToken
+            );
+        var liked = await Likes(days)
+            .GroupBy(row => row.ProductId)
+            .Select(same => new { Id = same.Key, Likes = same.Sum(row => (long)row.Likes) })
+            .Join(
+                db.Products,
+                sum => sum.Id,
+                row => row.Id,
+                (sum, row) =>
+                    new
+                    {
+                        sum.Id,
+                        row.Title,
+                        sum.Likes,
+                    }
+            )
+            .ToListAsync(cancellationToken);
+        foreach (var sum in liked)
+        {
+            var figures = visited.GetValueOrDefault(sum.Id)?.Figures ?? default;
+            visited[sum.Id] = new ProductFigures(sum.Id, sum.Title, figures with { Likes = sum.Likes });
+        }
+
+        return
+        [
+            .. visited.Values.OrderByDescending(row => row.Figures.Views).ThenByDescending(row => row.Figures.Likes).ThenBy(row => row.Id),
+        ];
+    }
+
+    /// <summary>Returns the views of a few products.</summary>
+    public Task<Dictionary<int, long>> ReadViewsAsync(List<int> ids, DayRange days, CancellationToken cancellationToken) =>
+        db
+            .ProductVisits.Where(row => ids.Contains(row.ProductId) && row.Day >= days.From && row.Day <= days.To)
+            .GroupBy(row => row.ProductId)
+            .Select(same => new { Id = same.Key, Views = same.Sum(row => row.Views) })
+            .ToDictionaryAsync(sum => sum.Id, sum => sum.Views, cancellationToken);
+
+    /// <summary>Returns the first day on which any product was viewed; null if there is none.</summary>
+    public Task<DateOnly?> FindFirstDayAsync(CancellationToken cancellationToken) =>
+        db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
+
+    private IQueryable<ProductVisits> Visits(DayRange days)
+    {
+        var rows = db.ProductVisits.Where(row => row.Day >= days.From && row.Day <= days.To);
+        return SelectedIds() is { } ids ? rows.Where(row => ids.Contains(row.ProductId)) : rows;
+    }
+
+    private IQueryable<LikePeriod> Likes(DayRange days)
+    {
+        var start = days.From.ToDateTime(TimeOnly.MinValue);
+        var end = days.To.AddDays(1).ToDateTime(TimeOnly.MinValue);
+        var rows = db.LikePeriods.Where(row => row.Start >= start && row.Start < end);
+        return SelectedIds() is { } ids ? rows.Where(row => ids.Contains(row.ProductId)) : rows;
+    }
+
+    /// <returns>Null for all products.</returns>
+    private IQueryable<int>? SelectedIds()
+    {
+        if (product is { } id)
+            return db.Products.Where(row => row.Id == id).Select(row => row.Id);
+
+        return category is null ? null : db.Products.InCategory(category).Select(row => row.Id);
+    }
+}

@@ -1,0 +1,35 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using ProductPlatform.Messaging.Contracts;
+
+namespace Main.Api.Visits;
+
+/// <summary>Decides what is kept of a text that a visitor has searched for.</summary>
+internal static partial class SearchedText
+{
+    /// <returns>Null for an empty text, and for one that looks like an email address or a phone number.</returns>
+    internal static string? Normalize(string typed)
+    {
+        // Normalization refuses U+FFFE. It turns full-width signs and digits into those that the patterns know.
+        var text = Invisible.Replace(typed, "").Normalize(NormalizationForm.FormKC).ToLowerInvariant();
+        text = Spaces.Replace(text, " ").Trim();
+        if (text.Length == 0 || EmailAddress.IsMatch(text) || PhoneNumber.IsMatch(text))
+            return null;
+
+        return string.Concat(text.EnumerateRunes().Take(VisitsCounted.MaxTextLength)).TrimEnd();
+    }
+
+    /// <summary>Format characters, except the two joiners, which Persian words and emoji need.</summary>
+    [GeneratedRegex(@"[\p{Cf}\uFFFE\uFFFF-[\u200C\u200D]]", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex Invisible { get; }
+
+    [GeneratedRegex(@"[\s\p{Cc}]+", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex Spaces { get; }
+
+    [GeneratedRegex(@"\w ?(@|\(at\)|\[at\]) ?\w", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex EmailAddress { get; }
+
+    /// <summary>Seven digits with the usual separators.</summary>
+    [GeneratedRegex(@"\d([ ()./\p{Pd}]{0,3}\d){6}", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex PhoneNumber { get; }
+}

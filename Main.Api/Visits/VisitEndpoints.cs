@@ -1,0 +1,92 @@
+using System.IO.Pipelines;
+using Main.Api.Catalogue;
+using Main.Api.Http;
+using Main.Api.Likes;
+using ProductPlatform.Database.Transactions;
+
+namespace Main.Api.Visits;
+
+/// <summary>Receives the views, clicks and searches that the shop's script reports. The pages themselves are shared and cached.</summary>
+internal static class VisitEndpoints
+{
+    /// <summary>Enough for the longest search with all characters escaped.</summary>
+    private const int MaxBodyBytes = 8 * 1024;
+
+    private static readonly ProblemResponse Invalid = ApiErrors.Create(
+        StatusCodes.Status400BadRequest,
+        """Send one of {"view":1}, {"click":1} and {"search":"mug","found":false}, with at most 8 KiB."""
+    );
+
+    private static readonly ProblemResponse Foreign = ApiErrors.Create(StatusCodes.Status403Forbidden, ApiErrors.OtherSite);
+
+    internal static void AddVisits(this WebApplicationBuilder builder)
+    {
+        builder.AddSettings<VisitOptions>(VisitOptions.SectionName);
+        builder.Services.AddSingleton<VisitLimit>();
+        builder.Services.AddSingleton<VisitTally>();
+        builder.Services.AddHostedService<VisitPublisher>();
+    }
+
+    /// <summary>A report needs no cookies and no error page, so it skips the middleware after routing.</summary>
+    internal static void MapVisits(this IEndpointRouteBuilder app) =>
+        app.MapPost("/visits", CountAsync).ShortCircuit().DisableValidation().ExcludeFromDescription();
+
+    private static async ValueTask<IResult> CountAsync(HttpContext context, CurrentShop shop, VisitLimit limit, VisitTally tally)
+    {
+        context.Response.Headers.XContentTypeOptions = "nosniff";
+        if (!SameOrigin.IsSender(context.Request))
+            return Foreign;
+        if (await ReadAsync(context.Request.BodyReader) is not { } reported)
+            return Invalid;
+
+        // The answer is the same if the report doesn't count, because the script has nothing to do about it.
+        if (
+            !Robots.IsSender(context.Request)
+            && (shop.LastKnown.CountsVisits || await MayCountAsync(shop))
+            && Normalize(reported) is { } visit
+            && limit.TryAdd(ClientAddress.From(context), visit)
+        )
+        {
+            tally.Add(visit);
+        }
+
+        return TypedResults.NoContent();
+    }
+
+    private static async ValueTask<Visit?> ReadAsync(PipeReader body)
+    {
+        try
+        {
+            var read = await body.ReadAtLeastAsync(MaxBodyBytes + 1);
+            var visit = read.Buffer.Length <= MaxBodyBytes ? Visit.Parse(read.Buffer) : null;
+            body.AdvanceTo(read.Buffer.End);
+            return visit;
+        }
+        catch (IOException)
+        {
+            // The body is malformed, or the visitor has left.
+            return null;
+        }
+    }
+
+    private static Visit? Normalize(Visit visit)
+    {
+        if (visit.Kind != VisitKind.Search)
+            return visit;
+
+        return SearchedText.Normalize(visit.Text) is { } text ? visit with { Text = text } : null;
+    }
+
+    /// <summary>Reads the setting, because another replica can have rendered the page. It is read again before sums are stored.</summary>
+    private static async Task<bool> MayCountAsync(CurrentShop shop)
+    {
+        try
+        {
+            return (await shop.GetAsync()).CountsVisits;
+        }
+        catch (Exception exception) when (DatabaseFailure.IsUnavailable(exception))
+        {
+            return true;
+        }
+    }
+}
