@@ -10,7 +10,7 @@ namespace Admin.Api.V2;
 internal sealed record ProductInsightResponse(int ProductId, long Views, long Clicks, long Likes);
 
 /// <param name="Text">In lower case. It is null for the other searches, whose texts exceeded the limit of a day.</param>
-/// <param name="Found">Whether the searches showed any product. A text with both outcomes is listed twice.</param>
+/// <param name="Found">Whether the searches matched a product. A text with both outcomes is listed twice.</param>
 internal sealed record SearchInsightResponse(string? Text, long Searches, bool Found);
 
 internal static class InsightEndpoints

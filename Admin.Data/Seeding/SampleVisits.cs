@@ -5,8 +5,7 @@ namespace Admin.Data.Seeding;
 /// <summary>A month of invented views, clicks and searches for the sample products.</summary>
 internal static class SampleVisits
 {
-    /// <summary>One day more than the default range, so that its first day isn't the beginning of the data.</summary>
-    private const int Days = DayRange.DefaultLength + 1;
+    private const int Days = DayRange.DefaultLength;
 
     private static readonly (string Text, bool Found, int MaxPerDay)[] Searches =
     [

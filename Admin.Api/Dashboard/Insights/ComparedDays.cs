@@ -10,19 +10,33 @@ internal sealed class ComparedDays
     private readonly DayRange _days;
     private readonly Dictionary<DateOnly, Figures> _figures;
 
-    private ComparedDays(DayRange days, Dictionary<DateOnly, Figures> figures)
+    private ComparedDays(DayRange days, Dictionary<DateOnly, Figures> figures, DateOnly? firstDay)
     {
         _days = days;
         _figures = figures;
         Total = Sum(days);
+        CountedSince = firstDay > days.Previous.From ? firstDay : null;
     }
 
     internal Figures Total { get; }
 
-    internal static async Task<ComparedDays> ReadAsync(VisitReport report, DayRange days, CancellationToken cancellationToken) =>
-        new(days, await report.ByDayAsync(days with { From = days.Previous.From }, cancellationToken));
+    /// <summary>The first day with views, if one of the two ranges begins earlier.</summary>
+    internal DateOnly? CountedSince { get; }
 
-    internal Trend Compare(Func<Figures, long> figure) => new(figure(Total), figure(Sum(_days.Previous)));
+    internal Trend Views => new(Total.Views, Before.Views, IsComparable: CountedSince is null);
+
+    internal Trend Clicks => new(Total.Clicks, Before.Clicks, IsComparable: CountedSince is null);
+
+    internal Trend Likes => new(Total.Likes, Before.Likes);
+
+    private Figures Before => Sum(_days.Previous);
+
+    internal static async Task<ComparedDays> ReadAsync(VisitReport report, DayRange days, CancellationToken cancellationToken) =>
+        new(
+            days,
+            await report.ByDayAsync(days with { From = days.Previous.From }, cancellationToken),
+            await report.FindFirstDayAsync(cancellationToken)
+        );
 
     /// <summary>A long range has a bar for each week or for several. The first bar can then have fewer days.</summary>
     internal List<Bar> CreateBars(Func<Figures, long> figure)

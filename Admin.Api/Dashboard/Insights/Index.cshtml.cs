@@ -51,7 +51,6 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
 
         var report = Filter.CreateReport(db);
         CountsVisits = (await StoredShop.ReadAsync(db, cancellationToken)).Identity.CountsVisits;
-        CountedSince = await report.FindFirstDayAsync(cancellationToken) is { } first && first > Filter.Days.Previous.From ? first : null;
         await ReadMetricsAsync(report, cancellationToken);
         if (Filter is { Span: 1, Category: null })
             Hours = await likes.ChartAsync(days: 1, Filter.Product, HttpContext.Zone(), cancellationToken);
@@ -83,19 +82,34 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
     {
         var days = await ComparedDays.ReadAsync(report, Filter.Days, cancellationToken);
         Total = days.Total;
+        CountedSince = days.CountedSince;
         Metrics =
         [
-            Create(figures => figures.Views, T("Views"), Counted(Total.Views, "{0} view", "{0} views"), T("No views in this period")),
-            Create(figures => figures.Likes, T("Likes"), Counted(Total.Likes, "{0} like", "{0} likes"), T("No likes in this period")),
-            Create(figures => figures.Clicks, T("Clicks"), Counted(Total.Clicks, "{0} click", "{0} clicks"), T("No clicks in this period")),
+            Create(
+                days.Views,
+                figures => figures.Views,
+                T("Views"),
+                Counted(Total.Views, "{0} view", "{0} views"),
+                T("No views in this period")
+            ),
+            Create(
+                days.Likes,
+                figures => figures.Likes,
+                T("Likes"),
+                Counted(Total.Likes, "{0} like", "{0} likes"),
+                T("No likes in this period")
+            ),
+            Create(
+                days.Clicks,
+                figures => figures.Clicks,
+                T("Clicks"),
+                Counted(Total.Clicks, "{0} click", "{0} clicks"),
+                T("No clicks in this period")
+            ),
         ];
 
-        Metric Create(Func<Figures, long> figure, string name, string total, string emptyText) =>
-            new(
-                total,
-                days.Compare(figure),
-                Filter.Days.Length == 1 ? null : new BarChart(days.CreateBars(figure), name, total, emptyText)
-            );
+        Metric Create(Trend trend, Func<Figures, long> figure, string name, string total, string emptyText) =>
+            new(total, trend, Filter.Days.Length == 1 ? null : new BarChart(days.CreateBars(figure), name, total, emptyText));
     }
 
     private async Task ReadProductsAsync(VisitReport report, CancellationToken cancellationToken)
@@ -113,7 +127,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         Rows = shown.ConvertAll(row => new RankedProduct(
             row,
             images.GetValueOrDefault(row.Id, ""),
-            new Trend(row.Figures.Views, viewsBefore.GetValueOrDefault(row.Id))
+            new Trend(row.Figures.Views, viewsBefore.GetValueOrDefault(row.Id), IsComparable: CountedSince is null)
         ));
     }
 }

@@ -3,7 +3,8 @@ using Admin.Api.Languages;
 namespace Admin.Api.Dashboard.Insights;
 
 /// <summary>A sum and that of the period before, rendered by <c>_Trend</c>.</summary>
-internal sealed record Trend(long Value, long Before)
+/// <param name="IsComparable">False if the counting began after the first day of the period before.</param>
+internal sealed record Trend(long Value, long Before, bool IsComparable = true)
 {
     internal string? Tone =>
         Value == Before || Before == 0 ? null
@@ -15,7 +16,7 @@ internal sealed record Trend(long Value, long Before)
     {
         get
         {
-            if (Before == 0)
+            if (Before == 0 || !IsComparable)
                 return null;
 
             var share = Math.Abs((double)(Value - Before) / Before).ToString("P0", PageCulture.Current);

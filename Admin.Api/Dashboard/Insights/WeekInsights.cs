@@ -19,8 +19,8 @@ internal sealed record WeekInsights(Trend Views, Trend Clicks, IReadOnlyList<Sea
         var week = DayRange.EndingOn(DayRange.Today(time), Days);
         var days = await ComparedDays.ReadAsync(new VisitReport(db), week, cancellationToken);
         return new WeekInsights(
-            days.Compare(figures => figures.Views),
-            days.Compare(figures => figures.Clicks),
+            days.Views,
+            days.Clicks,
             await db.SumSearchesAsync(week, found: false, skip: 0, ListedSearches, cancellationToken)
         );
     }
