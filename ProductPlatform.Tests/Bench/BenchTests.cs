@@ -10,7 +10,7 @@ namespace ProductPlatform.Tests.Bench;
 [Trait("Category", "Bench")]
 public sealed class BenchTests(ITestOutputHelper output)
 {
-    private const int Workloads = 55;
+    private const int Workloads = 68;
 
     [Fact]
     public async Task Every_workload_has_a_result()

@@ -24,6 +24,7 @@ internal static class BenchCommand
         {
             Description = "The folder of the published services. The default is the services that were built with this program.",
         };
+        var baseline = new Option<string?>("--baseline") { Description = "The folder of the published Main.Api of commit e283580." };
         var results = new Option<string>("--results") { Description = "The folder for the results.", Required = true };
         var command = new Command("bench", "Runs the benchmarks and writes the results as tables.")
         {
@@ -32,6 +33,7 @@ internal static class BenchCommand
             seconds,
             rounds,
             programs,
+            baseline,
             results,
         };
         command.SetAction(
@@ -46,6 +48,7 @@ internal static class BenchCommand
                 {
                     Only = parse.GetValue(only)!,
                     Programs = parse.GetValue(programs) is { } folder ? Path.GetFullPath(folder) : null,
+                    Baseline = parse.GetValue(baseline) is { } earlier ? Path.GetFullPath(earlier) : null,
                     OnProgress = step => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}"),
                 };
                 return await RunAsync(

@@ -42,7 +42,7 @@ internal sealed class Wrk(Uri address, params IReadOnlyList<WrkRequest> requests
         {
             await File.WriteAllLinesAsync(
                 file,
-                requests.Select(request => $"{request.Method}\t{request.Path}\t{request.Cookie}\t{request.Body}")
+                requests.Select(request => $"{request.Method}\t{request.Path}\t{request.Cookie}\t{request.Language}\t{request.Body}")
             );
             var result = await Cli.Wrap("wrk")
                 .WithArguments([
@@ -88,4 +88,8 @@ internal sealed class Wrk(Uri address, params IReadOnlyList<WrkRequest> requests
 }
 
 /// <param name="Body">The content; empty for none.</param>
-internal sealed record WrkRequest(string Path, string Method = "GET", string Body = "", string Cookie = "");
+internal sealed record WrkRequest(string Path, string Method = "GET", string Body = "", string Cookie = "")
+{
+    /// <summary>The header Accept-Language; empty for that of the previous request or of all.</summary>
+    public string Language { get; init; } = "";
+}

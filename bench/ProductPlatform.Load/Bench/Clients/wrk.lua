@@ -1,4 +1,5 @@
--- Sends random requests from a file and prints the results as JSON. Each line has a method, a path, cookies and a body, separated by tabs.
+-- Sends random requests from a file and prints the results as JSON. Each line has a method, a path, cookies, a language and a body,
+-- separated by tabs.
 -- With the second argument "refusals", responses with status 400 are counted separately, which takes wrk some time for each response.
 -- With the third argument "ordered", each thread sends the requests in their order, beginning at another place.
 local threads = {}
@@ -12,9 +13,10 @@ end
 function init(args)
     local requests = {}
     for line in io.lines(args[1]) do
-        local method, path, cookie, body = line:match("^(%S+)\t([^\t]*)\t([^\t]*)\t(.*)$")
+        local method, path, cookie, language, body = line:match("^(%S+)\t([^\t]*)\t([^\t]*)\t([^\t]*)\t(.*)$")
         if body == "" then body = nil end
         if cookie ~= "" then wrk.headers["Cookie"] = cookie end
+        if language ~= "" then wrk.headers["Accept-Language"] = language end
         table.insert(requests, wrk.format(method, path, nil, body))
     end
     math.randomseed(os.time())

@@ -24,6 +24,12 @@ internal static class LimitCommand
                 HttpLimit.RunAsync(parse.GetRequiredValue(port), parse.GetRequiredValue(answer), cancellationToken)
         );
 
+        var page = new Command("page", "L4: renders a page of the same size.") { port, answer };
+        page.SetAction(
+            (parse, cancellationToken) =>
+                PageLimit.RunAsync(parse.GetRequiredValue(port), parse.GetRequiredValue(answer), Server, cancellationToken)
+        );
+
         var kind = new Option<RowKind>("--kind") { Required = true };
         var warmUp = new Option<double>("--warm-up") { Required = true };
         var seconds = new Option<double>("--seconds") { Required = true };
@@ -54,7 +60,7 @@ internal static class LimitCommand
         return new Command(Name, "Runs the programs that the platform is compared with.")
         {
             Hidden = true,
-            Subcommands = { http, rows, queue, servers },
+            Subcommands = { http, page, rows, queue, servers },
         };
     }
 

@@ -32,7 +32,7 @@ internal static class LimitProgram
     }
 }
 
-/// <summary>The process of the HTTP limit.</summary>
+/// <summary>The process of limit L1 or L4.</summary>
 internal sealed class HttpLimitProcess : IAsyncDisposable
 {
     private readonly Process _process;
@@ -45,7 +45,11 @@ internal sealed class HttpLimitProcess : IAsyncDisposable
 
     internal Meter NewMeter() => new(new Dictionary<string, int> { ["limit"] = _process.Id });
 
-    internal static async Task<HttpLimitProcess> StartAsync(FixedAnswer answer)
+    internal static Task<HttpLimitProcess> StartAsync(FixedAnswer answer) => StartAsync("http", answer, database: null);
+
+    internal static Task<HttpLimitProcess> StartAsync(PageSamples samples, string database) => StartAsync("page", samples, database);
+
+    private static async Task<HttpLimitProcess> StartAsync(string command, object answer, string? database)
     {
         var port = LoopbackPort.Find();
         var address = new Uri($"http://127.0.0.1:{port}");
@@ -53,10 +57,11 @@ internal sealed class HttpLimitProcess : IAsyncDisposable
         await File.WriteAllBytesAsync(file, JsonSerializer.SerializeToUtf8Bytes(answer));
         var start = new ProcessStartInfo(
             "dotnet",
-            [LimitProgram.Path, LimitCommand.Name, "http", "--port", $"{port}", "--answer-file", file]
+            [LimitProgram.Path, LimitCommand.Name, command, "--port", $"{port}", "--answer-file", file]
         );
         // Same default as the Web SDK.
         start.Environment["DOTNET_gcServer"] = "1";
+        start.Environment[LimitProgram.ServerVariable] = database;
         var limit = new HttpLimitProcess(Process.Start(start)!, file, address);
         using var client = new HttpClient();
         await Eventually.IsTrueAsync(

@@ -21,6 +21,10 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
     [JsonIgnore]
     public string? Programs { get; init; }
 
+    /// <summary>The folder with the published Main.Api of an earlier commit; null to leave out the comparison with it.</summary>
+    [JsonIgnore]
+    public string? Baseline { get; init; }
+
     /// <summary>Called when a step starts.</summary>
     [JsonIgnore]
     public Action<string> OnProgress { get; init; } = _ => { };

@@ -36,13 +36,18 @@ internal sealed class Platform : IAsyncDisposable
     internal static async Task<Platform> StartAsync(
         Scenario scenario,
         FleetOptions options,
-        int products,
+        PlatformKind kind,
         int users,
         IReadOnlyDictionary<string, int> servers
     )
     {
+        var products = kind.Products;
         await BulkRows.AddAdminProductsAsync(scenario.AdminDatabase, products);
-        await BulkRows.AddMainProductsAsync(scenario.MainDatabase, products);
+        await (
+            kind.HasCategories
+                ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products)
+                : BulkRows.AddMainProductsAsync(scenario.MainDatabase, products)
+        );
         await BulkRows.AddUsersAsync(scenario.AdminDatabase, users);
         var fleet = await Fleet.StartAsync(scenario, options, CancellationToken.None);
         await scenario.WaitForQueueAsync(Topology.MainQueue);

@@ -9,7 +9,14 @@ namespace ProductPlatform.Load.Bench.Platforms;
 
 /// <param name="Products">The number of products in the catalogue.</param>
 /// <param name="ExportsTelemetry">Whether the services export traces, metrics and logs, with the default settings.</param>
-internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false);
+internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
+{
+    /// <summary>Whether the shop has descriptions and many categories. It then keeps its page cache at every size.</summary>
+    public bool HasCategories { get; init; }
+
+    /// <summary>Whether Main.Api is that of <see cref="BenchOptions.Baseline"/>.</summary>
+    public bool IsBaseline { get; init; }
+}
 
 /// <summary>Manages the servers, the platforms by the size of their catalogue, and the databases of the limits.</summary>
 internal sealed class PlatformHost : IAsyncDisposable
@@ -61,10 +68,10 @@ internal sealed class PlatformHost : IAsyncDisposable
             var fleet = new FleetOptions(Replicas: 1)
             {
                 AccountSuffix = $"-{++_started}",
-                Program = Program,
+                Program = service => GetProgram(service, kind),
                 Environment = await GetEnvironmentAsync(kind),
             };
-            platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind.Products, Options.Users, ServerProcesses);
+            platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
             _platforms.Add(kind, platform);
         }
 
@@ -74,7 +81,7 @@ internal sealed class PlatformHost : IAsyncDisposable
     private async Task<Dictionary<string, string>> GetEnvironmentAsync(PlatformKind kind)
     {
         // The workloads of larger catalogues measure queries, which a cached page would hide.
-        if (kind.Products >= Options.TenthCatalogue)
+        if (kind.Products >= Options.TenthCatalogue && !kind.HasCategories)
             return new() { ["OTEL_EXPORTER_OTLP_ENDPOINT"] = "", ["PageCache__Megabytes"] = "0" };
 
         if (!kind.ExportsTelemetry)
@@ -127,6 +134,11 @@ internal sealed class PlatformHost : IAsyncDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    private string Program(string service) =>
-        Options.Programs is { } folder ? Path.Combine(folder, service, $"{service}.dll") : Repository.Program(service);
+    private string GetProgram(string service, PlatformKind kind)
+    {
+        if (kind.IsBaseline && service == "Main.Api")
+            return Path.Combine(Options.Baseline!, $"{service}.dll");
+
+        return Options.Programs is { } folder ? Path.Combine(folder, service, $"{service}.dll") : Repository.Program(service);
+    }
 }

@@ -36,6 +36,12 @@ internal static class BrowsingWorkloads
                 host => MeasureLatencyAsync(host, request.Path)
             )),
             new(
+                $"Dashboard, list, {Format(options.LargeCatalogue)} products, peak memory of Admin.Api",
+                Goal.UpTo(600, "MiB"),
+                "none",
+                MeasureMemoryAsync
+            ),
+            new(
                 $"API, search, {Format(options.LargeCatalogue)} products",
                 Goal.Times(2),
                 $"the same with {Format(options.TenthCatalogue)} products, time",
@@ -52,6 +58,22 @@ internal static class BrowsingWorkloads
             limit: null,
             (samples, _) => Spread.From(samples.Select(sample => sample.P99))!.Median
         );
+    }
+
+    /// <summary>Measures from the start of a new process, so that it includes reading the titles for both kinds of search.</summary>
+    private static async Task<Measurement> MeasureMemoryAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(host.Options.LargeCatalogue);
+        await platform.AdminApi.StopAsync();
+        await platform.AdminApi.StartAsync();
+        var list = await CreateLoadAsync(platform, _ => "/admin/products");
+        await list.RunAsync(2 * host.Options.WarmUp);
+        var peak = ProcessUsage.PeakMiB(platform.AdminApi.ProcessId);
+        return new Measurement
+        {
+            Figure = peak,
+            PeakMemory = new Dictionary<string, double> { [platform.AdminApi.Name] = peak },
+        };
     }
 
     private static async Task<Measurement> MeasureGrowthAsync(PlatformHost host)

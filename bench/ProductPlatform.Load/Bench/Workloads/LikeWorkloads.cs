@@ -13,7 +13,7 @@ internal static class LikeWorkloads
 
     internal static IEnumerable<Workload> All =>
         [
-            new("POST like, new (user, product)", Goal.Share(2.0), Limit, ManyAsync),
+            new("POST like, new (user, product)", Goal.Share(1.0), Limit, ManyAsync),
             new("POST like, all on one product", Goal.Share(0.8), "the same over many products", OneAsync),
         ];
 

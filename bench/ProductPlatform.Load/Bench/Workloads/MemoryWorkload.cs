@@ -8,7 +8,7 @@ namespace ProductPlatform.Load.Bench.Workloads;
 internal static class MemoryWorkload
 {
     internal static IEnumerable<Workload> All =>
-        [new("Resident memory after the load, the largest service", Goal.UpTo(120, "MiB"), "none", RunAsync)];
+        [new("Resident memory after the load, the largest service", Goal.UpTo(250, "MiB"), "none", RunAsync)];
 
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {

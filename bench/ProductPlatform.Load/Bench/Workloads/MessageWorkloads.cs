@@ -20,7 +20,7 @@ internal static class MessageWorkloads
         [new("Likes from commit in Main to count in Admin", Goal.Share(0.5), Limit, CountLikesAsync)];
 
     internal static IEnumerable<Workload> Products =>
-        [new("Product events through Main.Worker", Goal.Share(0.3), Limit, ProjectProductsAsync)];
+        [new("Product events through Main.Worker", Goal.Share(0.35), Limit, ProjectProductsAsync)];
 
     /// <summary>Commits the events of many likes at once and waits until Admin has counted them.</summary>
     private static async Task<Measurement> CountLikesAsync(PlatformHost host)

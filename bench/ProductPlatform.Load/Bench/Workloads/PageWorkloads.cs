@@ -18,7 +18,7 @@ internal static class PageWorkloads
         ("product", "/products/90"),
     ];
 
-    private static readonly Dictionary<string, string> BrowserHeaders = new()
+    internal static readonly IReadOnlyDictionary<string, string> BrowserHeaders = new Dictionary<string, string>
     {
         ["Accept"] = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8",
         ["Accept-Encoding"] = "gzip, deflate, br, zstd",
@@ -29,14 +29,12 @@ internal static class PageWorkloads
     {
         New,
         WithLikes,
-        WithoutScripts,
     }
 
     internal static IEnumerable<Workload> SmallCatalogue =>
         [
             .. Pages.Select(page => Compare($"Pages, {page.Name}", page.Path, Audience.New)),
             .. Pages.Select(page => Compare($"Pages, {page.Name}, visitors with likes", page.Path, Audience.WithLikes)),
-            Compare("Pages, home, visitors with likes and without JavaScript", "/", Audience.WithoutScripts),
             new($"Pages, all three, {LikesPerSecond} likes a second", Goal.Share(0.6), "the same without likes", MeasureWithLikesAsync),
             new(
                 $"GET {StorefrontList}",
@@ -136,8 +134,6 @@ internal static class PageWorkloads
             return "";
 
         var visitor = await VisitorLikes.SendAsync(shop, new WrkRequest("/products/90/like", "POST"));
-        return audience == Audience.WithoutScripts
-            ? visitor
-            : $"{visitor}; {await VisitorLikes.SendAsync(shop, new WrkRequest("/hearts", Cookie: visitor))}";
+        return $"{visitor}; {await VisitorLikes.SendAsync(shop, new WrkRequest("/hearts", Cookie: visitor))}";
     }
 }

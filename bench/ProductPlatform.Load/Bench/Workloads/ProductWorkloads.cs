@@ -8,13 +8,23 @@ namespace ProductPlatform.Load.Bench.Workloads;
 /// <summary>Creates products through the API.</summary>
 internal static class ProductWorkloads
 {
-    internal static IEnumerable<Workload> All =>
-        [new($"POST {ListWorkloads.AdminList}", Goal.Share(1.0), LikeWorkloads.Limit, CreateAsync)];
+    private const string Versioned = "/api/v2/products";
 
-    private static async Task<Measurement> CreateAsync(PlatformHost host)
+    internal static IEnumerable<Workload> All =>
+        [
+            new(
+                $"POST {ListWorkloads.AdminList}",
+                Goal.Share(1.0),
+                LikeWorkloads.Limit,
+                host => CreateAsync(host, ListWorkloads.AdminList)
+            ),
+            new($"POST {Versioned}", Goal.Share(0.9), LikeWorkloads.Limit, host => CreateAsync(host, Versioned)),
+        ];
+
+    private static async Task<Measurement> CreateAsync(PlatformHost host, string path)
     {
         var platform = await host.UseAsync(ListWorkloads.Small);
-        var create = new WrkRequest(ListWorkloads.AdminList, "POST", $$"""{"title":"A new product","image":"{{BulkRows.Image}}"}""");
+        var create = new WrkRequest(path, "POST", $$"""{"title":"A new product","image":"{{BulkRows.Image}}"}""");
         var service = new Wrk(platform.AdminApi.Address, create)
         {
             Headers = new Dictionary<string, string> { ["Content-Type"] = "application/json" },
