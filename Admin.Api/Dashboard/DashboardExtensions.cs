@@ -101,7 +101,7 @@ internal static class DashboardExtensions
         page.Selectors.Add(
             new SelectorModel
             {
-                AttributeRouteModel = new() { Template = "likes/index", SuppressLinkGeneration = true },
+                AttributeRouteModel = new() { Template = "likes/Index", SuppressLinkGeneration = true },
             }
         );
 
