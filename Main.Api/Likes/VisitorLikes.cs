@@ -22,13 +22,13 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
     {
         var response = context.Response;
         if (UnsignedHearts.From(context.Request).TrySet(product, isFilled: true, response))
-            return await ReadResultAsync(product, LikeOutcome.AlreadyLiked, context.RequestAborted);
+            return await ReadResultAsync(product, LikeOutcome.AlreadyLiked);
 
         var visitor = await cookie.FindAsync(context);
         if (visitor is null)
         {
             // Check the product first. Otherwise, each invented ID would have its own limit and issue cookies.
-            var current = await ReadResultAsync(product, LikeOutcome.NotLiked, context.RequestAborted);
+            var current = await ReadResultAsync(product, LikeOutcome.NotLiked);
             if (current.Outcome == LikeOutcome.UnknownProduct)
                 return current;
             if (withoutCookie == WithoutCookie.Refuse)
@@ -58,12 +58,12 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
         var isUnsigned = UnsignedHearts.From(context.Request).TrySet(product, isFilled: false, context.Response);
         return await cookie.FindAsync(context) is { } visitor
             ? await likes.UnlikeAsync(product, visitor.Id, context.RequestAborted)
-            : await ReadResultAsync(product, isUnsigned ? LikeOutcome.NotLiked : LikeOutcome.CookieMissing, context.RequestAborted);
+            : await ReadResultAsync(product, isUnsigned ? LikeOutcome.NotLiked : LikeOutcome.CookieMissing);
     }
 
-    /// <summary>Returns the result of a request that stores nothing.</summary>
-    private async Task<LikeResult> ReadResultAsync(int product, LikeOutcome outcome, CancellationToken cancellationToken) =>
-        await Item.ReadAsync(db, [product], cancellationToken) is [var item]
+    /// <summary>Returns the result of a request that stores nothing. Cancelling its query would cost more than finishing it.</summary>
+    private async Task<LikeResult> ReadResultAsync(int product, LikeOutcome outcome) =>
+        await Item.ReadAsync(db, [product], CancellationToken.None) is [var item]
             ? new LikeResult(outcome, item.Likes)
             : new LikeResult(LikeOutcome.UnknownProduct, 0);
 }

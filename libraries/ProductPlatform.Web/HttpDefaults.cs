@@ -51,6 +51,7 @@ public static class HttpDefaults
 
     public static void UseHttpDefaults(this WebApplication app)
     {
+        app.Use((context, next) => AbandonedReads.DelayCancellationAsync(context, next, TimeProvider.System));
         app.Use(HandleOptionsAsync);
         app.UseCrossOriginAccess();
     }
