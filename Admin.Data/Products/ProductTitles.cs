@@ -6,8 +6,11 @@ namespace Admin.Data.Products;
 public abstract class ExistingProductIndex(VersionReader<AdminDbContext> versions, TimeProvider time, bool hasDetails)
     : TitleIndex<AdminDbContext>(versions, time)
 {
-    protected override IQueryable<TitleRow> All(AdminDbContext db) =>
-        Texts(db).OrderBy(product => product.Id).Select(product => new TitleRow(product.Id, product.Text));
+    protected override IQueryable<TitleRow> After(AdminDbContext db, int id) =>
+        Texts(db)
+            .Where(product => product.Id > id)
+            .OrderBy(product => product.Id)
+            .Select(product => new TitleRow(product.Id, product.Text));
 
     protected override IQueryable<TitleRow> ChangedSince(AdminDbContext db, DateTime since)
     {
@@ -48,9 +51,9 @@ public sealed class TitlesWithoutDetails(VersionReader<AdminDbContext> versions,
 /// <summary>Searches the products whose history ends with their deletion.</summary>
 public sealed class DeletedTitles(VersionReader<AdminDbContext> versions, TimeProvider time) : TitleIndex<AdminDbContext>(versions, time)
 {
-    protected override IQueryable<TitleRow> All(AdminDbContext db) =>
+    protected override IQueryable<TitleRow> After(AdminDbContext db, int id) =>
         LastEntries(db)
-            .Where(entry => entry.Kind == RevisionKind.Deleted)
+            .Where(entry => entry.ProductId > id && entry.Kind == RevisionKind.Deleted)
             .OrderBy(entry => entry.ProductId)
             .Select(entry => new TitleRow(entry.ProductId, entry.Title + " " + entry.Sku + " " + entry.Category));
 

@@ -12,6 +12,9 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     /// <summary>A list with fewer titles is read again as a whole, which also finds changes that were made with SQL.</summary>
     private const int MinLongList = 10_000;
 
+    /// <summary>For its retries, EF Core keeps the whole result of a query in memory.</summary>
+    private const int RowsPerQuery = 2000;
+
     /// <summary>With more changes, reading all titles again is faster.</summary>
     private const int MaxChanges = 100_000;
 
@@ -57,8 +60,8 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
         return _copy is { IsShort: false } ? (await GetTitlesAsync(cancellationToken)).Count : null;
     }
 
-    /// <summary>Returns all titles, sorted by ID.</summary>
-    protected abstract IQueryable<TitleRow> All(TContext db);
+    /// <summary>Returns the titles of all products with a higher ID, sorted by ID.</summary>
+    protected abstract IQueryable<TitleRow> After(TContext db, int id);
 
     /// <summary>Returns the products that were changed since a time, including those that have left the list.</summary>
     protected abstract IQueryable<TitleRow> ChangedSince(TContext db, DateTime since);
@@ -126,10 +129,25 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     private async Task<Copy> LoadAsync()
     {
         var at = time.GetUtcNow().UtcDateTime;
-        var (version, titles) = await versions.ReadWithVersionAsync(db => TitleList.ReadAsync(All(db).AsAsyncEnumerable()));
+        var (version, titles) = await versions.ReadWithVersionAsync(db => TitleList.ReadAsync(ReadAllAsync(db)));
         var copy = new Copy(version, at, titles, time.GetTimestamp());
         _copy = copy;
         return copy;
+    }
+
+    private async IAsyncEnumerable<TitleRow> ReadAllAsync(TContext db)
+    {
+        var last = 0;
+        while (true)
+        {
+            var rows = await After(db, last).Take(RowsPerQuery).ToListAsync();
+            foreach (var row in rows)
+                yield return row;
+            if (rows.Count < RowsPerQuery)
+                yield break;
+
+            last = rows[^1].Id;
+        }
     }
 
     /// <param name="At">The time from which later changes are missing.</param>

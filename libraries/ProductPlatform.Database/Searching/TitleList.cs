@@ -36,7 +36,7 @@ internal sealed class TitleList
         List<int> ids = [];
         WordTable words = new();
         var numbers = new HashSet<int>(words).GetAlternateLookup<PlacedWord>();
-        List<(int Word, int Title)> uses = [];
+        WordUses uses = new();
         await foreach (var title in titles)
         {
             var key = SearchKey.From(title.Title!).AsSpan();
@@ -50,9 +50,10 @@ internal sealed class TitleList
                     numbers.Add(word);
                 }
 
-                uses.Add((number, ids.Count));
+                uses.Add(number);
             }
 
+            uses.EndTitle();
             ids.Add(title.Id);
         }
 

@@ -17,7 +17,7 @@ internal sealed class WordIndex
 
     /// <param name="uses">The words of each title.</param>
     /// <param name="titles">The number of titles.</param>
-    internal WordIndex(WordTable words, List<(int Word, int Title)> uses, int titles)
+    internal WordIndex(WordTable words, IEnumerable<(int Word, int Title)> uses, int titles)
     {
         _words = words;
         _titles = titles;
@@ -27,7 +27,8 @@ internal sealed class WordIndex
         _wordsWithPair = new IntLists(_pairs.Count, words.Pairs().Select(entry => (_pairs[entry.Pair], entry.Word)));
 
         var counts = new int[words.Count];
-        uses.ForEach(use => counts[use.Word]++);
+        foreach (var (word, _) in uses)
+            counts[word]++;
         _titlesWithWord = new IntLists(words.Count, uses.Where(use => !IsFrequent(counts[use.Word])));
         foreach (var (word, title) in uses.Where(use => IsFrequent(counts[use.Word])))
             GetSet(_titlesWithFrequentWord, word).Add(title);
