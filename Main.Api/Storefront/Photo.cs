@@ -2,6 +2,11 @@ using ProductPlatform.Pictures;
 
 namespace Main.Api.Storefront;
 
+/// <summary>The picture of a product in a list.</summary>
+/// <param name="Address">Null for a product without one.</param>
+/// <param name="IsEager">Whether the browser loads it before it is scrolled into view.</param>
+internal sealed record TilePicture(string? Address, bool IsEager = false);
+
 /// <summary>The addresses at which a page loads a picture. Only an uploaded picture has several sizes.</summary>
 /// <param name="Address">A result of <see cref="PictureAddress.Parse"/>.</param>
 internal sealed record Photo(string Address)

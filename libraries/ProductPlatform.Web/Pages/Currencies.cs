@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Frozen;
 
 namespace ProductPlatform.Web.Pages;
@@ -35,6 +36,9 @@ public static class Currencies
         .Union(LocalSigns.Select(local => local.Currency!))
         .ToFrozenDictionary(code => code, FindSigns, StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>The cultures are those that the system knows, and the currency is that of the shop.</summary>
+    private static readonly ConcurrentDictionary<(CultureInfo Reader, string Currency), NumberFormatInfo> Formats = new();
+
     /// <summary>The ISO 4217 codes of the current currencies, and of older ones that the system still uses.</summary>
     public static IEnumerable<string> Codes => SignsByCode.Keys;
 
@@ -58,7 +62,15 @@ public static class Currencies
     /// <summary>Formats a price in <see cref="PageCulture"/>. It gets more decimal places than usual instead of being rounded.</summary>
     public static string Format(decimal price, string currency)
     {
-        var reader = PageCulture.Current;
+        var format = Formats.GetOrAdd((PageCulture.Current, currency), key => CreateFormat(key.Reader, key.Currency));
+        var places = GetDecimals(currency);
+        while (decimal.Round(price, places) != price)
+            places++;
+        return price.ToString($"C{places}", format).Replace(' ', '\u00a0');
+    }
+
+    private static NumberFormatInfo CreateFormat(CultureInfo reader, string currency)
+    {
         var format = (NumberFormatInfo)reader.NumberFormat.Clone();
         if (GetLocalCurrency(reader) != currency)
         {
@@ -69,10 +81,7 @@ public static class Currencies
                 format.CurrencyPositivePattern += 2;
         }
 
-        var places = GetDecimals(currency);
-        while (decimal.Round(price, places) != price)
-            places++;
-        return price.ToString($"C{places}", format).Replace(' ', '\u00a0');
+        return format;
     }
 
     /// <summary>Returns a symbol that the reader can't take for that of the local currency, or else the code.</summary>

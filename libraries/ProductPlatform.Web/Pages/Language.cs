@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Microsoft.AspNetCore.Http.Headers;
 
 namespace ProductPlatform.Web.Pages;
@@ -8,6 +9,8 @@ public sealed class Language
     public static readonly Language English = new("en", "English");
 
     public static readonly IReadOnlyList<Language> All = [new("de", "Deutsch"), English, new("es", "Español"), new("fr", "Français")];
+
+    private static readonly FrozenDictionary<string, Language> ByCode = All.ToFrozenDictionary(language => language.Code);
 
     private Language(string code, string name)
     {
@@ -29,7 +32,7 @@ public sealed class Language
 
     public static Language Current => Find(CultureInfo.CurrentUICulture.Name) ?? English;
 
-    public static Language? Find(string? code) => All.FirstOrDefault(language => language.Code == code);
+    public static Language? Find(string? code) => code is null ? null : ByCode.GetValueOrDefault(code);
 
     /// <summary>Returns the supported language that the browser prefers, or English.</summary>
     public static Language From(HttpRequest request) =>

@@ -23,7 +23,7 @@ public sealed class Translations(Type place)
         new HtmlContentBuilder().AppendFormat(PageCulture.Current, Find(english), values);
 
     /// <summary>Returns the translations for the pages' scripts as JSON, with the English texts as keys; null in English.</summary>
-    public IHtmlContent? ForScripts() => File is { } file ? new HtmlString(JsonSerializer.Serialize(file.Scripts)) : null;
+    public IHtmlContent? ForScripts() => File?.ScriptsJson;
 
     /// <summary>Whether to use the singular. For the number zero, the text must contain the number.</summary>
     private static bool IsSingular(decimal count, string one) =>
@@ -38,5 +38,8 @@ public sealed class Translations(Type place)
         return JsonSerializer.Deserialize<TranslationFile>(file, JsonSerializerOptions.Web)!;
     }
 
-    private sealed record TranslationFile(IReadOnlyDictionary<string, string> Pages, IReadOnlyDictionary<string, string> Scripts);
+    private sealed record TranslationFile(IReadOnlyDictionary<string, string> Pages, IReadOnlyDictionary<string, string> Scripts)
+    {
+        internal HtmlString ScriptsJson { get; } = new(JsonSerializer.Serialize(Scripts));
+    }
 }
