@@ -13,5 +13,7 @@ internal static class CatalogueExtensions
         builder.Services.AddSingleton<CurrentShop>();
         builder.Services.AddSingleton<RenamedCategories>();
         builder.Services.AddSingleton<CurrentSummary>();
+        builder.Services.AddSingleton<LongLists>();
+        builder.Services.AddScoped<CatalogueReader>();
     }
 }

@@ -21,6 +21,8 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
     internal ProductPosition GetPosition(Sorting sort) =>
         new(Id, Likes, Details.Price) { Featured = sort == Sorting.Featured ? Content.Display.Featured : null };
 
+    internal static Item From(Product product) => new(product.Id, product.Content, product.Likes);
+
     /// <summary>Reads the products with these IDs, in the order of the IDs. Deleted products are omitted.</summary>
     internal static async Task<IReadOnlyList<Item>> ReadAsync(
         MainDbContext db,
@@ -28,10 +30,12 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
         CancellationToken cancellationToken
     )
     {
-        var products = await db
-            .Products.AsNoTracking()
-            .Where(product => ids.Contains(product.Id) && product.DeletedAt == null)
-            .ToDictionaryAsync(product => product.Id, product => new Item(product.Id, product.Content, product.Likes), cancellationToken);
+        if (ids.Count == 0)
+            return [];
+
+        var products = await db.VisibleProducts(ids.Distinct())
+            .AsNoTracking()
+            .ToDictionaryAsync(product => product.Id, From, cancellationToken);
         return [.. ids.Where(products.ContainsKey).Select(id => products[id])];
     }
 }

@@ -1,3 +1,5 @@
+using Main.Data.Browsing;
+
 namespace Main.Api.Catalogue;
 
 /// <summary>The products that a visitor passes on. The URL contains their IDs, so the shop stores nothing.</summary>
@@ -23,7 +25,7 @@ internal sealed class SharedList(IEnumerable<int> ids)
     /// <summary>Returns the products that are in the shop, in the order of the list.</summary>
     internal async Task<List<int>> ListAsync(MainDbContext db, CancellationToken cancellationToken)
     {
-        var inShop = db.Products.Where(product => _ids.Contains(product.Id) && product.DeletedAt == null).Select(product => product.Id);
+        var inShop = db.VisibleProducts(_ids).Select(product => product.Id);
         return [.. _ids.Intersect(await inShop.ToListAsync(cancellationToken))];
     }
 

@@ -1,53 +1,51 @@
+using Main.Data.Browsing;
+
 namespace Main.Api.Likes;
 
-/// <summary>Finds the products that the visitor of a request likes.</summary>
+/// <summary>Finds the products that the visitor of a request likes. It reads them once for the request.</summary>
 internal sealed class Hearts(VisitorCookie cookie, MainDbContext db)
 {
-    /// <summary>Returns those of <paramref name="products"/> that the visitor likes.</summary>
-    internal async Task<HashSet<int>> FindAsync(HttpContext context, List<int> products)
-    {
-        var liked = UnsignedHearts.From(context.Request).Filled.Intersect(products).ToHashSet();
-        if (await cookie.FindAsync(context) is { } visitor)
-        {
-            var likes = db.Likes.Where(like => like.VisitorId == visitor.Id && products.Contains(like.ProductId));
-            liked.UnionWith(await likes.Select(like => like.ProductId).ToListAsync(context.RequestAborted));
-        }
+    private List<Heart>? _hearts;
 
-        return liked;
-    }
+    /// <summary>Returns those of <paramref name="products"/> that the visitor likes.</summary>
+    internal async Task<HashSet<int>> FindAsync(HttpContext context, IEnumerable<int> products) =>
+        [.. (await ReadAsync(context)).Select(heart => heart.ProductId).Intersect(products)];
 
     /// <summary>Returns all products that the visitor likes, including hidden ones, which can return to the shop.</summary>
-    internal async Task<HashSet<int>> FindAllAsync(HttpContext context)
-    {
-        var liked = UnsignedHearts.From(context.Request).Filled.ToHashSet();
-        if (await cookie.FindAsync(context) is { } visitor)
-        {
-            liked.UnionWith(
-                await db
-                    .Likes.Where(like => like.VisitorId == visitor.Id)
-                    .Select(like => like.ProductId)
-                    .ToListAsync(context.RequestAborted)
-            );
-        }
-
-        return liked;
-    }
+    internal async Task<HashSet<int>> FindAllAsync(HttpContext context) => [.. (await ReadAsync(context)).Select(heart => heart.ProductId)];
 
     /// <summary>Returns all products in the shop that the visitor likes, the latest like first.</summary>
-    internal async Task<List<int>> ListAsync(HttpContext context)
-    {
-        var inShop = db.Products.Where(product => product.DeletedAt == null).Select(product => product.Id);
-        var own = await cookie.FindAsync(context) is { } visitor
-            ? await db
-                .Likes.Where(like => like.VisitorId == visitor.Id && inShop.Contains(like.ProductId))
-                .OrderByDescending(like => like.Id)
-                .Select(like => like.ProductId)
-                .ToListAsync(context.RequestAborted)
-            : [];
-        var unsigned = UnsignedHearts.From(context.Request).Filled.ToList();
-        if (unsigned.Count == 0)
-            return own;
+    internal async Task<List<int>> ListAsync(HttpContext context) =>
+        [.. (await ReadAsync(context)).Where(heart => heart.IsInShop).Select(heart => heart.ProductId).Distinct()];
 
-        return [.. own.Union(unsigned.Intersect(await inShop.Where(id => unsigned.Contains(id)).ToListAsync(context.RequestAborted)))];
+    private async ValueTask<List<Heart>> ReadAsync(HttpContext context) =>
+        _hearts ??= [.. await ReadStoredAsync(context), .. await ReadUnsignedAsync(context)];
+
+    private async Task<List<Heart>> ReadStoredAsync(HttpContext context)
+    {
+        if (await cookie.FindAsync(context) is not { } visitor)
+            return [];
+
+        return await db
+            .Database.SqlQuery<Heart>(
+                $"""
+                SELECT liked.product_id AS ProductId, product.id IS NOT NULL AND product.deleted_at IS NULL AS IsInShop
+                FROM product_user AS liked LEFT JOIN product ON product.id = liked.product_id
+                WHERE liked.visitor_id = {visitor.Id} ORDER BY liked.id DESC
+                """
+            )
+            .ToListAsync(context.RequestAborted);
     }
+
+    private async Task<List<Heart>> ReadUnsignedAsync(HttpContext context)
+    {
+        var ids = UnsignedHearts.From(context.Request).Filled.ToList();
+        if (ids.Count == 0)
+            return [];
+
+        var inShop = await db.VisibleProducts(ids).Select(product => product.Id).ToHashSetAsync(context.RequestAborted);
+        return ids.ConvertAll(id => new Heart(id, inShop.Contains(id)));
+    }
+
+    private sealed record Heart(int ProductId, bool IsInShop);
 }

@@ -20,7 +20,7 @@ internal sealed class VisitorCookie(IDataProtectionProvider protection, MainDbCo
 {
     internal const string Name = "visitor";
 
-    /// <summary>Limits the queries for a request with many cookies.</summary>
+    /// <summary>Limits the work for a request with many cookies.</summary>
     private const int MaxCandidates = 20;
 
     /// <summary>The longest lifetime that browsers accept. Each like renews it.</summary>
@@ -56,13 +56,17 @@ internal sealed class VisitorCookie(IDataProtectionProvider protection, MainDbCo
         if (context.Request.Cookies[Name] is { } token && IsSigned(token))
             return new ShopVisitor(token);
 
-        foreach (var visitor in context.CookieNames()!.ReadOfAnyPlatform(Name).Take(MaxCandidates).Select(value => new ShopVisitor(value)))
-        {
-            if (await db.Likes.AnyAsync(like => like.VisitorId == visitor.Id, context.RequestAborted))
-                return visitor;
-        }
+        var candidates = context
+            .CookieNames()!
+            .ReadOfAnyPlatform(Name)
+            .Take(MaxCandidates)
+            .Select(value => new ShopVisitor(value))
+            .ToList();
+        if (candidates.Count == 0)
+            return null;
 
-        return null;
+        var known = await db.FindVisitorsWithLikesAsync(candidates.Select(visitor => visitor.Id));
+        return candidates.Find(visitor => known.Contains(visitor.Id));
     }
 
     private bool IsSigned(string token)

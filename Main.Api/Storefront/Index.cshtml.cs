@@ -5,9 +5,14 @@ using ProductPlatform.Database.Searching;
 
 namespace Main.Api.Storefront;
 
-[SharedResponse("q", "category", "sort", "page")]
-internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopSearch search, Hearts hearts, RenamedCategories renamed)
-    : ListPage
+[SharedList]
+internal sealed class IndexModel(
+    MainDbContext db,
+    CurrentSummary summary,
+    CatalogueReader catalogue,
+    Hearts hearts,
+    RenamedCategories renamed
+) : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task<IActionResult> OnGetAsync(
@@ -25,8 +30,8 @@ internal sealed class IndexModel(MainDbContext db, CurrentSummary summary, ShopS
             return LocalRedirect("~" + CatalogueQuery.From(q, newName, sort, page).GetUrl());
 
         Summary = await summary.GetAsync();
-        Catalogue = await CataloguePage.FindAsync(db, Summary, search, CatalogueQuery.From(q, category, sort, page), cancellationToken);
-        Liked = await hearts.FindAsync(HttpContext, [.. Catalogue.Items.Select(item => item.Id)]);
+        Catalogue = await catalogue.FindAsync(Summary, CatalogueQuery.From(q, category, sort, page), cancellationToken);
+        Liked = await hearts.FindAsync(HttpContext, Catalogue.Items.Select(item => item.Id));
         Message = LikeMessage.Take(this);
         return Page();
     }

@@ -26,12 +26,20 @@ internal sealed class ProductModel(MainDbContext db, CurrentSummary summary, Hea
 
     public async Task<IActionResult> OnGetAsync(int id, CancellationToken cancellationToken)
     {
-        if (await Item.ReadAsync(db, [id], cancellationToken) is not [var item])
+        var products = await db.ReadWithOlderAsync(id, MaxOthers, cancellationToken);
+        if (products is not [var product, .. var older] || product.Id != id)
             return NotFound();
 
-        Item = item;
-        if (item.Details.Category is { } name)
-            Others = await FindOthersAsync(await summary.FindCategoryAsync(db, name, cancellationToken), cancellationToken);
+        Item = Item.From(product);
+        if (product.Category is { } name)
+        {
+            // Most products need no further query.
+            Others =
+                older.Count(other => other.Category == name) == MaxOthers
+                    ? older.ConvertAll(Item.From)
+                    : await FindOthersAsync(await summary.FindCategoryAsync(db, name, cancellationToken), cancellationToken);
+        }
+
         AreOthersRelated = Others.Count > 0;
         if (!AreOthersRelated)
             Others = await FindOthersAsync(category: null, cancellationToken);

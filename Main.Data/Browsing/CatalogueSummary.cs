@@ -33,7 +33,8 @@ public sealed class CatalogueSummary
 
     /// <summary>Returns the category to which a name leads. The database finds similar names, and categories that are newer than the summary.</summary>
     public async ValueTask<Category> FindAsync(MainDbContext db, string name, CancellationToken cancellationToken) =>
-        _byKey.GetValueOrDefault(Category.GetKey(name)) ?? await ByCategory(db).FindCategoryAsync(name, cancellationToken);
+        _byKey.GetValueOrDefault(Category.GetKey(name))
+        ?? await ByCategory(db).FindSimilarCategoryAsync(name, Categories, cancellationToken);
 
     public static async Task<CatalogueSummary> ReadAsync(MainDbContext db)
     {
@@ -48,6 +49,7 @@ public sealed class CatalogueSummary
         return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, hasFeatured, categories);
     }
 
-    private static IQueryable<Product> ByCategory(MainDbContext db) =>
+    /// <summary>Returns the visible products, for queries by category.</summary>
+    public static IQueryable<Product> ByCategory(MainDbContext db) =>
         db.Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_category)").Where(product => product.DeletedAt == null);
 }

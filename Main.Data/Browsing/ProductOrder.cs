@@ -45,9 +45,9 @@ public static class ProductOrder
     /// <summary>Sorts a short list of products.</summary>
     public static async Task<List<int>> SortAsync(MainDbContext db, List<int> ids, Sorting sort, CancellationToken cancellationToken)
     {
-        var products = db.Products.Where(product => ids.Contains(product.Id));
+        var products = db.VisibleProducts(ids);
         List<int> sorted = [];
-        foreach (var part in Divide(products, products, sort))
+        foreach (var part in Divide(products, products, sort).TakeWhile(_ => sorted.Count < ids.Count))
             sorted.AddRange(await part.Select(product => product.Id).ToListAsync(cancellationToken));
         return [.. sorted.Distinct()];
     }

@@ -11,19 +11,35 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
     /// <summary>Without a search, the time grows with the result.</summary>
     public async Task<int> CountAsync(CancellationToken cancellationToken)
     {
-        if (matches is null)
-            return await Filter().CountAsync(cancellationToken);
+        if (matches is not null && category is null)
+            return matches.Count;
 
-        return category is null ? matches.Count : await matches.CountAsync(Filter().Select(product => product.Id), cancellationToken);
+        return matches is { AreFew: false }
+            ? await matches.CountAsync(Filter().Select(product => product.Id), cancellationToken)
+            : await Filter().CountAsync(cancellationToken);
+    }
+
+    /// <summary>Estimates how many IDs the database reads to count the products and to list the first ones.</summary>
+    public long EstimateReads(int listed)
+    {
+        if (matches is null)
+            return listed;
+        if (category is not null && !matches.AreFew)
+            return category.Products;
+        return sort is Sorting.Newest or Sorting.Featured ? 0 : matches.EstimateReads(listed);
     }
 
     /// <summary>Returns the IDs of a page. The time grows with <paramref name="skip"/>.</summary>
     public async Task<List<int>> ListAsync(int skip, int take, CancellationToken cancellationToken)
     {
         var parts = Divide();
-        if (matches is null)
-            return await SkipAsync(parts, skip, take, cancellationToken);
-        if (category is not null)
+        if (sort == Sorting.Featured && category is not null)
+        {
+            // The index of the category lacks the places. Reading the featured products twice is faster than reading each row for its place.
+            parts[^1] = Filter().OrderByDescending(product => product.Id);
+        }
+
+        if (matches is null || category is not null)
             return [.. (await TakeAsync(parts, skip + take, cancellationToken)).Skip(skip)];
 
         // The matches are sorted by ID in memory, so the last part needs no query.
@@ -40,29 +56,17 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
             cancellationToken
         );
 
-    private static async Task<List<int>> SkipAsync(IQueryable<Product>[] parts, int skip, int take, CancellationToken cancellationToken)
-    {
-        List<int> ids = [];
-        foreach (var part in parts.TakeWhile(_ => ids.Count < take))
-        {
-            ids.AddRange(await part.Select(product => product.Id).Skip(skip).Take(take - ids.Count).ToListAsync(cancellationToken));
-            var isSkipped = skip > 0 && ids.Count == 0;
-            skip = isSkipped ? Math.Max(0, skip - await part.CountAsync(cancellationToken)) : 0;
-        }
-
-        // A product that changes between two queries can be in both parts.
-        return [.. ids.Distinct()];
-    }
-
     private async Task<List<int>> TakeAsync(IQueryable<Product>[] parts, int take, CancellationToken cancellationToken)
     {
         List<int> ids = [];
         foreach (var part in parts.TakeWhile(_ => ids.Count < take))
         {
             var sorted = part.Select(product => product.Id);
-            var found = matches is null
-                ? await sorted.Take(take).ToListAsync(cancellationToken)
-                : await matches.TakeAsync(sorted, 0, take, cancellationToken);
+            var found = matches is { AreFew: false }
+                ? await matches.TakeAsync(sorted, 0, take, cancellationToken)
+                : await sorted.Take(take).ToListAsync(cancellationToken);
+
+            // A product can be in two parts, also if it changes between their queries.
             ids = [.. ids.Union(found).Take(take)];
         }
 
@@ -77,7 +81,12 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
     {
         // Without the hint, the servers can choose an index that has the order but not the filter. A search may need the primary key.
         var indexed = $"SELECT * FROM product FORCE INDEX ({index})";
-        var visible = (matches is null ? db.Products.FromSqlRaw(indexed) : db.Products).Where(product => product.DeletedAt == null);
+        var visible = matches switch
+        {
+            null => db.Products.FromSqlRaw(indexed).Where(product => product.DeletedAt == null),
+            { AreFew: true } => db.VisibleProducts(matches.Ascending()),
+            _ => db.Products.Where(product => product.DeletedAt == null),
+        };
         return category is null ? visible : visible.InCategory(category);
     }
 }

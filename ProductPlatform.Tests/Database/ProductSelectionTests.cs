@@ -76,6 +76,19 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
         }
     }
 
+    [Theory]
+    [InlineData(5003)]
+    [InlineData(5004)]
+    public async Task The_server_reads_few_rows_for_a_product_and_its_neighbors(int id)
+    {
+        var before = await CountReadRowsAsync();
+        var products = await shop.Db.ReadWithOlderAsync(id, 4, default);
+        var read = await CountReadRowsAsync() - before;
+
+        Assert.Equal([id, id - 2, id - 4, id - 6, id - 8], products.Select(product => product.Id));
+        Assert.InRange(read, 5, 99);
+    }
+
     private async Task<Category?> FindAsync(string? name) =>
         name is null ? null : await (await CatalogueSummary.ReadAsync(shop.Db)).FindAsync(shop.Db, name, default);
 

@@ -2,6 +2,8 @@ using System.Security.Cryptography.X509Certificates;
 using Main.Api;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Fixtures;
@@ -12,6 +14,8 @@ public sealed class MainApp : WebApplicationFactory<MainApiMarker>
     private readonly (string Key, string Value)[] _settings;
 
     private MainApp((string Key, string Value)[] settings) => _settings = settings;
+
+    internal QueryLog Queries { get; } = new();
 
     public static MainApp Start(string database, string broker, Uri admin, params (string Key, string Value)[] settings) =>
         Start(database, broker, admin, null, settings);
@@ -39,6 +43,7 @@ public sealed class MainApp : WebApplicationFactory<MainApiMarker>
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
+        builder.ConfigureServices(services => services.AddSingleton<IInterceptor>(Queries));
         // Browsers keep scripts and styles, as in production.
         builder.UseSetting("EnableStaticAssetsDevelopmentCaching", "true");
         builder.UseSetting(Scenario.DisableTelemetry.Key, Scenario.DisableTelemetry.Value);

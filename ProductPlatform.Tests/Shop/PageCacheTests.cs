@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using ProductPlatform.Database.Searching;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Fixtures;
 
@@ -122,6 +123,21 @@ public sealed class PageCacheTests(MainApiFixture main)
         foreach (var header in new[] { ("Accept-Language", "de"), ("Accept-Language", "de-CH"), ("Host", "other.example") })
             Assert.False(await IsCachedAsync(http, "/", header), header.Item2);
         Assert.True(await IsCachedAsync(http, "/", ("Accept-Language", "de,fr;q=0.5")));
+    }
+
+    [Fact]
+    public async Task Arguments_that_select_the_same_list_share_an_entry_and_refused_ones_do_not_find_it()
+    {
+        await using var app = StartWithoutExpiry();
+        using var http = app.NewClient();
+        await http.GetStringAsync("/");
+        await http.GetStringAsync("/?q=a&sort=price&page=2");
+        string[] same = ["sort=invented", "sort=featured", "page=1", "page=-5", "q=&category=", "q=+", "page=002&sort=price&sort=x&q=+a"];
+
+        foreach (var query in same)
+            Assert.True(await IsCachedAsync(http, $"/?{query}"), query);
+        using var tooLong = await http.GetAsync($"/?q=a{new string('+', SearchText.MaxLength)}&sort=price&page=2");
+        Assert.Equal(HttpStatusCode.RequestUriTooLong, tooLong.StatusCode);
     }
 
     [Fact]

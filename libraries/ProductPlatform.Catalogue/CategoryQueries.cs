@@ -45,12 +45,27 @@ public static class CategoryQueries
         if (named.Products > 0 || similar.Count == 0)
             return named;
 
-        var largest = similar
-            .Select(spelling => Select(similar, spelling.Text))
-            .OrderByDescending(category => category.Products)
-            .ThenBy(category => category.Name, StringComparer.Ordinal)
-            .First();
+        var largest = ChooseLargest(similar.Select(spelling => Select(similar, spelling.Text)));
         return await products.ReadCategoryAsync(largest.Name, cancellationToken);
+    }
+
+    /// <summary>Returns the category to which an address leads, without counting its products if it is one of the known ones.</summary>
+    /// <param name="known">A result of <see cref="ReadCategoriesAsync"/> in which no category has the name.</param>
+    public static async Task<Category> FindSimilarCategoryAsync<T>(
+        this IQueryable<T> products,
+        string name,
+        IReadOnlyList<Category> known,
+        CancellationToken cancellationToken
+    )
+        where T : ProductColumns
+    {
+        var similar = products.WhereAny(product => product.Category, Category.GetForms(name));
+        if (await similar.Select(product => product.Category).FirstOrDefaultAsync(cancellationToken) is not { } stored)
+            return new Category(name, []);
+        if (known.SelectMany(category => category.Spellings).FirstOrDefault(spelling => spelling.Text == stored) is not { } found)
+            return await products.FindCategoryAsync(name, cancellationToken);
+
+        return ChooseLargest(known.Where(category => category.Spellings.Any(spelling => spelling.IndexKey == found.IndexKey)));
     }
 
     public static IQueryable<T> InCategory<T>(this IQueryable<T> products, Category category)
@@ -58,6 +73,9 @@ public static class CategoryQueries
         products
             .WhereAny(product => product.Category, category.Spellings.Select(spelling => spelling.IndexKey).Distinct())
             .WhereAny(product => EF.Functions.Collate(product.Category, Exact), category.Spellings.Select(spelling => spelling.Text));
+
+    private static Category ChooseLargest(IEnumerable<Category> categories) =>
+        categories.OrderByDescending(category => category.Products).ThenBy(category => category.Name, StringComparer.Ordinal).First();
 
     private static Category Select(List<CategorySpelling> spellings, string name)
     {

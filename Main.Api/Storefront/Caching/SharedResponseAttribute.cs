@@ -2,13 +2,14 @@ using Main.Api.Languages;
 using Main.Api.Likes;
 using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.AspNetCore.ResponseCompression;
+using Microsoft.Extensions.Primitives;
 
 namespace Main.Api.Storefront.Caching;
 
 /// <summary>Marks an endpoint whose response is the same for all visitors, and is its policy for the output cache.</summary>
 /// <param name="arguments">The query arguments that the endpoint reads. Others, such as those of advertisements, don't make new entries.</param>
 [AttributeUsage(AttributeTargets.Class)]
-internal sealed class SharedResponseAttribute(params string[] arguments) : Attribute, IOutputCachePolicy
+internal class SharedResponseAttribute(params string[] arguments) : Attribute, IOutputCachePolicy
 {
     /// <summary>The size limit of the cache counts only responses, so the keys need a limit of their own.</summary>
     private const int MaxAddressLength = 500;
@@ -26,7 +27,9 @@ internal sealed class SharedResponseAttribute(params string[] arguments) : Attri
         var query = request.QueryString.HasValue
             ? QueryString
                 .Create(
-                    arguments.Select(name => KeyValuePair.Create(name, request.Query[name])).Where(argument => argument.Value.Count > 0)
+                    arguments
+                        .Select(name => KeyValuePair.Create(name, Parse(name, request.Query[name])))
+                        .Where(argument => argument.Value.Count > 0)
                 )
                 .ToString()
             : "";
@@ -64,4 +67,7 @@ internal sealed class SharedResponseAttribute(params string[] arguments) : Attri
 
     internal static bool CanShare(HttpResponse response) =>
         response.StatusCode == StatusCodes.Status200OK && response.Headers.SetCookie.Count == 0;
+
+    /// <summary>Returns what the endpoint makes of an argument, for the key of the cache; nothing if it has no effect.</summary>
+    private protected virtual StringValues Parse(string name, StringValues values) => values;
 }

@@ -51,21 +51,9 @@ public sealed class VersionReader<TContext> : IDisposable
     {
         await using var scope = _scopes.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<TContext>();
-        return await db
-            .Database.CreateExecutionStrategy()
-            .ExecuteAsync(async () =>
-            {
-                // After a failover, another connection could read older data from the old server.
-                await db.Database.OpenConnectionAsync();
-                try
-                {
-                    return (await db.ReadVersionAsync(CancellationToken.None), await read(db));
-                }
-                finally
-                {
-                    await db.Database.CloseConnectionAsync();
-                }
-            });
+
+        // After a failover, another connection could read older data from the old server.
+        return await db.OnOneConnectionAsync(async token => (await db.ReadVersionAsync(token), await read(db)), CancellationToken.None);
     }
 
     public void Dispose() => _requested.Dispose();

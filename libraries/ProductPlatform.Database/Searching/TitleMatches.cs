@@ -30,8 +30,11 @@ public sealed class TitleMatches
     /// <summary>Whether a database query with all IDs is quick.</summary>
     public bool AreFew => Count <= MaxFew;
 
-    public bool Contains(int id) =>
-        (_idsByRow.BinarySearch(id) is >= 0 and var row && _rows.Contains(row)) || _listed.BinarySearch(id) >= 0;
+    public bool Contains(int id) => (FindRow(id) is >= 0 and var row && _rows.Contains(row)) || _listed.BinarySearch(id) >= 0;
+
+    /// <summary>Estimates the work of <see cref="TakeAsync"/> for the first matches, as a number of IDs that are read from an index.</summary>
+    public long EstimateReads(int matches) =>
+        IsListCheaper(GetExpectedLimit(matches)) ? (long)Count * CostOfListedId : GetExpectedLimit(matches);
 
     /// <summary>Returns these matches and further products.</summary>
     public TitleMatches Union(IEnumerable<int> ids) =>
@@ -48,9 +51,10 @@ public sealed class TitleMatches
     /// <summary>Returns a page of the matches among IDs that the database filters and sorts.</summary>
     public async Task<List<int>> TakeAsync(IQueryable<int> sortedIds, int skip, int take, CancellationToken cancellationToken)
     {
-        // Read twice as many IDs as evenly spread matches need, and start again with more if they aren't enough.
+        // The query can have very few results, so the first attempt is short. Start again with more IDs if they aren't enough.
         var needed = Math.Min((long)skip + take, Count);
-        for (var limit = 2 * needed * Math.Max(1, _idsByRow.Count / Math.Max(1, Count)); !IsListCheaper(limit); limit *= 16)
+        var expected = GetExpectedLimit(needed);
+        for (var limit = Math.Min(expected, MaxFew); !IsListCheaper(limit); limit = limit < expected ? expected : limit * 16)
         {
             var ids = await sortedIds.Take(int.CreateSaturating(limit)).ToListAsync(cancellationToken);
             var found = ids.FindAll(Contains);
@@ -64,6 +68,21 @@ public sealed class TitleMatches
     /// <summary>Counts the matches among IDs that the database filters.</summary>
     public async Task<int> CountAsync(IQueryable<int> ids, CancellationToken cancellationToken) =>
         AreFew ? await Restrict(ids).CountAsync(cancellationToken) : await ids.AsAsyncEnumerable().CountAsync(Contains, cancellationToken);
+
+    /// <summary>Returns twice as many IDs as evenly spread matches need.</summary>
+    private long GetExpectedLimit(long matches) => 2 * Math.Min(matches, Count) * Math.Max(1, _idsByRow.Count / Math.Max(1, Count));
+
+    /// <summary>IDs are unique, so only the gaps between them make the row of an ID uncertain. Most catalogues have few.</summary>
+    /// <returns>A negative number if no row has the ID.</returns>
+    private int FindRow(int id)
+    {
+        if (_idsByRow is not [var lowest, .., var highest] || id < lowest || id > highest)
+            return _idsByRow.BinarySearch(id);
+
+        var first = (int)Math.Max(0, _idsByRow.Count - 1 - ((long)highest - id));
+        var last = (int)Math.Min(_idsByRow.Count - 1, (long)id - lowest);
+        return _idsByRow.BinarySearch(first, last - first + 1, id, comparer: null);
+    }
 
     private bool IsListCheaper(long idsToRead) => AreFew || (Count <= MaxIdsInQuery && idsToRead > (long)Count * CostOfListedId);
 

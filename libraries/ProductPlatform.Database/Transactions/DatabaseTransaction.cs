@@ -60,6 +60,30 @@ public static class DatabaseTransaction
         return db.Database.CreateExecutionStrategy().ExecuteAsync(token => RunOnceAsync(db, read, options, token), cancellationToken);
     }
 
+    /// <summary>Runs queries on one connection, without a transaction. The pool would otherwise reset a connection for each of them.</summary>
+    public static Task<T> OnOneConnectionAsync<T>(
+        this DbContext db,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    ) =>
+        db
+            .Database.CreateExecutionStrategy()
+            .ExecuteAsync(
+                async token =>
+                {
+                    await db.Database.OpenConnectionAsync(token);
+                    try
+                    {
+                        return await read(token);
+                    }
+                    finally
+                    {
+                        await db.Database.CloseConnectionAsync();
+                    }
+                },
+                cancellationToken
+            );
+
     internal static async Task<T> RunOnceAsync<T>(
         DbContext db,
         Func<CancellationToken, Task<T>> operation,

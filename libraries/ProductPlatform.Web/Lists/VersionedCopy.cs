@@ -8,12 +8,12 @@ namespace ProductPlatform.Web.Lists;
 /// <param name="read">Reads the value, and its version or an earlier one.</param>
 public sealed class VersionedCopy<T>(Func<Task<long>> readVersion, Func<Task<(long Version, T Value)>> read, TimeProvider time)
 {
-    /// <summary>Changes that were made directly in the database don't increment the version. They become visible after this time.</summary>
-    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
-
     private readonly Lock _lock = new();
     private volatile Copy? _copy;
     private Task<Copy>? _reading;
+
+    /// <summary>Changes that were made directly in the database don't increment the version. They become visible after this time.</summary>
+    public TimeSpan MaxAge { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The value of any version that was read recently; otherwise the default value.</summary>
     internal T? Recent => _copy is { } copy && IsFresh(copy) ? copy.Value : default;

@@ -1,0 +1,26 @@
+using Main.Api.Catalogue;
+using Main.Data.Browsing;
+using Microsoft.Extensions.Primitives;
+using ProductPlatform.Database.Searching;
+
+namespace Main.Api.Storefront.Caching;
+
+/// <summary>Marks the list of products. Addresses that select the same page share an entry of the cache.</summary>
+internal sealed class SharedListAttribute() : SharedResponseAttribute("q", "category", "sort", "page")
+{
+    /// <summary>The page reads only the first value. A value that it refuses stays as it is, so it never finds a stored response.</summary>
+    private protected override StringValues Parse(string name, StringValues values) =>
+        (name, values.FirstOrDefault()) switch
+        {
+            ("q", { Length: <= SearchText.MaxLength } text) => Omit(text.Trim(), ""),
+            ("category", var text) => Omit(text, ""),
+            ("sort", var key) => ProductOrder.Parse(key) is null ? null : Omit(key, CatalogueQuery.DefaultSort.ToKey()),
+            ("page", var text) when int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var page) => Omit(
+                Math.Max(1, page).ToString(CultureInfo.InvariantCulture),
+                "1"
+            ),
+            (_, var text) => text,
+        };
+
+    private static string? Omit(string? value, string defaultValue) => value == defaultValue ? null : value;
+}
