@@ -10,7 +10,7 @@ namespace ProductPlatform.Tests.Bench;
 [Trait("Category", "Bench")]
 public sealed class BenchTests(ITestOutputHelper output)
 {
-    private const int Workloads = 68;
+    private const int Workloads = 69;
 
     [Fact]
     public async Task Every_workload_has_a_result()

@@ -72,7 +72,12 @@ internal static class MessageWorkloads
                 }
 
                 next += messages;
-                return await DrainAsync(main, count, counted, messages);
+
+                // The worker applies the events in their order. Counting all rows at each check would keep the server busy.
+                var sample = await DrainAsync(main, "SELECT MAX(id) FROM product", next - 1, messages);
+                return await Platform.ReadAsync(main, count) >= counted
+                    ? sample
+                    : throw new InvalidOperationException("Main.Worker has skipped product events.");
             }
         );
     }

@@ -16,6 +16,9 @@ internal static class RandomPageWorkloads
     private const int PagesOfCategory = 5;
     private const int LikesOfVisitor = 10;
 
+    /// <summary>On two processors, .NET needs about a minute of this load to optimize the code of the pages.</summary>
+    private const int WarmUpsAfterStart = 6;
+
     private static readonly string[] Languages = ["en-US,en;q=0.9", "de-DE,de;q=0.9,en;q=0.8", "es-ES,es;q=0.9", "fr-FR,fr;q=0.9,en;q=0.8"];
 
     internal static IEnumerable<Workload> For(BenchOptions options)
@@ -23,7 +26,12 @@ internal static class RandomPageWorkloads
         var name = FormattableString.Invariant($"Random pages, {options.TenthCatalogue:N0} products");
         return
         [
-            new(name, Goal.Share(0.6), Limit, host => CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)))),
+            new(
+                name,
+                Goal.Share(0.6),
+                Limit,
+                host => CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
+            ),
             new(
                 $"{name}, a visitor with likes and without JavaScript",
                 Goal.Share(0.5),
@@ -39,7 +47,11 @@ internal static class RandomPageWorkloads
 
     internal static PlatformKind Kind(BenchOptions options) => new(options.TenthCatalogue) { HasCategories = true };
 
-    private static async Task<Measurement> CompareAsync(PlatformHost host, Func<Platform, Task<List<WrkRequest>>> createRequests)
+    private static async Task<Measurement> CompareAsync(
+        PlatformHost host,
+        Func<Platform, Task<List<WrkRequest>>> createRequests,
+        int warmUps = 1
+    )
     {
         var platform = await host.UseAsync(Kind(host.Options));
         using var http = new HttpClient { BaseAddress = platform.MainApi.Address };
@@ -49,7 +61,11 @@ internal static class RandomPageWorkloads
             platform.Products
         );
         await using var limit = await HttpLimitProcess.StartAsync(samples, platform.Scenario.MainDatabase);
-        var measured = await new Comparison(host.Options, platform.NewMeter()) { LimitMeter = limit.NewMeter(), WarmUps = 2 }.RunAsync(
+        var measured = await new Comparison(host.Options, platform.NewMeter())
+        {
+            LimitMeter = limit.NewMeter(),
+            WarmUps = warmUps,
+        }.RunAsync(
             Browse(platform.MainApi.Address, await createRequests(platform)).RunAsync,
             Browse(limit.Address, CreateRequests(platform)).RunAsync
         );
@@ -64,7 +80,11 @@ internal static class RandomPageWorkloads
         var kind = Kind(host.Options);
         var current = await host.UseAsync(kind);
         var earlier = await host.UseAsync(kind with { IsBaseline = true }, kind);
-        return await new Comparison(host.Options, current.NewMeter()) { LimitMeter = earlier.NewMeter(), WarmUps = 3 }.RunAsync(
+        return await new Comparison(host.Options, current.NewMeter())
+        {
+            LimitMeter = earlier.NewMeter(),
+            WarmUps = WarmUpsAfterStart,
+        }.RunAsync(
             Browse(current.MainApi.Address, CreateRequests(current)).RunAsync,
             Browse(earlier.MainApi.Address, CreateRequests(earlier)).RunAsync
         );
