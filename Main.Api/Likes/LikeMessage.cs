@@ -40,6 +40,6 @@ internal sealed record LikeMessage(int Product, string Kind, string Text)
             : null;
 }
 
-/// <summary>The model of the partial view <c>_LikeForm</c>, which shows a like button.</summary>
+/// <summary>The model of the fragment <c>_LikeForm</c>, which shows a like button.</summary>
 /// <param name="List">The list that contains the button; null on the page of the product.</param>
 internal sealed record LikeForm(Item Item, bool IsLiked, LikeMessage? Message, CatalogueQuery? List);
