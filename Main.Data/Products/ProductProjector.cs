@@ -1,3 +1,5 @@
+using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
 
@@ -15,17 +17,25 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
         var products = await db
             .Products.Where(product => ids.Contains(product.Id))
             .ToDictionaryAsync(product => product.Id, cancellationToken);
+        List<Product> added = [];
         foreach (var change in events)
-            Apply(db, products, change);
+            Apply(products, added, change);
+        if (added.Count == 0)
+            return;
+
+        // Tracking and saving new products would take half of the worker's time. The caller saves the others, which counts the change.
+        await db.InsertAsync(added, cancellationToken);
+        if (db.ChangeTracker.Entries<Product>().All(product => product.State == EntityState.Unchanged))
+            await db.CountChangeAsync(cancellationToken);
     }
 
-    private void Apply(MainDbContext db, Dictionary<int, Product> products, ProductEvent change)
+    private void Apply(Dictionary<int, Product> products, List<Product> added, ProductEvent change)
     {
         if (!products.TryGetValue(change.ProductId, out var product))
         {
             // An update or deletion can arrive before the event that created the product.
             products[change.ProductId] = product = new Product { Id = change.ProductId };
-            db.Products.Add(product);
+            added.Add(product);
         }
         else if (change.Version <= product.Version && ProductVersions.IsValid(product.Version))
         {

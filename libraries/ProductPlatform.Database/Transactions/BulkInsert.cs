@@ -18,13 +18,14 @@ public static class BulkInsert
         added.ForEach(entry => entry.State = EntityState.Detached);
     }
 
-    /// <summary>Inserts entities and sets their IDs. The context doesn't track them.</summary>
+    /// <summary>Inserts entities, and sets their IDs if the database generates them. The context doesn't track them.</summary>
     public static async Task InsertAsync<T>(this DbContext db, IReadOnlyCollection<T> entities, CancellationToken cancellationToken)
         where T : class
     {
         var type = db.Model.FindEntityType(typeof(T))!;
         var id = type.FindPrimaryKey()!.Properties.Single();
-        var columns = type.GetProperties().Where(property => property != id).ToList();
+        var isGenerated = id.ValueGenerated != ValueGenerated.Never;
+        var columns = type.GetProperties().Where(property => property != id || !isGenerated).ToList();
         foreach (var rows in entities.Chunk(MaxRows))
         {
             // A statement with a list of rows gets consecutive IDs, also while others insert (InnoDB, "simple inserts").
@@ -34,7 +35,7 @@ public static class BulkInsert
                 reader => (First: reader.GetInt64(0), Step: reader.GetInt64(1)),
                 cancellationToken
             );
-            for (var row = 0; row < rows.Length; row++)
+            for (var row = 0; isGenerated && row < rows.Length; row++)
                 id.PropertyInfo!.SetValue(rows[row], Convert.ChangeType(ids[0].First + row * ids[0].Step, id.ClrType, null));
         }
     }
