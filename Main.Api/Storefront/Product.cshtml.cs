@@ -31,17 +31,15 @@ internal sealed class ProductModel(MainDbContext db, CurrentSummary summary, Hea
             return NotFound();
 
         Item = Item.From(product);
-        if (product.Category is { } name)
-        {
-            // Most products need no further query.
-            Others =
-                older.Count(other => other.Category == name) == MaxOthers
-                    ? older.ConvertAll(Item.From)
-                    : await FindOthersAsync(await summary.FindCategoryAsync(db, name, cancellationToken), cancellationToken);
-        }
 
-        AreOthersRelated = Others.Count > 0;
-        if (!AreOthersRelated)
+        // Most products need no further query.
+        if (older.Count(other => other.Category == product.Category) == MaxOthers)
+            Others = older.ConvertAll(Item.From);
+        else if (product.Category is { } name)
+            Others = await FindOthersAsync(await summary.FindCategoryAsync(db, name, cancellationToken), cancellationToken);
+
+        AreOthersRelated = product.Category is not null && Others.Count > 0;
+        if (Others.Count == 0)
             Others = await FindOthersAsync(category: null, cancellationToken);
 
         IsLiked = (await hearts.FindAsync(HttpContext, [id])).Contains(id);

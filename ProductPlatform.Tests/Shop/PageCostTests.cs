@@ -45,6 +45,7 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
     [Theory]
     [InlineData(101, new[] { 99, 97, 95, 93 }, true)]
     [InlineData(5, new[] { 3, 1, 2999, 2997 }, false)]
+    [InlineData(2500, new[] { 2498, 2496, 2494, 2492 }, true)]
     [InlineData(2000, new[] { 1000, 3000 }, false)]
     [InlineData(1002, new[] { 998, 996, 994, 992 }, false)]
     public async Task A_product_page_usually_needs_one_query_and_shows_only_its_own_category(int id, int[] others, bool needsOneQuery)
@@ -116,7 +117,7 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
     [GeneratedRegex(@"(FROM|JOIN) `?product\b")]
     private static partial Regex ProductTable();
 
-    /// <summary>Odd IDs are mugs. The others are pâtes, except for three pâtés, which the database takes for the same text.</summary>
+    /// <summary>Odd IDs are mugs. Even ones are pâtes below 2,000 and have no category above, except for three pâtés.</summary>
     public sealed class Catalogue : IAsyncLifetime
     {
         public MainApiFixture Main { get; } = new();
@@ -129,7 +130,7 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
                     $"""
                     INSERT INTO product (id, title, image, version, price, category)
                     WITH RECURSIVE hundred (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM hundred WHERE n < 99)
-                    SELECT id, id, '', 1, id % 10, IF(id % 2, 'Mugs', IF(id % 1000, 'Pâtes', 'Pâtés'))
+                    SELECT id, id, '', 1, id % 10, IF(id % 2, 'Mugs', IF(id % 1000, IF(id < 2000, 'Pâtes', NULL), 'Pâtés'))
                     FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids WHERE id <= {Products}
                     """
                 )
