@@ -14,6 +14,8 @@ namespace ProductPlatform.Tests.Messaging;
 public sealed class PoisonTests : IAsyncLifetime
 {
     private const int Seed = 20261125;
+    private const int MainQueues = 2;
+    private const int AdminQueues = 3;
     private Scenario _scenario = null!;
 
     public async Task InitializeAsync() => _scenario = await Scenario.CreateAsync();
@@ -35,7 +37,7 @@ public sealed class PoisonTests : IAsyncLifetime
         var never = ("Messaging:ConsumerSilence", "00:05:00");
         await _scenario.StartMainWorkerAsync(never);
         await _scenario.StartAdminWorkerAsync(never);
-        var consumers = await ConsumersAsync(4);
+        var consumers = await ConsumersAsync(MainQueues + AdminQueues);
         await using var channel = await _scenario.OpenChannelAsync();
         var malformed = new Malformed(Seed);
         Dictionary<string, int> sent = new() { ["main"] = 0, ["admin"] = 0 };
@@ -75,7 +77,7 @@ public sealed class PoisonTests : IAsyncLifetime
         );
         await Eventually.IsTrueAsync(async () => await ProductsAsync() == count / EachValid, "the valid products are there");
         await WaitForLikesAsync(liked, count / EachValid);
-        Assert.Equal(consumers, await ConsumersAsync(4));
+        Assert.Equal(consumers, await ConsumersAsync(MainQueues + AdminQueues));
         Assert.Equal((0u, 0u), (await channel.CountAsync("main"), await channel.CountAsync("admin")));
     }
 
@@ -84,7 +86,7 @@ public sealed class PoisonTests : IAsyncLifetime
     {
         var liked = await AddProductAsync();
         await _scenario.StartAdminWorkerAsync();
-        await ConsumersAsync(2);
+        await ConsumersAsync(AdminQueues);
         await using var channel = await _scenario.OpenChannelAsync();
         // All headers must fit into one frame of 128 KiB, and there is no space left for the headers of a dead letter.
         Dictionary<string, object?> headers = new() { ["x-small"] = "kept", ["x-large"] = new string('x', 131_072 - 180) };
