@@ -116,11 +116,8 @@ public sealed class FileRotationTests : IAsyncLifetime
             await QueryAsync($"GRANT ALL ON `{new MySqlConnectionStringBuilder(_scenario.AdminDatabase).Database}`.* TO '{user}'@'%'");
     }
 
-    private async Task<long> SessionsAsync(string user) =>
-        Convert.ToInt64(
-            await QueryAsync($"SELECT COUNT(*) FROM information_schema.processlist WHERE user = '{user}'"),
-            System.Globalization.CultureInfo.InvariantCulture
-        );
+    private async Task<int> SessionsAsync(string user) =>
+        (await ServerSession.ListAsync(_scenario.MainDatabase)).Count(session => session.User == user);
 
     private async Task<object?> QueryAsync(string sql)
     {

@@ -189,9 +189,9 @@ public sealed class DriverFailureTests(BreakableServers breakable) : IAsyncLifet
         var waiting = ExecuteAsync(connection, "UPDATE t SET value = SLEEP(100)");
         await Eventually.IsTrueAsync(
             async () =>
-                await ScalarAsync(
-                    $"SELECT COUNT(*) FROM information_schema.processlist WHERE id = {connection.ServerThread} AND info LIKE 'UPDATE%'"
-                ) == 1L,
+                (await ServerSession.ListAsync(_database)).Exists(session =>
+                    session.Id == connection.ServerThread && session.Statement.StartsWith("UPDATE", StringComparison.Ordinal)
+                ),
             "the statement runs"
         );
         await fault(connection);

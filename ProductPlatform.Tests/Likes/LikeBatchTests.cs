@@ -77,11 +77,7 @@ public sealed class LikeBatchTests : IAsyncLifetime
 
         // Other likes wait neither for its transaction nor for the next ID of the table.
         var locked = LikeAsync(1, 1);
-        await using (var other = new MySqlConnection(_scenario.MainDatabase))
-        {
-            await other.OpenAsync();
-            await Eventually.IsTrueAsync(() => IsWaitingForRowAsync(other), "the like waits", pause: TransactionListAge);
-        }
+        await Eventually.IsTrueAsync(IsStoringLikeAsync, "the like waits");
 
         Assert.Equal(LikeOutcome.Liked, await LikeAsync(2, 1_000).WaitAsync(TimeSpan.FromSeconds(1)));
         var free = await Task.WhenAll(Enumerable.Range(2, 300).Select(user => LikeAsync(2, user))).WaitAsync(TimeSpan.FromSeconds(15));
@@ -171,7 +167,7 @@ public sealed class LikeBatchTests : IAsyncLifetime
         await other.OpenAsync();
         await new MySqlCommand("LOCK TABLES outbox WRITE", other).ExecuteNonQueryAsync();
         var first = LikeAsync(2, 1_000);
-        await Eventually.IsTrueAsync(() => IsWaitingAsync(other), "the first like waits");
+        await Eventually.IsTrueAsync(IsWaitingAsync, "the first like waits");
         var outcomes = Task.WhenAll(likes.Select(like => LikeAsync(like.Product, like.User)));
         Assert.False(outcomes.IsCompleted);
 
@@ -180,20 +176,13 @@ public sealed class LikeBatchTests : IAsyncLifetime
         return await outcomes;
     }
 
-    /// <summary>InnoDB updates its list of transactions only if it was not read for 100 ms.</summary>
-    private static readonly TimeSpan TransactionListAge = TimeSpan.FromMilliseconds(200);
-
-    private static async Task<bool> IsWaitingForRowAsync(MySqlConnection connection)
-    {
-        await using var command = new MySqlCommand(
-            "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
-            connection
+    private async Task<bool> IsStoringLikeAsync() =>
+        (await ServerSession.ListOfDatabaseAsync(_scenario.MainDatabase)).Exists(session =>
+            session.Statement.Contains("INSERT INTO product_user", StringComparison.Ordinal)
         );
-        return Convert.ToInt64(await command.ExecuteScalarAsync(), System.Globalization.CultureInfo.InvariantCulture) > 0;
-    }
 
-    private async Task<bool> IsWaitingAsync(MySqlConnection connection) =>
-        (await ServerSession.ListAsync(_scenario.MainDatabase)).Exists(session =>
-            session.Database == connection.Database && session.State.Contains("lock", StringComparison.OrdinalIgnoreCase)
+    private async Task<bool> IsWaitingAsync() =>
+        (await ServerSession.ListOfDatabaseAsync(_scenario.MainDatabase)).Exists(session =>
+            session.State.Contains("lock", StringComparison.OrdinalIgnoreCase)
         );
 }

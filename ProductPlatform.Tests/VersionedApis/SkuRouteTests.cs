@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Transactions;
@@ -120,7 +121,7 @@ public sealed class SkuRouteTests(VersionedApiFixture apis)
         await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {second}");
 
         var patch = Http.ExpectAsync(200, "PATCH", BySku, """{"price":3}""");
-        await WaitForStatementAsync("%FROM product WHERE id = % FOR UPDATE%", seconds: 0);
+        await WaitForStatementAsync("FROM product WHERE id = .* FOR UPDATE", seconds: 0);
         await moving.CommitAsync();
 
         Assert.Equal(second, (int)(await patch)["id"]!);
@@ -136,7 +137,7 @@ public sealed class SkuRouteTests(VersionedApiFixture apis)
         await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {id}");
 
         var put = Http.ExpectAsync(200, "PUT", BySku, Mug);
-        await WaitForStatementAsync("%INSERT INTO%product%", (int)TransactionOptions.Group.LockTimeout.TotalSeconds + 2);
+        await WaitForStatementAsync("INSERT INTO.*product", (int)TransactionOptions.Group.LockTimeout.TotalSeconds + 2);
         await import.CommitAsync();
 
         Assert.Equal(id, (int)(await put)["id"]!);
@@ -145,17 +146,9 @@ public sealed class SkuRouteTests(VersionedApiFixture apis)
     private Task WaitForStatementAsync(string pattern, int seconds) =>
         Eventually.IsTrueAsync(
             async () =>
-            {
-                await using var db = apis.Scenario.OpenAdmin();
-                return await db
-                    .Database.SqlQuery<int>(
-                        $"""
-                        SELECT 1 AS Value FROM information_schema.processlist
-                        WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE {pattern} AND time >= {seconds}
-                        """
-                    )
-                    .AnyAsync();
-            },
+                (await ServerSession.ListOfDatabaseAsync(apis.Scenario.AdminDatabase)).Exists(session =>
+                    session.Seconds >= seconds && Regex.IsMatch(session.Statement, pattern, RegexOptions.Singleline)
+                ),
             "the request waits for a lock"
         );
 }

@@ -7,7 +7,16 @@ namespace ProductPlatform.Testing;
 /// <param name="Seconds">How long it has been in its state.</param>
 internal sealed record ServerSession(long Id, string User, string Database, int Seconds, string State, string Statement)
 {
-    /// <summary>On MySQL, information_schema.processlist can't be read while a statement of any other test contains an emoji.</summary>
+    /// <summary>Returns the sessions that use the database of the connection string.</summary>
+    internal static async Task<List<ServerSession>> ListOfDatabaseAsync(string connectionString)
+    {
+        var database = new MySqlConnectionStringBuilder(connectionString).Database;
+        return (await ListAsync(connectionString)).FindAll(session => session.Database == database);
+    }
+
+    /// <summary>
+    /// On MySQL, the tables processlist and innodb_trx of information_schema can't be read while a statement of any other test contains an emoji.
+    /// </summary>
     internal static async Task<List<ServerSession>> ListAsync(string connectionString)
     {
         await using var connection = new MySqlConnection(connectionString);
