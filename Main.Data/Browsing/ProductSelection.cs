@@ -8,6 +8,8 @@ namespace Main.Data.Browsing;
 /// <param name="matches">The result of a search in <see cref="ProductTitles"/>; null for all products.</param>
 public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? category = null, TitleMatches? matches = null)
 {
+    private const int MaxFewFeatured = 200;
+
     /// <summary>Without a search, the time grows with the result.</summary>
     public async Task<int> CountAsync(CancellationToken cancellationToken)
     {
@@ -43,7 +45,10 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
             return [.. (await TakeAsync(parts, skip + take, cancellationToken)).Skip(skip)];
 
         // The matches are sorted by ID in memory, so the last part needs no query.
-        var first = await TakeAsync(parts[..^1], skip + take, cancellationToken);
+        var first =
+            sort == Sorting.Featured && matches.AreFew && await ReadFewFeaturedAsync(cancellationToken) is { } featured
+                ? featured.FindAll(matches.Contains)
+                : await TakeAsync(parts[..^1], skip + take, cancellationToken);
         var listed = first.ToHashSet();
         return [.. first.Concat(matches.Descending().Where(id => !listed.Contains(id))).Skip(skip).Take(take)];
     }
@@ -55,6 +60,14 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
             take,
             cancellationToken
         );
+
+    /// <summary>Returns all featured products, or null if there are many. Reading a few from their index is faster than looking up each match.</summary>
+    private async Task<List<int>?> ReadFewFeaturedAsync(CancellationToken cancellationToken)
+    {
+        var featured = new ProductSelection(db, Sorting.Featured).Divide()[0];
+        var ids = await featured.Select(product => product.Id).Take(MaxFewFeatured + 1).ToListAsync(cancellationToken);
+        return ids.Count > MaxFewFeatured ? null : ids;
+    }
 
     private async Task<List<int>> TakeAsync(IQueryable<Product>[] parts, int take, CancellationToken cancellationToken)
     {

@@ -23,16 +23,10 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
     [MemberData(nameof(Lists))]
     public async Task Pages_and_cursors_list_every_product_once_in_order(Sorting sort, string? category)
     {
-        var titles = await TitleList.ReadAsync(shop.Visible.Select(product => new TitleRow(product.Id, product.Title)).ToAsyncEnumerable());
         foreach (var search in (string[])["", "1", "77"])
         {
             var expected = Sort(sort, category).FindAll(product => product.Title.Contains(search, StringComparison.Ordinal));
-            var selection = new ProductSelection(
-                shop.Db,
-                sort,
-                await FindAsync(category),
-                search == "" ? null : titles.Find(new TitleQuery(search))
-            );
+            var selection = new ProductSelection(shop.Db, sort, await FindAsync(category), search == "" ? null : await SearchAsync(search));
             Assert.Equal(expected.Count, await selection.CountAsync(default));
 
             var size = expected.Count / 7;
@@ -76,6 +70,31 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
         }
     }
 
+    [Fact]
+    public async Task The_server_reads_few_rows_for_the_featured_results_of_a_search()
+    {
+        var selection = new ProductSelection(shop.Db, Sorting.Featured, matches: await SearchAsync("77"));
+
+        var before = await CountReadRowsAsync();
+        var ids = await selection.ListAsync(0, 3, default);
+        var read = await CountReadRowsAsync() - before;
+
+        Assert.Equal([777, 7770, 9977], ids);
+        Assert.InRange(read, 1, 99);
+    }
+
+    [Fact]
+    public async Task A_search_begins_with_its_featured_results_if_a_shop_features_many_products()
+    {
+        await using var transaction = await shop.Db.Database.BeginTransactionAsync();
+        await shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET featured = IF(id <= 400, id, NULL)");
+
+        var ids = await new ProductSelection(shop.Db, Sorting.Featured, matches: await SearchAsync("77")).ListAsync(0, 4, default);
+
+        // Product 377 is deleted.
+        Assert.Equal([77, 177, 277, 9977], ids);
+    }
+
     [Theory]
     [InlineData(5003)]
     [InlineData(5004)]
@@ -87,6 +106,12 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
 
         Assert.Equal([id, id - 2, id - 4, id - 6, id - 8], products.Select(product => product.Id));
         Assert.InRange(read, 5, 99);
+    }
+
+    private async Task<TitleMatches> SearchAsync(string text)
+    {
+        var titles = await TitleList.ReadAsync(shop.Visible.Select(product => new TitleRow(product.Id, product.Title)).ToAsyncEnumerable());
+        return titles.Find(new TitleQuery(text));
     }
 
     private async Task<Category?> FindAsync(string? name) =>
