@@ -33,11 +33,13 @@ internal sealed class CatalogueReader(MainDbContext db, ShopSearch search, LongL
     private async Task<CataloguePage> SearchAsync(ProductList list, CancellationToken cancellationToken)
     {
         var words = new TitleQuery(list.Query.Search);
-        var exact = await ReadPageAsync(list, await search.FindAsync(words, cancellationToken), cancellationToken);
+        using var titles = await search.StartAsync(words, cancellationToken);
+        var described = await search.FindInDescriptionsAsync(words);
+        var exact = await ReadPageAsync(list, titles.FindExact().Union(described), cancellationToken);
         if (exact.Total > MaxFewResults)
             return exact;
 
-        var matches = await search.FindSimilarAsync(words, cancellationToken);
+        var matches = titles.FindSimilar();
         if (exact.Total == 0)
         {
             var page = await ReadPageAsync(list, matches, cancellationToken);

@@ -15,14 +15,10 @@ internal sealed class ShopSearch(ProductTitles titles, VersionReader<MainDbConte
 
     internal void Prepare() => titles.Prepare();
 
-    internal async Task<TitleMatches> FindAsync(TitleQuery query, CancellationToken cancellationToken)
-    {
-        var matches = await titles.FindAsync(query, cancellationToken);
-        return matches.Union((await GetDescriptionsAsync()).Find(query));
-    }
+    internal Task<TitleSearch> StartAsync(TitleQuery query, CancellationToken cancellationToken) =>
+        titles.StartSearchAsync(query, cancellationToken);
 
-    internal Task<TitleMatches> FindSimilarAsync(TitleQuery query, CancellationToken cancellationToken) =>
-        titles.FindSimilarAsync(query, cancellationToken);
+    internal async ValueTask<IEnumerable<int>> FindInDescriptionsAsync(TitleQuery query) => (await GetDescriptionsAsync()).Find(query);
 
     /// <summary>A large catalogue can change all the time, so its searches don't wait for the descriptions.</summary>
     private async ValueTask<DescriptionList> GetDescriptionsAsync()

@@ -23,9 +23,21 @@ public sealed class SimilarTitlesTests
     {
         var indexed = await TitleList.ReadAsync(new[] { new TitleRow(1, title) }.ToAsyncEnumerable());
 
-        var found = indexed.Apply([new TitleRow(2, title)]).FindSimilar(new TitleQuery(word));
+        using var search = new TitleSearch(indexed.Apply([new TitleRow(2, title)]), new TitleQuery(word));
 
-        Assert.Equal(expected ? [1, 2] : [], found.Ascending());
+        Assert.Equal(expected ? [1, 2] : [], search.FindSimilar().Ascending());
+    }
+
+    [Fact]
+    public async Task One_search_finds_the_exact_titles_and_then_the_similar_ones()
+    {
+        string[] names = ["Red pots", "Red tulip pot", "Blue pots", "Red mug"];
+        var titles = await TitleList.ReadAsync(names.Select((name, index) => new TitleRow(index + 1, name)).ToAsyncEnumerable());
+
+        using var search = new TitleSearch(titles, new TitleQuery("red pots"));
+
+        Assert.Equal([1], search.FindExact().Ascending());
+        Assert.Equal([1, 2], search.FindSimilar().Ascending());
     }
 
     [Fact]
@@ -33,6 +45,8 @@ public sealed class SimilarTitlesTests
     {
         var titles = await TitleList.ReadAsync(AsyncEnumerable.Range(1, 50_000).Select(id => new TitleRow(id, $"handmade{id}")));
 
-        Assert.InRange(titles.FindSimilar(new TitleQuery("handmaid")).Count, 1_000, 25_000);
+        using var search = new TitleSearch(titles, new TitleQuery("handmaid"));
+
+        Assert.InRange(search.FindSimilar().Count, 1_000, 25_000);
     }
 }

@@ -12,7 +12,8 @@ internal static class SimilarProducts
         CancellationToken cancellationToken
     )
     {
-        var ids = (await titles.FindSimilarAsync(new TitleQuery(search), cancellationToken)).Descending().Take(MaxShown).ToList();
+        using var started = await titles.StartSearchAsync(new TitleQuery(search), cancellationToken);
+        var ids = started.FindSimilar().Descending().Take(MaxShown).ToList();
         return await db
             .Products.AsNoTracking()
             .Where(product => ids.Contains(product.Id))

@@ -42,9 +42,9 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     public async Task<TitleMatches> FindAsync(TitleQuery query, CancellationToken cancellationToken) =>
         (await GetTitlesAsync(cancellationToken)).Find(query);
 
-    /// <summary>Finds the products that match if the words of the search may have typing errors.</summary>
-    public async Task<TitleMatches> FindSimilarAsync(TitleQuery query, CancellationToken cancellationToken) =>
-        (await GetTitlesAsync(cancellationToken)).FindSimilar(query);
+    /// <summary>Starts a search that can also find similar titles. The first search waits until the titles are read.</summary>
+    public async Task<TitleSearch> StartSearchAsync(TitleQuery query, CancellationToken cancellationToken) =>
+        new(await GetTitlesAsync(cancellationToken), query);
 
     /// <summary>Starts reading the titles, so that the first search doesn't have to wait.</summary>
     public void Prepare()

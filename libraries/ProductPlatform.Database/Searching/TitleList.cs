@@ -84,29 +84,33 @@ internal sealed class TitleList
         return new TitleList(_ids, _words, _similar, unchanged, changed);
     }
 
-    internal TitleMatches Find(TitleQuery query) => Find(query.Terms, _words.Find, query.Matches);
+    internal TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, _words.Find), query.Matches);
 
-    internal TitleMatches FindSimilar(TitleQuery query)
+    /// <summary>Returns the rows that have all terms that allow no typing errors. They cost no budget, and often leave no title for the others.</summary>
+    internal RowSet FindCandidates(TitleQuery query) => Narrow(_unchanged, query.Terms.Where(term => term.MaxErrors == 0), _words.Find);
+
+    /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
+    internal TitleMatches FindExact(TitleQuery query, RowSet candidates) =>
+        Collect(Narrow(candidates, query.Terms.Where(term => term.MaxErrors > 0), _words.Find), query.Matches);
+
+    /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
+    internal TitleMatches FindSimilar(TitleQuery query, RowSet candidates)
     {
-        // Terms that must match exactly cost no budget, and often leave no title for the others.
-        var terms = query
-            .Terms.Select(term => (Term: term, Errors: TypingErrors.CountAllowed(term.Key)))
-            .OrderBy(term => term.Errors)
-            .ToList();
+        var terms = query.Terms.OrderBy(term => term.MaxErrors).ToList();
         var budget = new SearchBudget();
-        return Find(
-            terms.Select(term => term.Term),
-            key => _similar.Find(key, budget),
+        return Collect(
+            Narrow(candidates, terms.Where(term => term.MaxErrors > 0), key => _similar.Find(key, budget)),
             (_, title) =>
                 terms.TrueForAll(term =>
-                    budget.TrySpend(title.Length * term.Term.Key.Length) && TypingErrors.IsSimilar(title, term.Term.Key, term.Errors)
+                    budget.TrySpend(title.Length * term.Key.Length) && TypingErrors.IsSimilar(title, term.Key, term.MaxErrors)
                 )
         );
     }
 
-    private TitleMatches Find(IEnumerable<SearchTerm> terms, Func<string, RowSet> findRows, Func<int, string, bool> matchesChanged)
+    /// <summary>Returns a new set with those of the rows that have all terms.</summary>
+    private RowSet Narrow(RowSet all, IEnumerable<SearchTerm> terms, Func<string, RowSet> findRows)
     {
-        using var rows = _unchanged.Copy();
+        var rows = all.Copy();
         foreach (var term in terms.TakeWhile(_ => !rows.IsEmpty))
         {
             using var found = findRows(term.Key);
@@ -115,10 +119,15 @@ internal sealed class TitleList
             rows.IntersectWith(found);
         }
 
-        return new TitleMatches(
-            _ids,
-            rows,
-            [.. _changed.Where(title => matchesChanged(title.Key, title.Value)).Select(title => title.Key)]
-        );
+        return rows;
+    }
+
+    /// <summary>Returns the products of the rows and the changed titles that match. Disposes the set.</summary>
+    private TitleMatches Collect(RowSet rows, Func<int, string, bool> matchesChanged)
+    {
+        using (rows)
+        {
+            return new(_ids, rows, [.. _changed.Where(title => matchesChanged(title.Key, title.Value)).Select(title => title.Key)]);
+        }
     }
 }

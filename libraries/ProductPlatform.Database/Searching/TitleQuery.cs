@@ -5,6 +5,9 @@ namespace ProductPlatform.Database.Searching;
 /// <param name="Id">The product that matches whatever its title is.</param>
 internal sealed record SearchTerm(string Key, int? Id)
 {
+    /// <summary>The number of typing errors that a similar title may have for this term.</summary>
+    internal int MaxErrors { get; } = TypingErrors.CountAllowed(Key);
+
     internal bool Matches(int id, string titleKey) => id == Id || (Key.Length > 0 && titleKey.Contains(Key, StringComparison.Ordinal));
 }
 

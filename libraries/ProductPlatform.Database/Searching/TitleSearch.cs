@@ -1,0 +1,23 @@
+namespace ProductPlatform.Database.Searching;
+
+/// <summary>A search for exact and similar titles. The terms that allow no typing errors are looked up once for both.</summary>
+public sealed class TitleSearch : IDisposable
+{
+    private readonly TitleList _titles;
+    private readonly TitleQuery _query;
+    private readonly RowSet _candidates;
+
+    internal TitleSearch(TitleList titles, TitleQuery query)
+    {
+        _titles = titles;
+        _query = query;
+        _candidates = titles.FindCandidates(query);
+    }
+
+    public TitleMatches FindExact() => _titles.FindExact(_query, _candidates);
+
+    /// <summary>Finds the products that match if the words of the search may have typing errors.</summary>
+    public TitleMatches FindSimilar() => _titles.FindSimilar(_query, _candidates);
+
+    public void Dispose() => _candidates.Dispose();
+}
