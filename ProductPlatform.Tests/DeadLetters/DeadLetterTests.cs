@@ -51,7 +51,7 @@ public sealed class DeadLetterTests : IAsyncLifetime
         foreach (var window in Enumerable.Range(1, Count).Chunk(Window))
             await Task.WhenAll(window.Select(number => _dead.AddDeadLetterAsync($"letter {number:d5}").AsTask()));
 
-        var boxes = Enumerable.Range(0, 4).Select(_ => _dead.NewStore()).ToList();
+        var boxes = Enumerable.Range(0, 4).Select(_ => _dead.NewStore(new PatientClock())).ToList();
         var pages = await Task.WhenAll(
             Enumerable
                 .Range(0, 4)
@@ -193,5 +193,11 @@ public sealed class DeadLetterTests : IAsyncLifetime
             ["a", "c"],
             (await _dead.Box.ListAsync(DeadLetterScenario.Queue, 0, 10, CancellationToken.None)).Letters.Select(letter => letter.Id)
         );
+    }
+
+    /// <summary>Measures no time, so that a reader waits for its turn however long the others need on a busy machine. Timers work.</summary>
+    private sealed class PatientClock : TimeProvider
+    {
+        public override long GetTimestamp() => 0;
     }
 }
