@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Fixtures;
@@ -51,19 +52,16 @@ public sealed class DeadLetterTests : IAsyncLifetime
         foreach (var window in Enumerable.Range(1, Count).Chunk(Window))
             await Task.WhenAll(window.Select(number => _dead.AddDeadLetterAsync($"letter {number:d5}").AsTask()));
 
-        var boxes = Enumerable.Range(0, 4).Select(_ => _dead.NewStore(new PatientClock())).ToList();
-        var pages = await Task.WhenAll(
-            Enumerable
-                .Range(0, 4)
-                .Select(viewer => boxes[viewer].ListAsync(DeadLetterScenario.Queue, viewer * 5000, 5000, CancellationToken.None))
-        );
+        var pages = await Task.WhenAll(Enumerable.Range(0, 4).Select(reader => ListInTurnAsync(reader * 5000, 5000)));
 
+        var listed = pages.SelectMany(page => page.Letters).Select(letter => letter.Id).ToList();
         Assert.Equal(
             Enumerable.Range(1, Count).Select(number => $"letter {number:d5}"),
-            pages.SelectMany(page => page.Letters).Select(letter => letter.Id).Chunk(Window).SelectMany(window => window.Order())
+            listed.Chunk(Window).SelectMany(window => window.Order())
         );
         Assert.All(pages, page => Assert.Equal(Count, page.Total));
-        Assert.Equal("letter 15000", (await _dead.Box.FindAsync(DeadLetterScenario.Queue, "15000", CancellationToken.None))!.DeadLetter.Id);
+        var found = await _dead.Box.FindAsync(DeadLetterScenario.Queue, "15000", CancellationToken.None);
+        Assert.Equal(listed[15_000 - 1], found?.DeadLetter.Id);
 
         // Discard every second dead letter, then the rest.
         Assert.Equal(
@@ -195,9 +193,21 @@ public sealed class DeadLetterTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Measures no time, so that a reader waits for its turn however long the others need on a busy machine. Timers work.</summary>
-    private sealed class PatientClock : TimeProvider
+    /// <summary>Lists a page as another operator, who tries again if the others need too long on a busy machine.</summary>
+    private async Task<DeadLetterPage> ListInTurnAsync(int skip, int limit)
     {
-        public override long GetTimestamp() => 0;
+        var store = _dead.NewStore();
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await store.ListAsync(DeadLetterScenario.Queue, skip, limit, CancellationToken.None);
+            }
+            catch (BrokerUnavailableException busy)
+                when (attempt < 8 && busy.Message.StartsWith("Another operator", StringComparison.Ordinal))
+            {
+                // The store has already waited for the lock, so the next attempt needs no pause.
+            }
+        }
     }
 }

@@ -1,7 +1,6 @@
 using Admin.Data.Products;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging.Abstractions;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
@@ -48,8 +47,6 @@ internal sealed class DeadLetterScenario : IAsyncDisposable
 
     /// <summary>Returns the dead-letter store of another operator.</summary>
     internal DeadLetterStore NewStore() => CreateStore(Scenario);
-
-    internal DeadLetterStore NewStore(TimeProvider time) => new(NewConnector(), time, NullLogger<DeadLetterStore>.Instance);
 
     internal Task<DeadLetterSession> OpenSessionAsync(CancellationToken cancellationToken) =>
         DeadLetterSession.OpenAsync(NewConnector(), Queue, TimeProvider.System, cancellationToken);
