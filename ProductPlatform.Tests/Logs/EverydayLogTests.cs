@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Text;
-using System.Text.RegularExpressions;
 using Admin.Data.Users;
 using ProductPlatform.Testing;
 using ProductPlatform.Tests.Fixtures;
@@ -8,7 +7,7 @@ using ProductPlatform.Tests.Fixtures;
 namespace ProductPlatform.Tests.Logs;
 
 /// <summary>Tests that normal operation logs no warnings or errors.</summary>
-public sealed partial class EverydayLogTests : IAsyncLifetime
+public sealed class EverydayLogTests : IAsyncLifetime
 {
     private static readonly string[] Projects = ["Admin.Api", "Admin.Worker", "Main.Worker", "Main.Api"];
     private readonly List<ServiceProcess> _processes = [];
@@ -59,26 +58,9 @@ public sealed partial class EverydayLogTests : IAsyncLifetime
 
         await LikeAsync("You already liked this product.");
 
-        foreach (var output in await StopAsync())
-            Assert.DoesNotContain(KestrelWarning().Replace(output, "").Split('\n'), IsWarning);
+        var problems = (await StopAsync()).SelectMany(ConsoleLog.FindProblems).ToList();
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
     }
-
-    /// <summary>
-    /// Matches a warning that Kestrel sometimes logs for a closed connection (https://github.com/dotnet/aspnetcore/issues/52324).
-    /// </summary>
-    [GeneratedRegex(
-        @"^warn: Microsoft\.AspNetCore\.Server\.Kestrel\[0\]\n +Connection processing ended abnormally\.\n +System\.InvalidOperationException: Reading is .*\n( .*\n)*",
-        RegexOptions.Multiline
-    )]
-    private static partial Regex KestrelWarning();
-
-    /// <summary>Whether a line is a warning or an error, except for the warning about anonymous writes in Development.</summary>
-    private static bool IsWarning(string line) =>
-        line.StartsWith("crit:", StringComparison.Ordinal)
-        || line.StartsWith("fail:", StringComparison.Ordinal)
-        || (line.StartsWith("warn:", StringComparison.Ordinal) && !line.Contains("StartWarnings", StringComparison.Ordinal))
-        || line.Contains("Exception", StringComparison.Ordinal)
-        || line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
 
     private Task LikeAsync(string expected) =>
         Eventually.IsTrueAsync(
