@@ -36,8 +36,16 @@ internal sealed class Laptop : IDisposable
     public async Task<PlatformProcess> StartAsync()
     {
         var platform = Start();
-        await platform.WaitUntilReadyAsync();
-        return platform;
+        try
+        {
+            await platform.WaitUntilReadyAsync();
+            return platform;
+        }
+        catch
+        {
+            await platform.DisposeAsync();
+            throw;
+        }
     }
 
     public PlatformProcess Start() => PlatformProcess.Start(Secrets, [.. Settings, $"--Ports:Dashboard={LoopbackPort.Find()}"]);
