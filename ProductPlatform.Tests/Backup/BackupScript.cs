@@ -4,6 +4,7 @@ using MySqlConnector;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Pictures;
 
 namespace ProductPlatform.Tests.Backup;
 
@@ -28,6 +29,7 @@ internal static class BackupScript
             .WithEnvironmentVariables(environment =>
             {
                 environment
+                    .Set(PictureFolder.Variable, null)
                     .Set("ConnectionStrings__maindb", scenario.MainDatabase)
                     .Set("ConnectionStrings__admindb", scenario.AdminDatabase);
                 foreach (var (name, value) in settings)

@@ -4,6 +4,7 @@ using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 using ProductPlatform.Tests.Fixtures;
+using ProductPlatform.Tests.Pictures;
 
 namespace ProductPlatform.Tests.Backup;
 
@@ -75,7 +76,7 @@ internal sealed class Laptop : IDisposable
         return await Cli.Wrap(PlatformProcess.Command[0])
             .WithArguments([.. PlatformProcess.Command[1..], $"--Servers={servers}", .. Settings, .. command])
             .WithWorkingDirectory(Home)
-            .WithEnvironmentVariables(Secrets)
+            .WithEnvironmentVariables(variables => variables.Set(Secrets).Set(PictureFolder.Variable, null))
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync();
     }

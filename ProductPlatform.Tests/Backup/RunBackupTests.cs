@@ -38,6 +38,8 @@ public sealed class RunBackupTests : IAsyncLifetime, IDisposable
         }
 
         await _second.RunAsync("restore", backup);
+        var photo = Path.Combine(_second.Data, "pictures", Path.GetFileName(product.Image));
+        Assert.Equal(product.Photo, await File.ReadAllBytesAsync(photo));
         var moved = product with { Image = new Uri(_second.Shop, new Uri(product.Image).AbsolutePath).ToString() };
         await using (await _second.StartAsync())
         {

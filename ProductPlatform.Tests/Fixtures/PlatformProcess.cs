@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
+using ProductPlatform.Tests.Pictures;
 
 namespace ProductPlatform.Tests.Fixtures;
 
@@ -34,6 +35,7 @@ internal sealed class PlatformProcess : IAsyncDisposable
                 ["DOTNET_STARTUP_HOOKS"] = null,
                 ["CORECLR_ENABLE_PROFILING"] = null,
                 [MarkVariable] = _mark,
+                [PictureFolder.Variable] = null,
                 // No proxy exists at this address, so requests through it fail.
                 ["HTTP_PROXY"] = "http://127.0.0.1:9",
                 ["http_proxy"] = "http://127.0.0.1:9",

@@ -5,7 +5,11 @@ namespace ProductPlatform.Tests.Pictures;
 /// <summary>Lets the services of all tests store pictures in a temporary folder.</summary>
 internal static class PictureFolder
 {
-    private const string Variable = "Pictures__Folder";
+    /// <summary>
+    /// Child processes inherit this variable. Remove it for the backup script and for <c>./run</c>, which would otherwise copy the pictures
+    /// of concurrent tests, and find pictures that a restore or an upgrade has lost.
+    /// </summary>
+    internal const string Variable = "Pictures__Folder";
 
     internal static string Location => Environment.GetEnvironmentVariable(Variable)!;
 
