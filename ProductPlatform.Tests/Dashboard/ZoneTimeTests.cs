@@ -1,9 +1,11 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Shared;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Dashboard;
 
+[Collection(EnvironmentTests.Name)]
 public sealed class ZoneTimeTests
 {
     [Theory]
@@ -32,7 +34,6 @@ public sealed class ZoneTimeTests
         Requires.Linux("time zone files");
         var zones = Directory.CreateTempSubdirectory("zones");
         var region = Path.GetDirectoryName(old)!;
-        // Keep all other time zones, because other tests use them concurrently.
         LinkAll("/usr/share/zoneinfo", zones, except: region);
         LinkAll($"/usr/share/zoneinfo/{region}", zones.CreateSubdirectory(region), except: Path.GetFileName(old));
         Environment.SetEnvironmentVariable("TZDIR", zones.FullName);
