@@ -16,7 +16,6 @@ internal static class HostSettings
     /// <exception cref="DistributedApplicationException">The user has no home directory, or the program was built elsewhere.</exception>
     public static IDistributedApplicationBuilder CreateBuilder(string[] args, bool hasDashboard = true)
     {
-        BypassProxy();
         try
         {
             var builder = DistributedApplication.CreateBuilder(
@@ -24,6 +23,13 @@ internal static class HostSettings
             );
             CheckLocation(builder);
             builder.AddSettings();
+            // A test that runs the AppHost in its own process shares the environment with other tests.
+            if (!builder.Configuration.GetValue<bool>("AppHost:KeepEnvironment"))
+            {
+                BypassProxy();
+                MoveSecrets(builder.Configuration);
+            }
+
             // The framework reads user secrets only in Development. Elsewhere, each start would replace the generated passwords.
             if (builder.ExecutionContext.IsRunMode)
                 builder.AddDefaults(ReadStoredParameters());
@@ -81,11 +87,8 @@ internal static class HostSettings
     /// Adds the settings from appsettings.json in the program's folder, with the lowest priority. The framework reads only the file in the
     /// working directory, which is a different one unless the program was started with 'dotnet run'.
     /// </summary>
-    private static void AddSettings(this IDistributedApplicationBuilder builder)
-    {
+    private static void AddSettings(this IDistributedApplicationBuilder builder) =>
         builder.AddDefaults(new ConfigurationBuilder().SetBasePath(AppContext.BaseDirectory).AddJsonFile("appsettings.json").Build());
-        MoveSecrets(builder.Configuration);
-    }
 
     private static void AddDefaults(this IDistributedApplicationBuilder builder, IConfiguration settings) =>
         builder.Configuration.AddInMemoryCollection(

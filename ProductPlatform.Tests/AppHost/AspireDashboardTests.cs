@@ -1,7 +1,6 @@
 using Aspire.Hosting.ApplicationModel;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 
@@ -36,7 +35,6 @@ public sealed class AspireDashboardTests(PlatformFixture platform)
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task The_data_can_be_reset_to_the_demo_data()
     {
         using var admin = platform.Client("admin-api");

@@ -4,7 +4,6 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.AppHost;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

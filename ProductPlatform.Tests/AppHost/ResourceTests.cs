@@ -1,5 +1,4 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

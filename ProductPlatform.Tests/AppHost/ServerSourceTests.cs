@@ -4,7 +4,6 @@ using ProductPlatform.AppHost.Servers;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -1,12 +1,10 @@
 using System.Net;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 
 [Collection(PlatformTests.Name)]
-[Trait("Category", "Long")]
 public sealed class StoppedServerTests(PlatformFixture platform)
 {
     [Fact]

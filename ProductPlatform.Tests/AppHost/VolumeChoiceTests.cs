@@ -1,7 +1,6 @@
 using Aspire.Hosting;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.AppHost;
 

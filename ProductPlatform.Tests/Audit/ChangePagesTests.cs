@@ -3,13 +3,11 @@ using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Audit;
 
 /// <summary>Tests the paging of the list of changes.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class ChangePagesTests(DashboardFixture dashboard)
+public sealed partial class ChangePagesTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const int Crowd = 60_000;
     private const int FirstOldId = 900_000_000;

@@ -4,14 +4,11 @@ using Admin.Data.Audit;
 using Admin.Data.Products;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Spreadsheets;
 
 namespace ProductPlatform.Tests.Audit;
 
 /// <summary>Tests the list of changes of products, accounts and messages.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class ChangesTests(DashboardFixture dashboard)
+public sealed partial class ChangesTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _who = "w" + Guid.NewGuid().ToString("N")[..10];
 

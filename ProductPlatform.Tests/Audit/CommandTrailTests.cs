@@ -1,7 +1,6 @@
 using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Audit;
 
@@ -58,7 +57,6 @@ public sealed class CommandTrailTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_failed_command_is_in_the_audit_log()
     {
         var resync = await RunCommandAsync("resync", "--main-url", "http://127.0.0.1:1");

@@ -3,15 +3,12 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Spreadsheets;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Audit;
 
 /// <summary>Tests that each change and its entry in the audit log are saved together or not at all.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class CommittedChangeTests(DashboardFixture dashboard)
+public sealed class CommittedChangeTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task An_import_whose_audit_entry_cannot_be_saved_imports_nothing()

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.Logging;
 using MySqlConnector;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Credentials;
 

@@ -3,12 +3,10 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Admin.Api.Access;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Dashboard;
 
-[Collection(DashboardTests.Name)]
-public sealed partial class BackupStatusTests(DashboardFixture dashboard) : IDisposable
+public sealed partial class BackupStatusTests(DashboardFixture dashboard) : IDisposable, IClassFixture<DashboardFixture>
 {
     private const string Advice = "run sudo productplatform status to check it, and sudo productplatform backup to make a backup now.";
 

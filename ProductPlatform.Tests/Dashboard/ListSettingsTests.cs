@@ -2,13 +2,11 @@ using System.Net;
 using Admin.Data.Lists;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Dashboard;
 
 /// <summary>Tests the owner, the maximum number and the redirects of saved filters.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ListSettingsTests(DashboardFixture dashboard)
+public sealed class ListSettingsTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task A_user_cannot_see_rename_or_delete_filters_of_others()

@@ -1,11 +1,9 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Dashboard;
 
 /// <summary>Tests redirects to the dashboard from the root URL and from URLs of Django's admin site.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class RedirectTests(DashboardFixture dashboard)
+public sealed class RedirectTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Theory]
     [InlineData("/admin/products/product/", "/admin/products")]

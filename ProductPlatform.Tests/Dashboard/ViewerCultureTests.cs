@@ -1,13 +1,11 @@
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Dashboard;
 
 /// <summary>Tests the formats of dates, times and numbers.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ViewerCultureTests(DashboardFixture dashboard)
+public sealed class ViewerCultureTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly DateTime _at = new(2021, 3, 4, 17, 6, 7, DateTimeKind.Utc);
 

@@ -8,15 +8,13 @@ using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Schema;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 
 /// <summary>
 /// Tests that searches return the same results on all servers. The collations are explicit, so the defaults of the server don't matter.
 /// </summary>
-[Collection(AdminApiTests.Name)]
-public sealed partial class CollationTests(AdminApiFixture admin)
+public sealed partial class CollationTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     [Theory]
     [InlineData("🍣", "🍣", true)]

@@ -6,7 +6,6 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DeadLetters;
 

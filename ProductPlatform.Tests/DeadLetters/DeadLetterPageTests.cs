@@ -1,6 +1,5 @@
 using System.Net;
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.DeadLetters;

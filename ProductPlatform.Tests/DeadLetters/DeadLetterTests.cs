@@ -3,7 +3,6 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DeadLetters;
 
@@ -43,7 +42,6 @@ public sealed class DeadLetterTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Twenty_thousand_dead_letters_are_paged_in_order_by_concurrent_readers()
     {
         const int Count = 20_000;
@@ -112,7 +110,6 @@ public sealed class DeadLetterTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Listing_waits_until_the_broker_can_count_the_dead_letters_and_keeps_their_order()
     {
         for (var letter = 1; letter <= 5; letter++)

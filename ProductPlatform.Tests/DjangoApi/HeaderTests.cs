@@ -1,13 +1,11 @@
 using System.Net.Sockets;
 using System.Text;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
 /// <summary>Tests header values that are not ASCII, such as cookies of other applications.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class HeaderTests(AdminApiFixture admin)
+public sealed class HeaderTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Preflight =
         "Origin: https://shop.example\r\nAccess-Control-Request-Method: GET\r\nAccess-Control-Request-Headers: ";

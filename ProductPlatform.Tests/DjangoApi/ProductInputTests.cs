@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
 /// <summary>Tests the validation of products. The responses must match byte for byte.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class ProductInputTests(AdminApiFixture admin)
+public sealed class ProductInputTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Form = "application/x-www-form-urlencoded";
     private const string Required = "\"This field is required.\"";

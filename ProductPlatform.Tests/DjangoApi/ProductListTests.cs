@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Admin.Data.Products;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
-[Collection(AdminApiTests.Name)]
-public sealed class ProductListTests(AdminApiFixture admin)
+public sealed class ProductListTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     [Fact]
     public async Task The_complete_list_is_an_array_sorted_by_id()

@@ -1,11 +1,9 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
 /// <summary>Tests reading, changing and deleting a product, with and without conditions.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class ProductResourceTests(AdminApiFixture admin)
+public sealed class ProductResourceTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Change = """{"title":"new","image":"i"}""";
     private static readonly Answer NotFound = Answer.Json(HttpStatusCode.NotFound, """{"error":"Product not found"}""");

@@ -1,11 +1,9 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
 /// <summary>Tests hiding and showing products through the API.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class ProductVisibilityTests(AdminApiFixture admin)
+public sealed class ProductVisibilityTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Hide = """{"visible":false}""";
     private static readonly Answer Hidden = Answer.Json(HttpStatusCode.OK, Hide);

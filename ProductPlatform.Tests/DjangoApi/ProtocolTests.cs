@@ -1,11 +1,9 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
 /// <summary>Tests the common behavior of all routes: methods, content negotiation, errors and CORS.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class ProtocolTests(AdminApiFixture admin)
+public sealed class ProtocolTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Problem = "application/problem+json";
 

@@ -2,12 +2,10 @@ using System.Net;
 using System.Text.Json;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
-[Collection(AdminApiTests.Name)]
-public sealed class StatusTests(AdminApiFixture admin)
+public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     // No server uses the discard port.
     private const string NoDatabase = "Server=127.0.0.1;Port=9;User ID=nobody;Password=hidden-word;Database=admindb;Connection Timeout=2";
@@ -56,7 +54,7 @@ public sealed class StatusTests(AdminApiFixture admin)
         );
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(
         "application/json",
         "application/json",

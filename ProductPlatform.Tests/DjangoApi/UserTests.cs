@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.DjangoApi;
 
-[Collection(AdminApiTests.Name)]
-public sealed class UserTests(AdminApiFixture admin)
+public sealed class UserTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     [Fact]
     public async Task Without_users_the_response_is_404()

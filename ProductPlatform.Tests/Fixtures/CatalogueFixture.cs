@@ -71,9 +71,3 @@ public sealed class CatalogueFixture : IAsyncLifetime
         await Scenario.DisposeAsync();
     }
 }
-
-[CollectionDefinition(Name)]
-public sealed class CatalogueTests : ICollectionFixture<CatalogueFixture>
-{
-    public const string Name = "Catalogue";
-}

@@ -1,11 +1,9 @@
 using System.Net;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.FlaskApi;
 
-[Collection(MainApiTests.Name)]
-public sealed class LikeTests(MainApiFixture main) : IDisposable
+public sealed class LikeTests(MainApiFixture main) : IDisposable, IClassFixture<MainApiFixture>
 {
     private static readonly Answer Success = Answer.Json(HttpStatusCode.OK, """{"message":"success"}""");
 

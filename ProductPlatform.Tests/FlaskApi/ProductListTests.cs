@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.FlaskApi;
 
-[Collection(MainApiTests.Name)]
-public sealed class ProductListTests(MainApiFixture main) : IAsyncLifetime
+public sealed class ProductListTests(MainApiFixture main) : IAsyncLifetime, IClassFixture<MainApiFixture>
 {
     public Task InitializeAsync() => main.WithDatabaseAsync(db => db.Products.ExecuteDeleteAsync());
 

@@ -2,13 +2,11 @@ using System.Net;
 using System.Text.Json;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.FlaskApi;
 
 /// <summary>Tests the common behavior of all routes: methods, errors, CORS and health.</summary>
-[Collection(MainApiTests.Name)]
-public sealed class ProtocolTests(MainApiFixture main)
+public sealed class ProtocolTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     // No server uses the discard port.
     private const string NoDatabase = "Server=127.0.0.1;Port=9;User ID=nobody;Password=hidden-word;Database=maindb;Connection Timeout=2";

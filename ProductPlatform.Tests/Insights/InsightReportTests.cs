@@ -10,7 +10,6 @@ using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Insights;
 

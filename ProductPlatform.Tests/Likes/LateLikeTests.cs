@@ -5,8 +5,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Likes;
 

@@ -87,7 +87,6 @@ public sealed class LikeBatchTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Many_locked_likes_of_a_product_fail_no_like_of_another_one()
     {
         await using var db = _scenario.OpenMain();

@@ -3,13 +3,11 @@ using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Likes;
 
 /// <summary>Tests the automatic requests for like counts by open pages. They must not keep a session alive.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class LiveLikeTests(DashboardFixture dashboard)
+public sealed class LiveLikeTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Path = "/admin/likes/live";
 

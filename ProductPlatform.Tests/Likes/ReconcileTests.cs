@@ -4,7 +4,6 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Likes;
 
@@ -25,7 +24,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     public async Task DisposeAsync() => await _platform.DisposeAsync();
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task No_false_difference_is_reported_under_load()
     {
         var likes = LikeManyAsync(1, 600);
@@ -40,7 +38,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task An_artificial_difference_is_repaired_under_load()
     {
         await _platform.LikeAsync(_product, 10_001);
@@ -92,7 +89,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_like_that_waits_for_the_broker_is_pending_and_no_difference()
     {
         await _platform.MainApi.StopAsync();
@@ -105,7 +101,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Missing_inbox_rows_are_no_difference()
     {
         await _platform.LikeAsync(_product, 1);
@@ -117,7 +112,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Likes_that_are_older_than_the_inbox_count_as_applied()
     {
         await OldLikeAsync(1);
@@ -127,7 +121,6 @@ public sealed class ReconcileTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task An_old_like_that_was_not_counted_is_repaired_and_its_dead_letter_is_ignored()
     {
         var old = await OldLikeAsync(1);

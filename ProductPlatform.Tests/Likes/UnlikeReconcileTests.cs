@@ -2,7 +2,6 @@ using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Likes;
 
@@ -26,7 +25,6 @@ public sealed class UnlikeReconcileTests : UnlikeScenario
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_lost_removal_is_subtracted_and_its_late_message_is_ignored()
     {
         var lost = await LoseRemovalAsync();
@@ -55,7 +53,6 @@ public sealed class UnlikeReconcileTests : UnlikeScenario
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Repairs_under_load_find_no_difference()
     {
         var load = Task.Run(async () =>

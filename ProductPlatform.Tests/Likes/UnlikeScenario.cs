@@ -4,7 +4,6 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Likes;
 

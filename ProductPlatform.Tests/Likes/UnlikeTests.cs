@@ -30,7 +30,6 @@ public sealed class UnlikeTests : UnlikeScenario
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_like_whose_inbox_row_has_expired_is_subtracted_from_its_own_period_and_never_from_the_initial_likes()
     {
         var day = DateTime.UtcNow.Date.AddDays(-30);

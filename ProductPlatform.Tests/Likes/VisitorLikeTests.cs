@@ -5,7 +5,6 @@ using Dapper;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Likes;
 
@@ -182,7 +181,6 @@ public sealed class VisitorLikeTests(MainApiFixture main) : IClassFixture<MainAp
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_first_like_that_fails_sets_the_cookie_for_the_next_attempt()
     {
         var id = await main.AddProductAsync();

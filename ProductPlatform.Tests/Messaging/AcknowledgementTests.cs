@@ -5,7 +5,6 @@ using MySqlConnector;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;
@@ -56,7 +55,6 @@ public sealed class AcknowledgementTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_full_dead_letter_queue_delays_no_like_and_none_is_counted_twice()
     {
         // A quorum queue starts to reject messages after the limit is exceeded, so an empty queue accepts one.

@@ -7,8 +7,6 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;
@@ -200,7 +198,6 @@ public sealed class ConsumerTests : IAsyncLifetime
 
     /// <summary>The broker still lists such a consumer but doesn't deliver messages to it.</summary>
     [Fact]
-    [Trait("Category", "Long")]
     public async Task A_queue_that_is_deleted_and_immediately_declared_again_is_consumed()
     {
         await _scenario.StartAdminWorkerAsync(("Messaging:ConsumerSilence", "00:00:01"));

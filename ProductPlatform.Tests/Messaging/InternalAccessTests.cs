@@ -2,7 +2,6 @@ using System.Net;
 using Main.Worker;
 using Microsoft.AspNetCore.Builder;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using ProductPlatform.Workers;
 
 namespace ProductPlatform.Tests.Messaging;

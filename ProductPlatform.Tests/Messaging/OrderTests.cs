@@ -8,7 +8,6 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 

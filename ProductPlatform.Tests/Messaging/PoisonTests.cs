@@ -5,8 +5,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Messaging;
 
@@ -26,7 +24,6 @@ public sealed class PoisonTests : IAsyncLifetime
     public Task A_thousand_malformed_messages_are_dead_lettered_and_all_valid_ones_are_applied() => SendAsync(1_000);
 
     [Fact]
-    [Trait("Category", "Long")]
     public Task Ten_thousand_malformed_messages_are_dead_lettered_and_all_valid_ones_are_applied() => SendAsync(10_000);
 
     private async Task SendAsync(int count)

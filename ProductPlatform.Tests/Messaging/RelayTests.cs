@@ -10,7 +10,6 @@ using ProductPlatform.Database;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -6,8 +6,7 @@ using ProductPlatform.Testing;
 namespace ProductPlatform.Tests.OpenApi;
 
 /// <summary>Tests that <c>docs/openapi</c> has the documents that the APIs serve. With <c>UPDATE_OPENAPI=1</c>, it rewrites them.</summary>
-[Collection(OpenApiTests.Name)]
-public sealed class CommittedDocumentTests(DescriptionFixture apis)
+public sealed class CommittedDocumentTests(DescriptionFixture apis) : IClassFixture<DescriptionFixture>
 {
     private static readonly JsonSerializerOptions Readable = new()
     {

@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.OpenApi;
 
 /// <summary>Tests the descriptions, security schemes and examples in the OpenAPI documents.</summary>
-[Collection(OpenApiTests.Name)]
-public sealed class DescriptionTests(DescriptionFixture apis)
+public sealed class DescriptionTests(DescriptionFixture apis) : IClassFixture<DescriptionFixture>
 {
     [Theory]
     [InlineData("Admin")]

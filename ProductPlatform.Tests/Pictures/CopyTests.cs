@@ -9,8 +9,6 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Spreadsheets;
 
 namespace ProductPlatform.Tests.Pictures;
 

@@ -4,13 +4,11 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using NetVips;
 using ProductPlatform.Pictures;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Pictures;
 
 /// <summary>Tests the JPEG files for link previews.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class PreviewTests(AdminApiFixture admin) : IDisposable
+public sealed class PreviewTests(AdminApiFixture admin) : IDisposable, IClassFixture<AdminApiFixture>
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("pictures-");
 

@@ -12,13 +12,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Pictures;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Pictures;
 
 /// <summary>Tests the clean-up of pictures that nothing uses.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class UnusedPictureTests : IAsyncLifetime
+public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("pictures-");
     private readonly AdminApp _app;

@@ -6,13 +6,11 @@ using Admin.Data.Pictures;
 using Microsoft.Extensions.DependencyInjection;
 using NetVips;
 using ProductPlatform.Pictures;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Pictures;
 
 /// <summary>Tests the upload of pictures with the API, and their files.</summary>
-[Collection(AdminApiTests.Name)]
-public sealed class UploadTests : IAsyncLifetime
+public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
 {
     private const string Shop = "https://shop.example";
 

@@ -5,14 +5,11 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Spreadsheets;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests bulk changes of titles and pictures, with preview and undo.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class BulkChangeTests(DashboardFixture dashboard)
+public sealed partial class BulkChangeTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Change = "/admin/products/change";
 

@@ -2,12 +2,10 @@ using System.Text;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
-[Collection(CatalogueTests.Name)]
-public sealed class CategoryTests(CatalogueFixture catalogue)
+public sealed class CategoryTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     private readonly string _word = Guid.NewGuid().ToString("N");
 

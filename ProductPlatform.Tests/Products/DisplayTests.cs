@@ -3,13 +3,11 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests the gallery, the place and "sold out" beside programs and versions that don't know them.</summary>
-[Collection(CatalogueTests.Name)]
-public sealed class DisplayTests(CatalogueFixture catalogue)
+public sealed class DisplayTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     private static readonly ProductDisplay Display = new()
     {

@@ -4,13 +4,11 @@ using System.Text.RegularExpressions;
 using Admin.Data.Products;
 using AngleSharp.Html.Parser;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests that lists, exports and bulk actions apply every filter of an address, or refuse the request.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ListFilterTests(DashboardFixture dashboard)
+public sealed class ListFilterTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _word = $"w{Guid.NewGuid():N}";
 

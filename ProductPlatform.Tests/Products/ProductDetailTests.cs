@@ -3,12 +3,10 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
-[Collection(CatalogueTests.Name)]
-public sealed class ProductDetailTests(CatalogueFixture catalogue)
+public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     private readonly string _word = Guid.NewGuid().ToString("N");
 

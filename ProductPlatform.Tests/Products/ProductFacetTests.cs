@@ -5,13 +5,11 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests sorting, and the number of products for each value of a filter.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class ProductFacetTests(DashboardFixture dashboard)
+public sealed partial class ProductFacetTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _word = "w" + Guid.NewGuid().ToString("N")[..10];
 
@@ -33,7 +31,6 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard)
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Filter_counts_are_omitted_for_very_many_products_and_shown_for_a_search()
     {
         await AddManyAsync(100_001);

@@ -3,14 +3,11 @@ using System.Net.Http.Json;
 using System.Text;
 using Admin.Api.Fields;
 using Admin.Data.Products;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Spreadsheets;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Follows each field of the list of fields through the platform. A new text field is tested without a change here.</summary>
-[Collection(CatalogueTests.Name)]
-public sealed class ProductFieldTests(CatalogueFixture catalogue)
+public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     public static TheoryData<string> Names => [.. ProductField.Content.Except([ProductField.SoldOut]).Select(content => content.Name)];
 

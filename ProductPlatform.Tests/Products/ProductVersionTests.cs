@@ -6,8 +6,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Products;
 
@@ -40,7 +38,6 @@ public sealed class ProductVersionTests : IAsyncLifetime
     public async Task DisposeAsync() => await _platform.DisposeAsync();
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task After_random_changes_and_resyncs_Main_has_the_same_products_as_Admin()
     {
         List<int> products = [];

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
+using ProductPlatform.Tests.Consistency;
 
 namespace ProductPlatform.Tests.Products;
 

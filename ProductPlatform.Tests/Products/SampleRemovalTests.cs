@@ -7,8 +7,6 @@ using Admin.Data.Seeding;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Database;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
@@ -48,7 +46,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         Assert.Contains(await staff.ReadAsync("/api/user"), (string[])["""{"id":1}""", $$"""{"id":{{staff.User.Id}}}"""]);
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task What_a_person_added_or_changed_stays(bool hasHistoryExpired)

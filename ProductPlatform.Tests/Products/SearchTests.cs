@@ -1,12 +1,10 @@
 using Admin.Data.Products;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests that all searches use the same syntax.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class SearchTests(DashboardFixture dashboard)
+public sealed class SearchTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Theory]
     [InlineData("/admin/products")]

@@ -4,13 +4,11 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Products;
 
 /// <summary>Tests hiding and showing products in the dashboard.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class VisibilityTests(DashboardFixture dashboard)
+public sealed partial class VisibilityTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _word = "w" + Guid.NewGuid().ToString("N")[..10];
 

@@ -4,23 +4,19 @@ using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
-using ProductPlatform.Tests.Database;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Releases;
 
 /// <summary>Tests that the databases of each commit in <c>eng/releases.txt</c> open with all their data.</summary>
 public sealed class ReleasedDataTests
 {
-    /// <summary>The last release comes first, because it has the most kinds of data.</summary>
-    public static TheoryData<string> Commits =>
-        [.. File.ReadLines(Path.Combine(Repository.Root, "eng", "releases.txt")).Where(line => line is [not '#', ..]).Reverse()];
+    public static TheoryData<string> Commits => [.. ReleasedVersions.Commits];
 
-    [SampledTheory]
+    [Theory]
     [MemberData(nameof(Commits))]
     public Task The_migration_of_Admin_keeps_every_value(string commit) => AssertKeptAsync<AdminDbContext>(commit);
 
-    [SampledTheory]
+    [Theory]
     [MemberData(nameof(Commits))]
     public Task The_migration_of_Main_keeps_every_value(string commit) => AssertKeptAsync<MainDbContext>(commit);
 

@@ -2,13 +2,11 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 
 /// <summary>Tests two platforms with two services each on the same host in one browser. Browsers don't separate cookies by port.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class CookieTests(DashboardFixture dashboard) : IAsyncLifetime
+public sealed class CookieTests(DashboardFixture dashboard) : IAsyncLifetime, IClassFixture<DashboardFixture>
 {
     private readonly DashboardFixture _otherDashboard = new();
     private readonly MainApiFixture _shop = new();

@@ -3,12 +3,10 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 
-[Collection(DashboardTests.Name)]
-public sealed class HeaderTests(DashboardFixture dashboard)
+public sealed class HeaderTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private static readonly string[] HeaderNames =
     [

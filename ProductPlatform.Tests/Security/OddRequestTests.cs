@@ -2,14 +2,11 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
 
 namespace ProductPlatform.Tests.Security;
 
 /// <summary>Tests requests that browsers don't send: unreadable or too large bodies, and unusual cookies and names.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class OddRequestTests(DashboardFixture dashboard)
+public sealed class OddRequestTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task A_form_that_arrives_too_slowly_is_rejected_with_a_reason()

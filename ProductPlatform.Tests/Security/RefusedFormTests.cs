@@ -1,13 +1,11 @@
 using System.Net;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 
 /// <summary>Tests forms that are submitted after the end of the session or with an expired antiforgery token.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class RefusedFormTests(DashboardFixture dashboard)
+public sealed class RefusedFormTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Add = "/admin/products/add";
     private const string Page = Add + "?from=1";

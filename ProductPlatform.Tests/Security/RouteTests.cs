@@ -4,13 +4,11 @@ using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.StaticAssets;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Security;
 
 /// <summary>Tests all routes of the running application, so new pages are included automatically.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class RouteTests(DashboardFixture dashboard)
+public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private static readonly string[] PublicPages =
     [

@@ -1,11 +1,7 @@
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Faults;
-
 namespace ProductPlatform.Tests.Shop;
 
 /// <summary>Tests the shop with unusual query strings and forms. They must be rejected or ignored, without an error.</summary>
-[Collection(MainApiTests.Name)]
-public sealed class OddInputTests(MainApiFixture main)
+public sealed class OddInputTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     [Fact]
     public async Task No_query_causes_an_error_in_the_shop()

@@ -6,12 +6,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Shop;
 
-[Collection(MainApiTests.Name)]
-public sealed class PageCacheTests(MainApiFixture main)
+public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     private const string Filled = "aria-pressed=\"true\"";
 

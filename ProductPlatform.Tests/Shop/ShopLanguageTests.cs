@@ -1,12 +1,10 @@
 using System.Net;
 using System.Net.Http.Headers;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Shop;
 
 /// <summary>Tests that the shop uses the language of the browser, and the API uses English.</summary>
-[Collection(MainApiTests.Name)]
-public sealed class ShopLanguageTests(MainApiFixture main)
+public sealed class ShopLanguageTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     [Theory]
     [InlineData(null, "en", "Newest")]

@@ -1,11 +1,9 @@
 using System.Text.RegularExpressions;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Shop;
 
 /// <summary>Tests what the shop's search finds beyond the exact words of titles.</summary>
-[Collection(MainApiTests.Name)]
-public sealed partial class ShopSearchTests(MainApiFixture main)
+public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     private readonly string _word = Guid.NewGuid().ToString("N");
 

@@ -4,13 +4,11 @@ using System.Xml.Linq;
 using Main.Data;
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Shop;
 
 /// <summary>Tests the metadata of the shop's pages for search engines and link previews, and their database queries.</summary>
-[Collection(MainApiTests.Name)]
-public sealed partial class ShopTests(MainApiFixture main)
+public sealed partial class ShopTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     private static readonly XNamespace Schema = "http://www.sitemaps.org/schemas/sitemap/0.9";
 

@@ -6,7 +6,6 @@ using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Tests.Fixtures;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Shop;

@@ -1,11 +1,9 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests signing in with an email address instead of a user name.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class EmailSignInTests(DashboardFixture dashboard)
+public sealed class EmailSignInTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task The_email_address_works_like_the_user_name()

@@ -7,13 +7,11 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests the links for forgotten passwords.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class ForgottenPasswordTests(DashboardFixture dashboard)
+public sealed partial class ForgottenPasswordTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string NewPassword = "Remembered-again-1";
 

@@ -1,15 +1,13 @@
 using System.Net;
 using Admin.Data.Users;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>
 /// Tests the lockout after failed sign-ins. It affects all addresses, but not browsers in which the user has signed in before.
 /// </summary>
-[Collection(DashboardTests.Name)]
-public sealed class LockoutTests(DashboardFixture dashboard) : IAsyncLifetime
+public sealed class LockoutTests(DashboardFixture dashboard) : IAsyncLifetime, IClassFixture<DashboardFixture>
 {
     private AdminApp _app = null!;
     private User _user = null!;

@@ -2,14 +2,14 @@ using System.Security.Claims;
 using System.Web;
 using Admin.Api.Dashboard.SignIn;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests the claims, sessions and errors of different OpenID Connect providers.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixture contoso) : IClassFixture<ProviderFixture>
+public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixture contoso)
+    : IClassFixture<ProviderFixture>,
+        IClassFixture<DashboardFixture>
 {
     [Theory]
     [InlineData(true, "", "email=a@other.example")]
@@ -32,7 +32,7 @@ public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixtu
         Assert.Equal(getsRole, ProviderIdentity.From(new ClaimsPrincipal(person), options).Roles.Contains("Editor"));
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData("AllowedDomains", "", true)]
     [InlineData("AllowedDomains", "contoso.example", false)]
     [InlineData("AllowedDomains:0", "contoso.example", false)]
@@ -46,7 +46,7 @@ public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixtu
         Assert.Equal(warns, (await visitor.ReadAsync("/admin")).Contains("OpenIdConnect__AllowedDomains", StringComparison.Ordinal));
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData("realm_access.roles", "realm_access", """{"roles":["other","editors"]}""")]
     [InlineData("resource_access.shop.example.roles", "resource_access", """{"shop.example":{"roles":["editors"]}}""")]
     [InlineData("https://shop.example/roles", "https://shop.example/roles", "editors")]

@@ -4,14 +4,14 @@ using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests how existing accounts are connected with people at an OpenID Connect provider.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ProviderConnectionTests(DashboardFixture dashboard, ProviderFixture contoso) : IClassFixture<ProviderFixture>
+public sealed class ProviderConnectionTests(DashboardFixture dashboard, ProviderFixture contoso)
+    : IClassFixture<ProviderFixture>,
+        IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task An_existing_account_is_connected_if_the_provider_has_verified_the_address()

@@ -3,14 +3,14 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests the sign-in with an OpenID Connect provider.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture contoso) : IClassFixture<ProviderFixture>
+public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture contoso)
+    : IClassFixture<ProviderFixture>,
+        IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task The_first_sign_in_adds_an_account_and_each_one_updates_the_role()
@@ -99,7 +99,6 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
     }
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task An_account_keeps_its_groups_if_a_role_in_the_settings_does_not_exist()
     {
         var person = NewPerson("shop-editors");

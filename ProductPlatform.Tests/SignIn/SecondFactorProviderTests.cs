@@ -1,12 +1,12 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
+using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 using static ProductPlatform.Tests.SignIn.ProviderFixture;
-using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;
 
-[Collection(DashboardTests.Name)]
-public sealed class SecondFactorProviderTests(DashboardFixture dashboard, ProviderFixture contoso) : IClassFixture<ProviderFixture>
+public sealed class SecondFactorProviderTests(DashboardFixture dashboard, ProviderFixture contoso)
+    : IClassFixture<ProviderFixture>,
+        IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task Connecting_an_account_needs_its_code_and_then_the_provider_is_enough()

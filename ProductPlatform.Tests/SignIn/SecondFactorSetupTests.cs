@@ -1,14 +1,12 @@
 using Admin.Api.Access;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
+using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests how a second factor is set up, replaced, removed and required.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class SecondFactorSetupTests(DashboardFixture dashboard)
+public sealed class SecondFactorSetupTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task The_setup_needs_the_password_and_a_code_and_ends_other_sessions()

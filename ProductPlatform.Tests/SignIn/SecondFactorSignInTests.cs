@@ -3,14 +3,12 @@ using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using static ProductPlatform.Tests.SignIn.SecondFactorSteps;
+using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests that each way to a session asks for the code, and the limits of codes.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class SecondFactorSignInTests(DashboardFixture dashboard)
+public sealed class SecondFactorSignInTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string NewPassword = "quite-another-1-word";
 

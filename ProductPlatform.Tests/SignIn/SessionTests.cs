@@ -4,13 +4,11 @@ using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.SignIn;
 
 /// <summary>Tests that a cookie is invalid after the end of its session.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class SessionTests(DashboardFixture dashboard)
+public sealed class SessionTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task Signing_out_ends_the_session()

@@ -4,12 +4,10 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.SignIn;
 
-[Collection(DashboardTests.Name)]
-public sealed class SignInTests(DashboardFixture dashboard)
+public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Refusal = "Wrong user name or password.";
 

@@ -6,14 +6,12 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using static ProductPlatform.Tests.Spreadsheets.ImportSteps;
+using static ProductPlatform.Fixtures.Products.ImportSteps;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
 /// <summary>Tests that a confirmation saves the plan of its preview, whatever happens between the two.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ConfirmationTests(DashboardFixture dashboard)
+public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Outdated = "Nothing was imported, because products or choices have changed";
 

@@ -9,12 +9,10 @@ using DocumentFormat.OpenXml.Validation;
 using Microsoft.Extensions.DependencyInjection;
 using MiniExcelLibs;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
-[Collection(DashboardTests.Name)]
-public sealed class ExportTests(DashboardFixture dashboard)
+public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Basic = "id,title,image,likes";
     private const string Usual = $"{Basic},visible,description,price,link,sku,category";

@@ -2,13 +2,11 @@ using System.Net;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
 /// <summary>Tests the preview of an import and the handling of lines with errors.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ImportPreviewTests(DashboardFixture dashboard)
+public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task The_preview_shows_old_and_new_values_and_counts_unchanged_lines()

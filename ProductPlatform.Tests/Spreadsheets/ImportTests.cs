@@ -2,13 +2,11 @@ using System.Text;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
 /// <summary>Tests the import of files from different spreadsheet programs.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ImportTests(DashboardFixture dashboard)
+public sealed class ImportTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task Importing_an_export_with_any_line_endings_changes_nothing()

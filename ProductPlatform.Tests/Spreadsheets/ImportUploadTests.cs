@@ -8,21 +8,17 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Pictures;
 using ProductPlatform.UnitTests.Spreadsheets;
-using static ProductPlatform.Tests.Spreadsheets.ImportSteps;
+using static ProductPlatform.Fixtures.Products.ImportSteps;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
 /// <summary>Tests the way from the preview to the import: the stored file and the user's choices.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class ImportUploadTests(DashboardFixture dashboard)
+public sealed class ImportUploadTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _word = Guid.NewGuid().ToString("N");
 
     [Fact]
-    [Trait("Category", "Long")]
     public async Task Another_replica_imports_a_file_of_25_MB_and_a_larger_one_is_refused()
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();

@@ -1,13 +1,11 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using MiniExcelLibs;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Spreadsheets;
 
 /// <summary>Tests the import of spreadsheets that were not made for it, and workbooks.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class SpreadsheetTests(DashboardFixture dashboard)
+public sealed partial class SpreadsheetTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private readonly string _word = "w" + Guid.NewGuid().ToString("N")[..10];
 

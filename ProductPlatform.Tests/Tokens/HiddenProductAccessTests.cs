@@ -1,11 +1,9 @@
 using Admin.Data.Products;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Tokens;
 
-[Collection(DashboardTests.Name)]
-public sealed class HiddenProductAccessTests(DashboardFixture dashboard)
+public sealed class HiddenProductAccessTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Notice = "Anybody can read hidden products";
 

@@ -3,12 +3,10 @@ using System.Text.RegularExpressions;
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Tokens;
 
-[Collection(DashboardTests.Name)]
-public sealed partial class TokenTests(DashboardFixture dashboard)
+public sealed partial class TokenTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Product = """{"title":"t","image":"i"}""";
     private const string Problem = "application/problem+json";

@@ -1,10 +1,8 @@
 using System.Net;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Tokens;
 
-[Collection(AdminApiTests.Name)]
-public sealed class WriteAccessTests(AdminApiFixture admin)
+public sealed class WriteAccessTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string Product = """{"title":"t","image":"i"}""";
     private static readonly Answer NoCredentials = Answer.Json(

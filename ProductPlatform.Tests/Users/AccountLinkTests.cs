@@ -4,13 +4,11 @@ using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Users;
 
 /// <summary>Tests invitations and other links that work once.</summary>
-[Collection(DashboardTests.Name)]
-public sealed partial class AccountLinkTests(DashboardFixture dashboard)
+public sealed partial class AccountLinkTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Password = "Chosen-by-the-guest-1";
 

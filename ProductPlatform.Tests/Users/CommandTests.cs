@@ -1,12 +1,10 @@
 using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Users;
 
 /// <summary>Tests the commands that create and reset accounts.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class CommandTests(DashboardFixture dashboard)
+public sealed class CommandTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task A_superuser_created_without_prompts_can_sign_in()
@@ -127,7 +125,7 @@ public sealed class CommandTests(DashboardFixture dashboard)
         await other.DisposeAsync();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task The_migration_applies_a_changed_password_of_the_user_admin(bool isUpgrade)

@@ -3,15 +3,13 @@ using Admin.Data.Import;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Users;
 
 /// <summary>
 /// Tests imported accounts from Django whose names or email addresses are invalid for new accounts. They can still be changed.
 /// </summary>
-[Collection(DashboardTests.Name)]
-public sealed class ImportedAccountTests(DashboardFixture dashboard)
+public sealed class ImportedAccountTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     public static TheoryData<string, string> Accounts =>
         new()

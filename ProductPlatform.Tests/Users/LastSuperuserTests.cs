@@ -3,7 +3,6 @@ using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Users;
 

@@ -6,14 +6,11 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Users;
 
 /// <summary>Tests that a link works only under the conditions of its creation.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class LinkLifetimeTests(DashboardFixture dashboard)
+public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private static readonly Dictionary<string, Action<AdminDbContext, User>> Changes = new()
     {

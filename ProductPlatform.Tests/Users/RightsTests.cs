@@ -3,13 +3,11 @@ using System.Net;
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.Users;
 
 /// <summary>Tests that users can't grant or gain permissions that they don't have, regardless of the form.</summary>
-[Collection(DashboardTests.Name)]
-public sealed class RightsTests(DashboardFixture dashboard)
+public sealed class RightsTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]
     public async Task A_user_can_grant_permissions_that_they_have()

@@ -1,12 +1,10 @@
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
 /// <summary>Compares the categories of both APIs and of the shop's pages.</summary>
-[Collection(VersionedApiTests.Name)]
-public sealed class CategoryApiTests(VersionedApiFixture apis)
+public sealed class CategoryApiTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     private readonly string _word = Guid.NewGuid().ToString("N");
 

@@ -5,12 +5,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using MySqlConnector;
 using ProductPlatform.Database.Retention;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
-[Collection(VersionedApiTests.Name)]
-public sealed class ChangeFeedTests(VersionedApiFixture apis)
+public sealed class ChangeFeedTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     [Fact]
     public async Task A_long_import_of_the_previous_version_appears_after_changes_that_overtook_it()

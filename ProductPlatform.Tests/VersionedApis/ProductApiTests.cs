@@ -1,11 +1,9 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
-[Collection(VersionedApiTests.Name)]
-public sealed class ProductApiTests(VersionedApiFixture apis)
+public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     private const string Products = "/api/v2/products";
     private const string Mug = """{"title":"Mug"}""";

@@ -3,12 +3,10 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
-[Collection(VersionedApiTests.Name)]
-public sealed class SkuRouteTests(VersionedApiFixture apis)
+public sealed class SkuRouteTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     private const string Products = "/api/v2/products";
     private const string Mug = """{"title":"Mug"}""";

@@ -1,12 +1,10 @@
 using System.Text.Json;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
 
 namespace ProductPlatform.Tests.VersionedApis;
 
-[Collection(VersionedApiTests.Name)]
-public sealed class StorefrontApiTests(VersionedApiFixture apis)
+public sealed class StorefrontApiTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     private const string Products = "/storefront/v1/products";
     private const string Shoppers = "/storefront/v1/shoppers";

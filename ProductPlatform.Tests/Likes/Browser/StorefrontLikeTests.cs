@@ -1,6 +1,4 @@
 using Microsoft.Playwright;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Likes.Browser;
@@ -8,7 +6,7 @@ namespace ProductPlatform.Tests.Likes.Browser;
 /// <summary>Tests the hearts of the shop with and without scripts.</summary>
 public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFixture<StorefrontFixture>
 {
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_like_is_listed_in_My_likes_and_can_be_removed_there(bool script)
@@ -31,7 +29,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_message_after_a_like_is_in_the_language_of_the_page(bool script)
@@ -49,7 +47,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         tab.AssertNoErrors();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_header_counts_the_likes_which_can_be_sorted_and_shared(bool script)
@@ -133,7 +131,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
             await Expect(tab.Button($"Liked {title}")).ToBeVisibleAsync();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_page_of_a_product_has_a_like_button(bool script)

@@ -1,7 +1,6 @@
 using System.Net;
 using Amazon.SecretsManager;
 using Amazon.SecretsManager.Model;
-using ProductPlatform.Tests.Fixtures.Secrets;
 
 namespace ProductPlatform.Tests.Offline.SecretsManager;
 

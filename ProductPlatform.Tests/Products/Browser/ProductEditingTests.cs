@@ -1,13 +1,10 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Products.Browser;
 
 /// <summary>Tests the product form while it is being edited.</summary>
-[Collection(BrowserTests.Name)]
-public sealed class ProductEditingTests(BrowserFixture dashboard)
+public sealed class ProductEditingTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {
     [Fact]
     public async Task Ctrl_S_saves_the_form()
@@ -22,7 +19,7 @@ public sealed class ProductEditingTests(BrowserFixture dashboard)
         tab.AssertNoErrors();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_saved_product_can_be_undone_and_the_list_keeps_its_filter(bool script)
@@ -41,7 +38,7 @@ public sealed class ProductEditingTests(BrowserFixture dashboard)
         tab.AssertNoErrors();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(390)]
     [InlineData(1280)]
     public async Task A_missing_picture_is_reported_at_the_photo_above_the_buttons(int width)
@@ -59,7 +56,7 @@ public sealed class ProductEditingTests(BrowserFixture dashboard)
         await AssertMessageIsVisibleAsync(tab);
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData("lamp.png", "The picture’s address does not begin with https:// or a slash.")]
     [InlineData("javascript:alert(1)", "The picture’s address does not begin with https:// or a slash.")]
     [InlineData("/pictures/nowhere.svg", "This picture does not load.")]
@@ -98,7 +95,7 @@ public sealed class ProductEditingTests(BrowserFixture dashboard)
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(new string('t', 203));
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Duplicating_a_product_copies_its_title_and_picture(bool script)

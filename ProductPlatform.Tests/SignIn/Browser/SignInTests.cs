@@ -1,12 +1,9 @@
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Fixtures;
-using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.SignIn.Browser;
 
-[Collection(AccountTests.Name)]
-public sealed class SignInTests(AccountsFixture accounts)
+public sealed class SignInTests(AccountsFixture accounts) : IClassFixture<AccountsFixture>
 {
     private const string Refusal = "Wrong user name or password." + " After 5 failed attempts, wait 15 minutes.";
 
@@ -27,7 +24,7 @@ public sealed class SignInTests(AccountsFixture accounts)
         tab.AssertNoErrors();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData("a wrong password")]
     [InlineData("an unknown name")]
     [InlineData("no staff")]
@@ -101,7 +98,7 @@ public sealed class SignInTests(AccountsFixture accounts)
         await tab.AssertAccessibleAsync();
     }
 
-    [SampledTheory]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_theme_that_was_selected_before_signing_in_is_kept(bool script)

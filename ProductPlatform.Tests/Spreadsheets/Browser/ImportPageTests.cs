@@ -1,11 +1,9 @@
 using Microsoft.Playwright;
-using ProductPlatform.Tests.Fixtures.Browser;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Spreadsheets.Browser;
 
-[Collection(BrowserTests.Name)]
-public sealed class ImportPageTests(BrowserFixture dashboard)
+public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {
     [Fact]
     public async Task The_preview_names_the_format_and_puts_changes_first()

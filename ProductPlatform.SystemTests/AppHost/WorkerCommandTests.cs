@@ -1,0 +1,68 @@
+using CliWrap;
+using CliWrap.Buffered;
+using ProductPlatform.Hosting;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.SystemTests.AppHost;
+
+/// <summary>Tests the operator commands of <c>./run</c>.</summary>
+public sealed class WorkerCommandTests : IDisposable
+{
+    private const string Password = "Quite-another-1-word";
+
+    private readonly string _data = Directory.CreateTempSubdirectory("productplatform-").FullName;
+
+    public void Dispose() => Directory.Delete(_data, recursive: true);
+
+    [Fact]
+    public async Task Commands_of_both_workers_reach_the_platform_only_while_it_runs()
+    {
+        var admin = new Uri($"http://localhost:{LoopbackPort.Find()}");
+        await using var platform = PlatformProcess.Start(
+            OtherDatabase(""),
+            [
+                "--production",
+                $"--DataDirectory={_data}",
+                $"--Ports:AdminApi={admin.Port}",
+                $"--Ports:MainApi={LoopbackPort.Find()}",
+                $"--Ports:Dashboard={LoopbackPort.Find()}",
+            ]
+        );
+        await platform.WaitUntilReadyAsync();
+
+        await Create("main-worker dead-letters list").ExecuteBufferedAsync();
+        await Create("admin-worker reconcile").ExecuteBufferedAsync();
+        await ($"{Password}\n{Password}\n" | Create("admin-worker change-password admin")).ExecuteBufferedAsync();
+        using var visitor = new Visitor(admin);
+        Assert.Equal("/admin", await visitor.SignInAsync("admin", Password));
+        await AssertRefusedAsync("admin-worker demo-data", "Development");
+        await AssertRefusedAsync("admin-worker resink", "Unrecognized command or argument 'resink'");
+        await AssertRefusedAsync("admin-worker", "A command must follow");
+
+        await platform.KillHostAsync();
+        await AssertRefusedAsync("admin-worker resync", "No platform is running");
+    }
+
+    private async Task AssertRefusedAsync(string command, string expected)
+    {
+        var result = await Create(command).WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
+        Assert.Contains(expected, result.StandardError, StringComparison.Ordinal);
+        Assert.Equal(1, result.ExitCode);
+    }
+
+    /// <summary>Variables of the user's shell that name a database for another program. No server listens at this address.</summary>
+    private static Dictionary<string, string?> OtherDatabase(string prefix) =>
+        new()
+        {
+            [$"{prefix}SQL_HOST"] = "127.0.0.1",
+            [$"{prefix}SQL_PORT"] = "9",
+            [$"{prefix}SQL_USER"] = "other",
+            [$"{prefix}SQL_PASSWORD"] = "other",
+            [$"{prefix}SQL_DATABASE"] = "other",
+        };
+
+    private Command Create(string command) =>
+        Cli.Wrap(Path.Combine(Repository.Root, "run"))
+            .WithArguments(["--production", $"--DataDirectory={_data}", .. command.Split(' ')])
+            .WithEnvironmentVariables(OtherDatabase("").Concat(OtherDatabase("DOTNET_")).ToDictionary());
+}

@@ -1,0 +1,132 @@
+using System.IO.Compression;
+using Dapper;
+using MySqlConnector;
+using ProductPlatform.Backups;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.SystemTests.Backup;
+
+/// <summary>Tests the backups of <c>productplatform</c> and <c>./run</c>, and that they have the format of <c>deploy/backup</c>.</summary>
+public sealed class BackupFormatTests
+{
+    private const string Text = "It's a \"vase\";\n-- of 30 cm \\ 🏺";
+
+    [Fact]
+    public async Task The_script_restores_a_backup_of_the_command_and_the_command_one_of_the_script()
+    {
+        await using var original = await Scenario.CreateAsync();
+        await ExecuteAsync(original.MainDatabase, "CREATE TABLE notes AS SELECT @Text AS text");
+        using var first = new ScenarioPlatform(original);
+        first.Files.Add("pictures/a.webp", "picture");
+        var fromCommand = await first.BackUpAsync();
+
+        await using var copy = await BackupScript.CreateEmptyScenarioAsync(original.Servers);
+        using var second = new ScenarioPlatform(copy);
+        (string, string)[] pictures = [("Pictures__Folder", second.PictureFolder)];
+        Assert.True((await BackupScript.RunWithAsync(copy, pictures, "restore", fromCommand.Folder)).IsSuccess);
+        var created = await BackupScript.RunWithAsync(copy, pictures, "create", second.BackupFolder);
+        var fromScript = await Backups.Backup.OpenAsync(created.StandardOutput.Trim(), CancellationToken.None);
+        Assert.Equal("picture", await File.ReadAllTextAsync(fromScript.GetPath("pictures/a.webp")));
+
+        await ExecuteAsync(original.MainDatabase, "DELETE FROM notes");
+        var refusal = await Assert.ThrowsAsync<OperationException>(() => LoadAsync());
+        Assert.Contains("add --replace", refusal.Message, StringComparison.Ordinal);
+        await LoadAsync("--replace");
+        Assert.Equal(Text, await ExecuteAsync(original.MainDatabase, "SELECT text FROM notes"));
+
+        async Task LoadAsync(params string[] options)
+        {
+            await using var dump = new GZipStream(File.OpenRead(fromScript.GetPath("main.sql.gz")), CompressionMode.Decompress);
+            await (dump | first.GetProgram(Service.MainWorker).WithArguments(["database", "load", .. options])).RunAsync(
+                CancellationToken.None
+            );
+        }
+    }
+
+    [Fact]
+    public async Task Damage_is_found_and_is_not_passed_on_to_the_next_backup()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        using var platform = new ScenarioPlatform(scenario);
+        platform.Files.Add("pictures/a.webp", "first");
+        platform.Files.Add("pictures/b.webp", "second");
+        var damaged = await platform.BackUpAsync();
+        await File.WriteAllTextAsync(damaged.GetPath("pictures/a.webp"), "FIRST");
+        await AssertRefusedAsync(damaged.Folder, "the checksum of pictures/a.webp differs");
+
+        var next = await platform.BackUpAsync();
+
+        Assert.Equal("first", await File.ReadAllTextAsync(next.GetPath("pictures/a.webp")));
+        await AssertRefusedAsync(platform.BackupFolder, $"Name one, such as the latest: {next.Folder}");
+        File.Delete(next.GetPath("admin.sql.gz"));
+        await AssertRefusedAsync(next.Folder, "admin.sql.gz is missing");
+    }
+
+    [Fact]
+    public async Task A_lost_picture_is_reported_but_one_that_was_deleted_as_unused_is_not()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        using var platform = new ScenarioPlatform(scenario);
+        platform.Files.Add("pictures/a.webp", "picture");
+        await ExecuteAsync(
+            scenario.AdminDatabase,
+            "INSERT INTO pictures (name, width, height, size, actor, uploaded_at) VALUES ('a', 1, 1, 7, '', NOW())"
+        );
+        var whole = await platform.BackUpAsync();
+        platform.Files.Add("pictures/a.webp", "");
+        var later = await platform.BackUpAsync();
+
+        var error = await Assert.ThrowsAsync<OperationException>(() => PictureLoss.CheckAsync(platform, later, CancellationToken.None));
+
+        Assert.Contains($"Copy them from {whole.Folder}.", error.Message, StringComparison.Ordinal);
+        await ExecuteAsync(scenario.AdminDatabase, "DELETE FROM pictures");
+        await PictureLoss.CheckAsync(platform, later, CancellationToken.None);
+    }
+
+    [Fact]
+    public async Task Data_that_cannot_be_saved_is_replaced_only_with_the_option_for_that()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        using var platform = new ScenarioPlatform(scenario);
+        await ExecuteAsync(
+            scenario.AdminDatabase,
+            "INSERT INTO pictures (name, width, height, size, actor, uploaded_at) VALUES ('a', 1, 1, 7, '', NOW())"
+        );
+        // A file has the name of the folder for backups.
+        platform.Files.Add("backups");
+        var restoration = new Restoration(platform, new Backups.Backup("unread"), TextWriter.Null);
+        var options = new RestoreOptions("unread", MayReplace: true, SkipsBackup: false);
+
+        var error = await Assert.ThrowsAsync<OperationException>(() =>
+            restoration.PrepareAsync(options, platform.BackUpAsync, CancellationToken.None)
+        );
+
+        Assert.Contains("add --no-backup", error.Message, StringComparison.Ordinal);
+        await restoration.PrepareAsync(options with { SkipsBackup = true }, platform.BackUpAsync, CancellationToken.None);
+    }
+
+    [Fact]
+    public async Task A_database_that_fails_leaves_no_backup()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        using var platform = new ScenarioPlatform(scenario);
+        await ExecuteAsync(scenario.AdminDatabase, $"DROP DATABASE `{new MySqlConnectionStringBuilder(scenario.AdminDatabase).Database}`");
+
+        var error = await Assert.ThrowsAsync<OperationException>(platform.BackUpAsync);
+
+        Assert.Contains("'Admin.Worker database dump' has failed", error.Message, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFileSystemEntries(platform.BackupFolder));
+    }
+
+    private static async Task AssertRefusedAsync(string folder, string expected)
+    {
+        var error = await Assert.ThrowsAsync<OperationException>(() => Backups.Backup.OpenAsync(folder, CancellationToken.None));
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+    }
+
+    private static async Task<string?> ExecuteAsync(string database, string sql)
+    {
+        await using var connection = new MySqlConnection(database);
+        return await connection.ExecuteScalarAsync<string>(sql, new { Text });
+    }
+}

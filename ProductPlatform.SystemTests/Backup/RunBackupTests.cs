@@ -1,0 +1,73 @@
+namespace ProductPlatform.SystemTests.Backup;
+
+/// <summary>Tests <c>./run backup</c> and <c>./run restore</c>.</summary>
+public sealed class RunBackupTests : IAsyncLifetime, IDisposable
+{
+    private readonly Laptop _first = new();
+    private readonly Laptop _second = new();
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        await TemporaryData.DeleteVolumesAsync(_first.Home);
+        await TemporaryData.DeleteVolumesAsync(_second.Home);
+    }
+
+    public void Dispose()
+    {
+        _first.Dispose();
+        _second.Dispose();
+    }
+
+    [Fact]
+    public async Task A_catalogue_moves_to_another_machine_and_replaces_data_only_when_told_to()
+    {
+        await AssertRefusedAsync(_first, "has no data", "backup");
+        ShownProduct product;
+        string backup;
+        await using (await _first.StartAsync())
+        {
+            product = await _first.AddProductAsync(likes: 2);
+            backup = await _first.RunAsync("backup", "my backups");
+            Assert.Equal(Path.Combine(_first.Home, "my backups"), Path.GetDirectoryName(backup));
+            await AssertRefusedAsync(_first, "Stop it with Ctrl-C", "restore", backup, "--replace");
+        }
+
+        await _second.RunAsync("restore", backup);
+        var photo = Path.Combine(_second.Data, "pictures", Path.GetFileName(product.Image));
+        Assert.Equal(product.Photo, await File.ReadAllBytesAsync(photo));
+        var moved = product with { Image = new Uri(_second.Shop, new Uri(product.Image).AbsolutePath).ToString() };
+        await using (await _second.StartAsync())
+        {
+            await moved.AssertFoundAsync(_second.Admin, _second.Shop, likes: 2);
+            await moved.LikeAsync(_second.Shop, visitors: 1);
+        }
+
+        var later = await _second.RunAsync("backup");
+        await AssertRefusedAsync(_first, "add --replace", "restore", later);
+        await _first.RunAsync("restore", later, "--replace");
+        Assert.Single(Directory.GetDirectories(Path.Combine(_first.Data, "backups")));
+        await using var restored = await _first.StartAsync();
+        await product.AssertFoundAsync(_first.Admin, _first.Shop, likes: 3);
+    }
+
+    [Fact]
+    public async Task The_platform_does_not_start_with_a_part_of_a_backup()
+    {
+        Directory.CreateDirectory(_first.Data);
+        await File.WriteAllTextAsync(Path.Combine(_first.Data, "restore-unfinished"), "");
+
+        await using var platform = _first.Start();
+
+        Assert.Equal(1, await platform.WaitForExitAsync());
+        Assert.Contains("was interrupted. Repeat it before you start.", platform.Output, StringComparison.Ordinal);
+    }
+
+    private static async Task AssertRefusedAsync(Laptop laptop, string expected, params string[] command)
+    {
+        var result = await laptop.TryRunAsync(command);
+        Assert.Contains(expected, result.StandardError, StringComparison.Ordinal);
+        Assert.Equal(1, result.ExitCode);
+    }
+}

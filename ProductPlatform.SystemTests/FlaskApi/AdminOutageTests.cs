@@ -1,0 +1,260 @@
+using System.Diagnostics;
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Http.Resilience;
+using Microsoft.Extensions.Options;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.SystemTests.FlaskApi;
+
+/// <summary>Tests likes while Admin is slow, broken or unavailable. Each test has a separate Admin stub and Main.Api.</summary>
+public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, IClassFixture<MainApiFixture>
+{
+    private static readonly (string, string)[] NoBreaker = [("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "10000")];
+    private readonly AdminStub _admin = new();
+
+    public Task InitializeAsync() => _admin.StartAsync();
+
+    public static TheoryData<int, string> Garbage =>
+        new()
+        {
+            { 404, """{"error":"No users available"}""" },
+            { 500, """{"id":1}""" },
+            { 302, """{"id":1}""" },
+            { 204, "" },
+            { 200, "" },
+            { 200, "{" },
+            { 200, "[1]" },
+            { 200, "1" },
+            { 200, "null" },
+            { 200, "{}" },
+            { 200, """{"Id":1}""" },
+            { 200, """{"id":"1"}""" },
+            { 200, """{"id":null}""" },
+            { 200, """{"id":0}""" },
+            { 200, """{"id":-1}""" },
+            { 200, """{"id":1.5}""" },
+            { 200, """{"id":2147483648}""" },
+            { 200, """{"id":1}{"id":2}""" },
+            { 200, "<html>" },
+            { 200, $$"""{"x":"{{new string('x', 100_000)}}","id":1}""" },
+        };
+
+    [Fact]
+    public async Task Without_a_user_in_the_response_the_client_is_asked_to_retry()
+    {
+        await using var app = main.Start(
+            _admin,
+            [.. NoBreaker, ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"), ("AdminUsers:RetryAfter", "00:00:07")]
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        foreach (var (status, body) in Garbage.Select(row => ((int)row[0], (string)row[1])))
+        {
+            _admin.Answer = AdminStub.Text((HttpStatusCode)status, body);
+
+            using var response = await Answer.SendAsync(http, "POST", path);
+
+            Assert.Equal((body, Problem.NoUser), (body, await Answer.FromAsync(response)));
+            Assert.Equal("7", response.Headers.RetryAfter?.ToString());
+        }
+    }
+
+    [Fact]
+    public async Task A_request_to_a_slow_Admin_times_out()
+    {
+        await using var app = main.Start(
+            _admin,
+            [
+                .. NoBreaker,
+                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:00:00.300"),
+                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:00:01"),
+            ]
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        _admin.Answer = context => Task.Delay(Timeout.Infinite, context.RequestAborted);
+
+        var watch = Stopwatch.StartNew();
+        Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
+        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(15), $"It took {watch.Elapsed}.");
+    }
+
+    [Fact]
+    public async Task Likes_above_the_limit_for_a_slow_Admin_get_503_at_once()
+    {
+        await using var app = main.Start(
+            _admin,
+            [
+                .. NoBreaker,
+                ("AdminUsers:MaxWaiting", "1"),
+                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:01:00"),
+                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:05:00"),
+                ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:05:00"),
+            ]
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        var released = new TaskCompletionSource();
+        _admin.Answer = async context =>
+        {
+            await released.Task;
+            await AdminStub.User(1)(context);
+        };
+
+        var held = Answer.GetAsync(http, "POST", path);
+        Assert.Equal(1, await Eventually.GetAsync(() => Task.FromResult(_admin.RequestCount), asked => asked == 1));
+        using var refused = await Answer.SendAsync(http, "POST", path);
+        Assert.Equal(Problem.NoUser, await Answer.FromAsync(refused));
+        Assert.NotNull(refused.Headers.RetryAfter);
+        Assert.Equal(200, (await Answer.GetAsync(http, "GET", "/flask/api/products")).Status);
+        Assert.Equal(1, _admin.RequestCount);
+
+        released.SetResult();
+        Assert.Equal(200, (await held).Status);
+    }
+
+    [Fact]
+    public async Task A_transient_error_is_retried()
+    {
+        await using var app = main.Start(
+            _admin,
+            [
+                .. NoBreaker,
+                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:00:10"),
+                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:01:00"),
+                ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:00:30"),
+            ]
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        var failures = 1;
+        _admin.Answer = context =>
+            Interlocked.Decrement(ref failures) >= 0
+                ? AdminStub.Text(HttpStatusCode.ServiceUnavailable, "")(context)
+                : AdminStub.User(1)(context);
+
+        Assert.Equal(200, (await Answer.GetAsync(http, "POST", path)).Status);
+    }
+
+    [Fact]
+    public async Task A_like_waits_for_an_Admin_that_has_just_started()
+    {
+        await using var app = main.Start(_admin);
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        var slow = 2;
+        _admin.Answer = async context =>
+        {
+            if (Interlocked.Decrement(ref slow) >= 0)
+                await Task.Delay(Timeout.Infinite, context.RequestAborted);
+            await AdminStub.User(1)(context);
+        };
+
+        Assert.Equal(200, (await Answer.GetAsync(http, "POST", path)).Status);
+    }
+
+    [Fact]
+    public async Task Main_reconnects_after_a_restart_of_Admin()
+    {
+        await using var app = main.Start(_admin, [.. NoBreaker, ("AdminUsers:Resilience:Retry:Delay", "00:00:00.010")]);
+        using var http = app.NewClient();
+
+        await _admin.StopAsync();
+        Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", await PathAsync()));
+        Assert.Equal(200, (await Answer.GetAsync(http, "GET", "/flask/api/products")).Status);
+
+        await _admin.StartAsync();
+        var path = await PathAsync();
+        Assert.Equal(200, (await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200)).Status);
+    }
+
+    [Fact]
+    public async Task While_Admin_fails_the_circuit_breaker_opens_and_closes_again()
+    {
+        await using var app = main.Start(
+            _admin,
+            ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
+            ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4"),
+            ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:00:30"),
+            ("AdminUsers:Resilience:CircuitBreaker:BreakDuration", "00:00:03")
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        _admin.Answer = AdminStub.Text(HttpStatusCode.InternalServerError, "");
+
+        // Four likes with their retries are twelve requests, which is enough to open the circuit breaker.
+        for (var i = 0; i < 4; i++)
+            Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
+        var asked = _admin.RequestCount;
+        Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
+        Assert.Equal(asked, _admin.RequestCount);
+
+        _admin.Answer = AdminStub.User(1);
+        Assert.Equal(200, (await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200)).Status);
+    }
+
+    [Fact]
+    public async Task With_one_of_two_Admin_processes_unavailable_all_likes_succeed()
+    {
+        var gone = new AdminStub();
+        await gone.StartAsync();
+        await gone.StopAsync();
+        await using var app = main.Start(
+            _admin,
+            ("services:admin-api:http:1", gone.Address.ToString()),
+            ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
+            ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4")
+        );
+        using var http = app.NewClient();
+        for (var i = 0; i < 20; i++)
+            Assert.Equal(200, (await Answer.GetAsync(http, "POST", await PathAsync())).Status);
+    }
+
+    [Theory]
+    [InlineData("AdminUsers:Resilience:AttemptTimeout:Timeout", "01:00:00", "attempt timeout")]
+    [InlineData("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:00:00.500", "Total request timeout")]
+    [InlineData("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:00:01", "sampling duration")]
+    [InlineData("AdminUsers:Resilience:Retry:MaxRetryAttempts", "0", "MaxRetryAttempts")]
+    [InlineData("AdminUsers:Resilience:RateLimiter:DefaultRateLimiterOptions:PermitLimit", "0", "PermitLimit")]
+    public void A_process_with_invalid_settings_does_not_start(string key, string value, string expected)
+    {
+        var fault = Assert.ThrowsAny<Exception>(() => main.Start(_admin, (key, value)));
+        Assert.Contains(expected, fault.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_short_setting_names_change_the_defaults_of_the_pipeline()
+    {
+        using var app = main.Start(
+            _admin,
+            ("AdminUsers:AttemptTimeout", "00:00:03"),
+            ("AdminUsers:TotalTimeout", "00:00:11"),
+            ("AdminUsers:Retries", "5"),
+            ("AdminUsers:RetryDelay", "00:00:00.2"),
+            ("AdminUsers:BreakerWindow", "00:00:30"),
+            ("AdminUsers:BreakerMinimum", "7"),
+            ("AdminUsers:BreakerPause", "00:00:09"),
+            ("AdminUsers:Resilience:CircuitBreaker:BreakDuration", "00:00:08")
+        );
+
+        var pipeline = app.Services.GetRequiredService<IOptionsMonitor<HttpStandardResilienceOptions>>().Get("AdminUsers-standard");
+
+        Assert.Equal(
+            (3, 11, 5, 0.2, 30, 7, 8),
+            (
+                pipeline.AttemptTimeout.Timeout.TotalSeconds,
+                pipeline.TotalRequestTimeout.Timeout.TotalSeconds,
+                pipeline.Retry.MaxRetryAttempts,
+                pipeline.Retry.Delay.TotalSeconds,
+                pipeline.CircuitBreaker.SamplingDuration.TotalSeconds,
+                pipeline.CircuitBreaker.MinimumThroughput,
+                pipeline.CircuitBreaker.BreakDuration.TotalSeconds
+            )
+        );
+    }
+
+    public Task DisposeAsync() => _admin.StopAsync();
+
+    private async Task<string> PathAsync() => $"/flask/api/products/{await main.AddProductAsync()}/like";
+}

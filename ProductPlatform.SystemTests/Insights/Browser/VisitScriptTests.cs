@@ -1,0 +1,59 @@
+using Microsoft.Playwright;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.SystemTests.Insights.Browser;
+
+/// <summary>Tests what the shop's pages report.</summary>
+public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<StorefrontFixture>
+{
+    /// <summary>Records each report at once in the storage of the tab, so that a missing one needs no waiting.</summary>
+    private const string RecordReports = """
+        const send = fetch;
+        window.fetch = (address, options) => {
+            if (String(address).endsWith('/visits')) sessionStorage.reports = `${sessionStorage.reports ?? ''}${options.body} ${options.credentials}\n`;
+            return send(address, options);
+        };
+        """;
+
+    [Fact]
+    public async Task A_search_a_view_and_a_click_are_reported_once_and_without_cookies()
+    {
+        await shop.SetIdentityAsync(ShopIdentity.Default with { CountsVisits = true });
+        var mug = await shop.AddAsync("Blue mug", details: new() { Link = "https://shop.example/mug" });
+        await using var tab = await shop.OpenAsync();
+        await tab.AddInitScriptAsync(RecordReports);
+        await tab.Page.RouteAsync(
+            "https://shop.example/**",
+            route => route.FulfillAsync(new() { ContentType = "text/html", Body = "Sold here" })
+        );
+
+        await tab.GoAsync("/?q=zzzz");
+        await tab.GoAsync("/?q=mug");
+        await tab.Page.Locator(".sort summary").ClickAsync();
+        await FollowAsync(tab.Link("Most liked"), "**sort=likes");
+        await FollowAsync(tab.Link("Blue mug"), $"**/products/{mug}");
+        await tab.Page.ReloadAsync();
+        await tab.Page.GoBackAsync();
+        await tab.Page.GoForwardAsync();
+        var answer = await tab.Page.RunAndWaitForRequestAsync(() => FollowAsync(tab.Link("Buy"), "https://shop.example/mug"), "**/visits");
+        await tab.Page.GoBackAsync();
+
+        Assert.Equal("POST", answer.Method);
+        Assert.Equal(
+            [
+                """{"search":"zzzz","found":false} omit""",
+                """{"search":"mug","found":true} omit""",
+                $$"""{"view":{{mug}}} omit""",
+                $$"""{"click":{{mug}}} omit""",
+            ],
+            (await tab.Page.EvaluateAsync<string>("sessionStorage.reports")).Trim().Split('\n')
+        );
+        Assert.Empty(await tab.Page.Context.CookiesAsync());
+
+        async Task FollowAsync(ILocator link, string address)
+        {
+            await link.ClickAsync();
+            await tab.Page.WaitForURLAsync(address);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+using ProductPlatform.SystemTests.Backup;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.SystemTests.OneServer;
+
+/// <summary>Tests <c>install</c> on servers that have other sites, or the units of <c>./productplatform --production</c>.</summary>
+[Trait("Category", "Install")]
+[Collection(TestNetwork.Collection)]
+public sealed class UsedServerTests
+{
+    /// <summary>Gets the certificates from the authority of the network, as the first printed step does.</summary>
+    private const string GetCertificates = $"""
+        for name in {TestNetwork.ShopHost} {TestNetwork.AdminHost}; do
+            certbot certonly --nginx -d $name --server https://{TestNetwork.OwnAddress}:14000/dir --non-interactive --agree-tos --email {TestNetwork.Email}
+        done
+        """;
+
+    [Fact]
+    public async Task An_interrupted_installation_beside_other_sites_is_completed_and_takes_the_catalogue_of_a_laptop()
+    {
+        await using var host = await TestHost.StartAsync();
+        await host.InstallPackagesAsync("caddy rabbitmq-server");
+        await host.RunAsync($"printf 'http://{TestNetwork.OtherHost}\\nrespond Blog' >/etc/caddy/Caddyfile");
+        Assert.Contains("Each site in it needs braces", await host.FailAsync(TestNetwork.Install), StringComparison.Ordinal);
+        await host.RunAsync(
+            $$"""
+            printf 'http://{{TestNetwork.OtherHost}}, :8000 {\n\trespond "A blog"\n}' >/etc/caddy/Caddyfile && systemctl reload caddy
+            echo 'Pictures__Folder=/srv/shop pictures' >/etc/productplatform.env
+            rabbitmqctl add_vhost blog && rabbitmqctl add_user blog secret
+            """
+        );
+        const string others =
+            "cat /etc/rabbitmq/*.conf; ls /etc/rabbitmq; rabbitmqctl list_vhosts | grep blog; rabbitmqctl authenticate_user blog secret";
+        var before = await host.RunAsync(others);
+
+        var interrupted = host.TryRunAsync(TestNetwork.Install);
+        await host.WaitUntilAsync("test -e /usr/bin/mariadb");
+        await host.RebootAsync(isPowerCut: true);
+        Assert.NotEqual(0, (await interrupted).ExitCode);
+        await host.RunAsync(TestNetwork.Install);
+        await host.RunAsync("mariadb --execute 'CREATE DATABASE blog; CREATE TABLE blog.posts AS SELECT 42 AS id'");
+
+        // Until a password is chosen, each repetition prints a link.
+        var repeated = await host.RunAsync(TestNetwork.Install);
+        Assert.Contains("keep their public ports 5672", repeated, StringComparison.Ordinal);
+        await using var owner = await Owner.SignInAsync(repeated);
+        await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200));
+        await host.RunAsync("ls '/srv/shop pictures'/*.webp");
+
+        var (product, backup) = await CreateOnLaptopAsync();
+        await host.RunAsync($"productplatform restore /shared/laptop/{Path.GetFileName(backup)} --replace");
+        var shop = new PublicShop(
+            product with
+            {
+                Image = new Uri(TestNetwork.Shop, new Uri(product.Image).AbsolutePath).ToString(),
+            },
+            likes: 2
+        );
+        await shop.LikeAsync();
+        await shop.AssertWholeAsync(host);
+
+        await AssertOthersWorkAsync();
+        await host.RunAsync("productplatform uninstall");
+        await AssertOthersWorkAsync();
+
+        async Task AssertOthersWorkAsync()
+        {
+            using var reader = new Visitor(new Uri($"http://{TestNetwork.OtherHost}"));
+            Assert.Equal("A blog", await reader.ReadAsync("/"));
+            Assert.Equal(before, await host.RunAsync(others));
+            Assert.Equal("42", await host.RunAsync("mariadb --skip-column-names --execute 'SELECT id FROM blog.posts'"));
+        }
+    }
+
+    [Fact]
+    public async Task An_installation_with_own_servers_is_taken_over_and_runs_behind_nginx_or_Apache()
+    {
+        await using var host = await TestHost.StartAsync();
+        await host.InstallPackagesAsync("mariadb-server rabbitmq-server nginx python3-certbot-nginx");
+        await InstallUnitsAsync(host);
+        Uri admin = new($"http://{host.Address}:8000");
+        using var staff = new Visitor(admin);
+        Assert.Equal("/admin", await staff.SignInAsync("owner", Owner.Password));
+        var product = await ShownProduct.AddAsync(staff, new Uri($"http://{host.Address}:5000"));
+        await product.LikeAsync(new Uri($"http://{host.Address}:5000"), visitors: 2);
+        await host.RunAsync("rm -r /etc/systemd/system/productplatform-*.d && systemctl daemon-reload");
+
+        Assert.Contains(
+            "nginx uses port 80. To keep it, add --web-server nginx.",
+            await host.FailAsync(TestNetwork.Install),
+            StringComparison.Ordinal
+        );
+        await host.RunAsync(GetCertificates);
+        var installed = await host.RunAsync($"{TestNetwork.Install} --web-server nginx");
+        Assert.Contains("Taking over the existing data. It is saved in", installed, StringComparison.Ordinal);
+        Assert.Contains($"server_name {TestNetwork.AdminHost};", installed, StringComparison.Ordinal);
+        await host.RunAsync("test ! -e /usr/bin/caddy");
+        var shop = new PublicShop(
+            product with
+            {
+                Image = new Uri(TestNetwork.Shop, new Uri(product.Image).AbsolutePath).ToString(),
+            },
+            likes: 2
+        );
+        await FollowStepsAsync(installed);
+
+        await host.RunAsync("systemctl disable --now nginx");
+        await host.InstallPackagesAsync("apache2");
+        await FollowStepsAsync(await host.RunAsync($"{TestNetwork.Install} --web-server apache"));
+
+        // The commands of the earlier installation keep working.
+        await host.RunAsync("/shared/first/productplatform --production admin-worker reconcile");
+        Assert.Contains(
+            "is installed already",
+            await host.RunAsync("/shared/first/productplatform --production"),
+            StringComparison.Ordinal
+        );
+
+        async Task FollowStepsAsync(string printed)
+        {
+            var step = printed.Split('\n').Single(line => line.StartsWith("  2. ", StringComparison.Ordinal));
+            await host.RunAsync(step["  2. ".Length..].Replace("sudo ", "", StringComparison.Ordinal));
+            await shop.AssertWholeAsync(host);
+            await PublicShop.AssertPrivateRoutesAreClosedAsync();
+            using var owner = new Visitor(TestNetwork.Dashboard);
+            Assert.Equal("/admin", await owner.SignInAsync("owner", Owner.Password));
+            await shop.LikeAsync();
+        }
+    }
+
+    /// <summary>Follows "The archive" in docs/production.md. The APIs are public for the test, which has no proxy yet.</summary>
+    private static async Task InstallUnitsAsync(TestHost host)
+    {
+        await host.RunAsync(
+            $$"""
+            mariadb --execute "CREATE DATABASE maindb; CREATE DATABASE admindb; GRANT ALL ON *.* TO platform@'127.0.0.1' IDENTIFIED BY 'test'"
+            /shared/first/productplatform --production
+            sed -Ei /etc/productplatform.env -e 's/^ConnectionStrings__(maindb|admindb)=/&Server=127.0.0.1;User ID=platform;Password=test;Database=\1/' \
+                -e 's|^ConnectionStrings__messaging=|&amqp://guest:guest@127.0.0.1|' -e 's|//localhost:5000|//{{host.Address}}:5000|'
+            for unit in admin-api:8000 main-api:5000; do
+                mkdir /etc/systemd/system/productplatform-${unit%:*}.service.d
+                printf '[Service]\nEnvironment=ASPNETCORE_URLS=http://*:%s\n' ${unit#*:} >/etc/systemd/system/productplatform-${unit%:*}.service.d/public.conf
+            done
+            /shared/first/productplatform --production
+            printf '{{Owner.Password}}\n{{Owner.Password}}\n' |
+                /shared/first/productplatform --production admin-worker create-superuser --username owner --email {{TestNetwork.Email}}
+            """
+        );
+        await host.WaitUntilAsync(
+            "for port in 8000 8001 5000 5001; do curl --silent localhost:$port/health | grep -q '^{.status.:.healthy'; done"
+        );
+    }
+
+    private static async Task<(ShownProduct Product, string Backup)> CreateOnLaptopAsync()
+    {
+        using var laptop = new Laptop();
+        await using var platform = await laptop.StartAsync();
+        var product = await laptop.AddProductAsync(likes: 2);
+        return (product, await laptop.RunAsync("backup", Path.Combine(TestNetwork.Shared, "laptop")));
+    }
+}

@@ -1,0 +1,267 @@
+using Admin.Data;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace ProductPlatform.SystemTests.Pictures.Browser;
+
+/// <summary>Tests how users upload photos of products.</summary>
+public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
+{
+    /// <summary>Drops or pastes files on the page as a user would.</summary>
+    private const string SendFiles = """
+        ([event, files]) => {
+            const data = new DataTransfer();
+            for (const [name, content] of files)
+                data.items.add(new File([Uint8Array.from(atob(content), byte => byte.charCodeAt(0))], name, { type: 'image/png' }));
+            if (event === 'paste') dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, cancelable: true }));
+            else for (const type of ['dragenter', 'drop']) dispatchEvent(new DragEvent(type, { dataTransfer: data, cancelable: true }));
+        }
+        """;
+
+    private readonly string _word = BrowserFixture.Word();
+
+    [Fact]
+    public async Task Several_photos_are_dropped_moved_and_removed()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        var thumbnails = tab.Page.Locator(".sortable img");
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.FillAsync("[name=title]", _word);
+        await Expect(tab.Page.Locator(".photo.live")).ToBeVisibleAsync();
+        await SendAsync(tab, "drop", [.. Enumerable.Range(81, 4).Select(seed => Photo($"{seed}.png", seed))]);
+        await Expect(thumbnails).ToHaveCountAsync(4);
+        var dropped = await ReadAsync();
+
+        await tab.Button("Move picture 2 forward").PressAsync("Enter");
+        await Expect(tab.Button("Move picture 1 forward")).ToBeFocusedAsync();
+        await thumbnails.Nth(2).DragToAsync(thumbnails.Nth(1));
+        await Expect(thumbnails.Nth(1)).ToHaveAttributeAsync("src", dropped[2]);
+        await tab.Button("Remove picture 4").ClickAsync();
+        await tab.AssertAccessibleAsync();
+        await tab.SaveAndOpenAsync();
+
+        await Expect(tab.Heading).ToHaveTextAsync(_word);
+        await Expect(thumbnails).ToHaveCountAsync(3);
+        Assert.Equal([dropped[1], dropped[2], dropped[0]], await ReadAsync());
+        tab.AssertNoErrors();
+
+        Task<string[]> ReadAsync() => thumbnails.EvaluateAllAsync<string[]>("all => all.map(image => image.getAttribute('src'))");
+    }
+
+    [Fact]
+    public async Task A_photo_can_be_chosen_dropped_pasted_and_used_again()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        var picture = tab.Page.Locator(".zone img");
+        var image = tab.Page.Locator("[name=image]");
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.FillAsync("[name=title]", _word);
+        await tab.Page.SetInputFilesAsync("[name=file]", Photo("chair.png", 1));
+        await Expect(image).ToHaveValueAsync(Uploaded());
+        var first = await image.InputValueAsync();
+        await Expect(picture).ToHaveAttributeAsync("src", first);
+        await tab.SaveAndOpenAsync();
+        await Expect(tab.Heading).ToHaveTextAsync(_word);
+        await Expect(picture).ToHaveAttributeAsync("src", first);
+
+        await tab.Page.SetInputFilesAsync("[name=file]", Photo("table.png", 2));
+        await Expect(image).Not.ToHaveValueAsync(first);
+        var second = await image.InputValueAsync();
+        await SendAsync(tab, "paste", Photo("lamp.png", 3));
+        await Expect(tab.Page.Locator(".sortable li")).ToHaveCountAsync(2);
+
+        await SendAsync(tab, "drop", new FilePayload { Name = "broken.png", Buffer = [1, 2, 3] });
+        await Expect(tab.Page.Locator("#id_photos_status"))
+            .ToHaveTextAsync("broken.png: This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.");
+        await tab.AssertAccessibleAsync();
+
+        await tab.GoAsync(tab.Page.Url);
+        await tab.Page.GetByText("Use a picture you already have").ClickAsync();
+        await tab.Page.Locator($"[name=existing][value='{second}']").CheckAsync(new LocatorCheckOptions { Force = true });
+        await Expect(image).ToHaveValueAsync(second);
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Message).ToHaveTextAsync($"The product {_word} was changed.");
+        await Expect(tab.Page.Locator($"tr:has-text('{_word}') img")).ToHaveAttributeAsync("src", second.Replace(".webp", "-small.webp"));
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Photos_that_are_dropped_on_the_list_become_products()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products");
+        await SendAsync(tab, "drop", Photo($"{_word}-oak_chair.png", 4), Photo($"{_word}-table.png", 5));
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("2 products were added.");
+        var titles = tab.Page.Locator("td .main");
+        await Expect(titles.Nth(0)).ToContainTextAsync("table", new LocatorAssertionsToContainTextOptions { IgnoreCase = true });
+        await Expect(titles.Nth(1)).ToContainTextAsync("oak chair", new LocatorAssertionsToContainTextOptions { IgnoreCase = true });
+        await tab.Button("Undo").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("2 added products were deleted.");
+        Assert.Equal(0, await dashboard.CountAsync(_word));
+        tab.AssertNoErrors();
+    }
+
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task Photos_can_be_added_named_and_removed_during_the_upload(int width)
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = width, PixelDensity = 2 });
+        var network = new TaskCompletionSource();
+        await tab.Page.RouteAsync(
+            "**/*handler=Upload",
+            async route =>
+            {
+                await network.Task;
+                await route.ContinueAsync();
+            }
+        );
+        await tab.GoAsync("/admin/products");
+        await SendAsync(tab, "drop", Photo("IMG_1.png", 0x2040C0), Photo("IMG_2.png", 0x40A040));
+        await SendAsync(tab, "drop", Photo("IMG_3.png", 0xC06020));
+        await Expect(tab.Page.Locator(".photo-cards canvas")).ToHaveCountAsync(3);
+        await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 0 of 3.");
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+
+        await tab.Button("Remove: IMG_2.png").ClickAsync();
+        await tab.Field("Title IMG_1.png").FillAsync($"{_word} T-shirt no. 1");
+        await tab.Page.Keyboard.PressAsync("Enter");
+        await tab.Page.Keyboard.TypeAsync($"{_word} vase");
+        await tab.Button("Keep hidden").ClickAsync();
+        network.SetResult();
+
+        await Expect(tab.Message).ToContainTextAsync("2 hidden products were added.");
+        var products = await dashboard.WithAsync(
+            (AdminDbContext db) => db.Products.Where(found => found.Title.Contains(_word)).OrderBy(found => found.Id).ToListAsync()
+        );
+        Assert.Equal(
+            [($"{_word} T-shirt no. 1", true), ($"{_word} vase", true)],
+            products.Select(product => (product.Title, product.IsHidden))
+        );
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task A_photo_that_only_the_web_server_refuses_is_not_called_too_large()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.Page.RouteAsync("**/*handler=Upload", route => route.FulfillAsync(new() { Status = 413, ContentType = "text/html" }));
+        await tab.GoAsync("/admin/products/photos");
+        await Expect(tab.Page.Locator(".hint").First).ToContainTextAsync("Drop");
+
+        await tab.Page.EvaluateAsync(
+            """
+            () => {
+                const data = new DataTransfer();
+                // This size is allowed only for JPEG. Real content would take long to intercept.
+                for (const type of ['image/jpeg', 'image/png'])
+                    data.items.add(Object.defineProperty(new File(['x'], type, { type }), 'size', { value: 26 << 20 }));
+                for (const type of ['dragenter', 'drop']) dispatchEvent(new DragEvent(type, { dataTransfer: data, cancelable: true }));
+            }
+            """
+        );
+
+        await Expect(tab.Page.Locator(".photo-cards .errors"))
+            .ToContainTextAsync(["The web server in front of the dashboard refuses files of this size.", "This picture is too large."]);
+    }
+
+    [Fact]
+    public async Task Photos_survive_a_lost_connection_a_wrong_title_and_a_click_on_a_link()
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });
+        await tab.Page.RouteAsync("**/*handler=Upload", route => route.AbortAsync(), new PageRouteOptions { Times = 1 });
+        await tab.GoAsync("/admin/products/photos");
+        await SendAsync(tab, "drop", Photo("vase.png", 0x2080C0), new FilePayload { Name = "broken.png", Buffer = [1] });
+        await tab.Button("Upload again").ClickAsync();
+        await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 1 of 2. Failed: 1.");
+
+        var question = new TaskCompletionSource<IDialog>();
+        tab.Page.Dialog += (_, dialog) => question.TrySetResult(dialog);
+        var leaving = tab.Link("Cancel").DispatchEventAsync("click");
+        var warning = await question.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal(DialogType.BeforeUnload, warning.Type);
+        await warning.DismissAsync();
+        await leaving;
+
+        await tab.Field("Title vase.png").FillAsync(" ");
+        await tab.Button("Publish").ClickAsync();
+        await Expect(tab.Page.Locator(".photo-cards .errors")).ToContainTextAsync(["Title is missing.", "This file isn’t a picture."]);
+        await tab.Field("Title vase.png").FillAsync(_word);
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("1 product was added.");
+        Assert.False(
+            (await dashboard.WithAsync((AdminDbContext db) => db.Products.SingleAsync(product => product.Title == _word))).IsHidden
+        );
+    }
+
+    [Fact]
+    public async Task Photos_can_be_used_without_scripts()
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Script = false });
+        await tab.GoAsync("/admin/products/photos");
+        await tab.Page.SetInputFilesAsync(
+            "[name=files]",
+            [
+                .. Enumerable.Range(0, 13).Select(number => Photo($"{_word}-{number}.png", 100 + number)),
+                new FilePayload
+                {
+                    Name = "x.png",
+                    MimeType = "image/png",
+                    Buffer = [1],
+                },
+            ]
+        );
+        await tab.Button("Publish").ClickAsync();
+        await Expect(tab.Message.First).ToContainTextAsync("13 products were added.");
+        await Expect(tab.Page.Locator(".errors")).ToContainTextAsync("x.png: This file isn’t a picture.");
+
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.SetInputFilesAsync("[name=file]", Photo("chair.png", 6));
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Page.Locator(".field .errors")).ToHaveTextAsync("Title is missing.");
+        await Expect(tab.Page.Locator("[name=image]")).ToHaveValueAsync(Uploaded());
+
+        await tab.Page.FillAsync("[name=title]", _word);
+        await tab.Page.GetByText("Use a picture you already have").ClickAsync();
+        await tab.Button("Older").ClickAsync();
+        await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(_word);
+        var older = tab.Page.Locator("[name=existing]").First;
+        var address = (await older.GetAttributeAsync("value"))!;
+        await older.CheckAsync(new LocatorCheckOptions { Force = true });
+        await tab.SaveAndOpenAsync();
+        await Expect(tab.Heading).ToHaveTextAsync(_word);
+        await Expect(tab.Page.Locator("[name=image]")).ToHaveValueAsync(address);
+
+        // The buttons for older pictures are above the Save button.
+        await tab.Page.FillAsync("[name=title]", $"{_word} 2");
+        await tab.Page.PressAsync("[name=title]", "Enter");
+        await Expect(tab.Message).ToHaveTextAsync($"The product {_word} 2 was changed.");
+        tab.AssertNoErrors();
+    }
+
+    private static System.Text.RegularExpressions.Regex Uploaded() =>
+        new("/pictures/[0-9a-f]{32}\\.webp$", default, TimeSpan.FromSeconds(1));
+
+    private static FilePayload Photo(string name, int seed) =>
+        new()
+        {
+            Name = name,
+            MimeType = "image/png",
+            Buffer = TestPictures.Png(300, 200, seed),
+        };
+
+    private static async Task SendAsync(Tab tab, string type, params FilePayload[] files)
+    {
+        // The script shows this text when it accepts files.
+        await Expect(tab.Page.Locator(".hint").First).ToContainTextAsync("Drop");
+        await tab.Page.EvaluateAsync(
+            SendFiles,
+            new object[] { type, files.Select(file => new[] { file.Name, Convert.ToBase64String(file.Buffer) }).ToArray() }
+        );
+    }
+}

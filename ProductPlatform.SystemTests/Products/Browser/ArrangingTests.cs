@@ -1,0 +1,85 @@
+using Admin.Data;
+using Admin.Data.Products;
+using ProductPlatform.Catalogue;
+using static Microsoft.Playwright.Assertions;
+
+namespace ProductPlatform.SystemTests.Products.Browser;
+
+public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
+{
+    private readonly string _word = BrowserFixture.Word();
+
+    [Fact]
+    public async Task Selected_products_are_featured_ordered_and_removed()
+    {
+        var (bowl, mug) = (await dashboard.AddAsync($"{_word} bowl"), await dashboard.AddAsync($"{_word} mug"));
+        await using var tab = await dashboard.OpenAsync();
+        await ApplyToAllAsync(tab, "Feature");
+        var titles = tab.Page.Locator(".featured a", new() { HasText = _word });
+        await Expect(titles).ToHaveTextAsync([bowl.Title, mug.Title]);
+        await tab.AssertAccessibleAsync();
+
+        await tab.Button($"Move {mug.Title} up").ClickAsync();
+        await Expect(titles).ToHaveTextAsync([mug.Title, bowl.Title]);
+        await Expect(tab.Button($"Move {mug.Title} up")).ToBeFocusedAsync();
+        await tab.Page.WaitForLoadStateAsync();
+        var handles = tab.Page.Locator(".featured li", new() { HasText = _word }).Locator("[data-handle]");
+        await handles.First.DragToAsync(handles.Last);
+        await Expect(tab.Button($"Move {mug.Title} down")).ToBeFocusedAsync();
+        await Expect(titles).ToHaveTextAsync([bowl.Title, mug.Title]);
+
+        await tab.Button($"Stop featuring {bowl.Title}").ClickAsync();
+        await Expect(titles).ToHaveTextAsync([mug.Title]);
+        await tab.GoAsync($"/admin/products?q={_word}");
+        await Expect(tab.Page.Locator("tbody .badge")).ToHaveTextAsync(["Featured"]);
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Selected_products_are_marked_as_sold_out_and_available()
+    {
+        var mug = await dashboard.AddAsync($"{_word} mug");
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+
+        await ApplyToAllAsync(tab, "Mark as sold out");
+        await Expect(tab.Page.Locator("tbody .badge")).ToHaveTextAsync(["Sold out"]);
+
+        await ApplyToAllAsync(tab, "Mark as available");
+        await Expect(tab.Message).ToContainTextAsync("1 product is now available.");
+        Assert.False((await dashboard.FindAsync(mug.Id))!.SoldOut);
+    }
+
+    [Fact]
+    public async Task A_category_is_renamed_in_one_step_that_can_be_undone()
+    {
+        var content = new ProductContent($"{_word} mug", "/pictures/mug.svg") { Details = new() { Category = _word } };
+        var mug = await dashboard.WithAsync((ProductStore store) => store.CreateAsync(content, 0, "seed", default));
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await tab.GoAsync($"/admin/products?category={_word}");
+        await tab.AssertFitsAsync();
+        await tab.Link("Rename category").ClickAsync();
+        await tab.Field("New name").FillAsync($"{_word} cups");
+        await tab.AssertAccessibleAsync();
+        await tab.Button("Rename category").ClickAsync();
+
+        await Expect(tab.Page.Locator("tbody .help")).ToHaveTextAsync($"{_word} cups");
+        Assert.Contains(
+            new(_word, $"{_word} cups"),
+            (await dashboard.WithAsync((AdminDbContext db) => StoredShop.ReadAsync(db, default))).Renames
+        );
+
+        await tab.Button("Undo").ClickAsync();
+        await Expect(tab.Message).ToHaveTextAsync("Undone. 1 product restored.");
+        Assert.Equal(_word, (await dashboard.FindAsync(mug.Id))!.Category);
+    }
+
+    private async Task ApplyToAllAsync(Tab tab, string action)
+    {
+        await tab.GoAsync($"/admin/products?q={_word}&sort=title");
+        foreach (var box in await tab.Page.Locator("tbody [name=id]").AllAsync())
+            await box.CheckAsync();
+
+        await tab.Page.Locator(".selection summary").ClickAsync();
+        await tab.Button(action).ClickAsync();
+    }
+}

@@ -1,0 +1,19 @@
+using Admin.Data.Products;
+
+namespace ProductPlatform.Fixtures.Products;
+
+internal static class DraftImports
+{
+    /// <summary>Imports products without a file.</summary>
+    internal static Task<ImportResult?> ImportAsync(
+        this ProductImporter importer,
+        IReadOnlyList<ProductDraft> drafts,
+        string actor,
+        CancellationToken cancellationToken,
+        Action<ImportResult>? record = null
+    ) =>
+        importer.ImportAsync(
+            new ImportJob(actor, _ => Task.FromResult<IReadOnlyList<ProductDraft>?>(drafts)) { Record = record },
+            cancellationToken
+        );
+}
