@@ -5,7 +5,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.WebServers;
 
-/// <summary>Uses both APIs through deploy/nginx/productplatform.conf. <see cref="IntegrationGuideTests"/> also does.</summary>
+/// <summary>Uses both APIs through deploy/nginx/productplatform.conf. <see cref="VersionedApis.IntegrationGuideTests"/> also does.</summary>
 public sealed class NginxApiTests(VersionedApiFixture apis) : IDisposable, IClassFixture<VersionedApiFixture>
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nginx-api-");
