@@ -8,7 +8,7 @@ namespace ProductPlatform.SystemTests.Build;
 /// <summary>Runs <c>./run</c> and <c>./test</c> without apt-get, flock and the servers. The SDK and the engines are simulated.</summary>
 public sealed class OtherSystemTests : IDisposable
 {
-    private const string SystemPrograms = "bash cat dirname env grep id mkdir mktemp paste perl rm sed sleep sort uname uniq";
+    private const string SystemPrograms = "awk bash cat cksum dirname env find grep id mkdir mktemp perl rm sed sleep sort uname uniq";
 
     private const string Sdk = """
         case $1 in
@@ -31,7 +31,7 @@ public sealed class OtherSystemTests : IDisposable
             File.CreateSymbolicLink(Path.Combine(_programs.Folder, program), Requires.Program(program));
 
         Directory.CreateDirectory(Path.Combine(_root, "eng"));
-        foreach (var script in (string[])["run", "test", "eng/dotnet", "eng/install-servers", "eng/start-apphost"])
+        foreach (var script in (string[])["run", "test", "eng/build-if-changed", "eng/dotnet", "eng/install-servers", "eng/start-apphost", "eng/test-report.sh"])
             File.Copy(Path.Combine(Repository.Root, script), Path.Combine(_root, script));
 
         // The installer also finds servers outside PATH.
