@@ -1,87 +1,78 @@
 using System.Net;
 using System.Net.Http.Json;
-using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.AppHost;
 
 [Collection(PlatformTests.Name)]
 public sealed class ProductFlowTests(PlatformFixture platform) : IDisposable
 {
-    private readonly HttpClient _admin = platform.Client("admin-api");
-    private readonly HttpClient _main = platform.Client("main-api");
+    private readonly PlatformClient _client = new(platform);
 
-    public void Dispose()
-    {
-        _admin.Dispose();
-        _main.Dispose();
-    }
+    public void Dispose() => _client.Dispose();
 
     [Fact]
     public async Task A_product_created_in_Admin_is_listed_by_Main()
     {
-        var created = await CreateAsync("Bicycle");
+        var id = await _client.CreateAsync("Bicycle");
 
-        Assert.Equal(
-            new MainProduct(created.Id, "some.png", "Bicycle"),
-            await WaitForMainAsync(created.Id, product => product is not null)
-        );
+        Assert.Equal(new(id, "some.png", "Bicycle"), await _client.WaitForMainAsync(id, product => product is not null));
     }
 
     [Fact]
     public async Task A_like_in_Main_is_counted_in_Admin()
     {
-        var created = await CreateAsync("Lamp");
-        await WaitForMainAsync(created.Id, product => product is not null);
+        var id = await _client.PublishAsync("Lamp");
 
-        using var liked = await _main.PostAsync($"/flask/api/products/{created.Id}/like", content: null);
+        await _client.LikeAsync(id);
 
-        Assert.Equal(HttpStatusCode.OK, liked.StatusCode);
-        var counted = await Eventually.GetAsync(() => GetAsync(created.Id), product => product.Likes > 0);
-        Assert.Equal(1, counted.Likes);
+        Assert.Equal(1, await _client.WaitForLikesAsync(id));
     }
 
     [Fact]
     public async Task An_update_in_Admin_reaches_Main()
     {
-        var created = await CreateAsync("Chair");
+        var id = await _client.CreateAsync("Chair");
 
-        using var updated = await _admin.PutAsJsonAsync($"/api/products/{created.Id}", new { title = "Armchair", image = "other.png" });
+        using var updated = await _client.Admin.PutAsJsonAsync($"/api/products/{id}", new { title = "Armchair", image = "other.png" });
 
         Assert.Equal(HttpStatusCode.Accepted, updated.StatusCode);
-        Assert.Equal(
-            new MainProduct(created.Id, "other.png", "Armchair"),
-            await WaitForMainAsync(created.Id, product => product?.Title == "Armchair")
-        );
+        Assert.Equal(new(id, "other.png", "Armchair"), await _client.WaitForMainAsync(id, product => product?.Title == "Armchair"));
     }
 
     [Fact]
     public async Task A_product_deleted_in_Admin_disappears_from_Main()
     {
-        var created = await CreateAsync("Kettle");
-        await WaitForMainAsync(created.Id, product => product is not null);
+        var id = await _client.PublishAsync("Kettle");
 
-        using var deleted = await _admin.DeleteAsync($"/api/products/{created.Id}");
+        using var deleted = await _client.Admin.DeleteAsync($"/api/products/{id}");
 
         Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
-        Assert.Null(await WaitForMainAsync(created.Id, product => product is null));
+        Assert.Null(await _client.WaitForMainAsync(id, product => product is null));
     }
 
-    private async Task<AdminProduct> CreateAsync(string title)
+    [Fact]
+    public async Task Each_like_is_counted_once_although_the_worker_is_killed()
     {
-        using var answer = await _admin.PostAsJsonAsync("/api/products", new { title, image = "some.png" });
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
-        return (await answer.Content.ReadFromJsonAsync<AdminProduct>())!;
+        var products = await Task.WhenAll(Enumerable.Range(1, 30).Select(number => _client.PublishAsync($"Cup {number}")));
+        var last = await _client.PublishAsync("Saucer");
+        var worker = platform.Control("admin-worker");
+
+        var liking = Task.WhenAll(products[..20].Select(_client.LikeAsync));
+        await _client.WaitForLikesAsync(products[0]);
+        try
+        {
+            await worker.KillAsync();
+            await liking;
+            await Task.WhenAll(products[20..].Select(_client.LikeAsync));
+        }
+        finally
+        {
+            await worker.StartAsync();
+        }
+
+        // The broker delivers this like after those that the killed worker has not acknowledged.
+        await _client.LikeAsync(last);
+        await _client.WaitForLikesAsync(last);
+        Assert.Equal(products.Select(_ => 1), await Task.WhenAll(products.Select(_client.WaitForLikesAsync)));
     }
-
-    private async Task<AdminProduct> GetAsync(int id) => (await _admin.GetFromJsonAsync<AdminProduct>($"/api/products/{id}"))!;
-
-    private Task<MainProduct?> WaitForMainAsync(int id, Predicate<MainProduct?> expected) =>
-        Eventually.GetAsync(
-            async () => (await _main.GetFromJsonAsync<MainProduct[]>("/flask/api/products"))!.SingleOrDefault(product => product.Id == id),
-            expected
-        );
-
-    private sealed record AdminProduct(int Id, string Title, string Image, int Likes);
-
-    private sealed record MainProduct(int Id, string Image, string Title);
 }

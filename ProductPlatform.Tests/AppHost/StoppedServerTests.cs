@@ -8,8 +8,13 @@ namespace ProductPlatform.Tests.AppHost;
 public sealed class StoppedServerTests(PlatformFixture platform)
 {
     [Fact]
-    public Task Without_the_broker_all_services_are_degraded_and_respond() =>
-        WithoutAsync(
+    public async Task Without_the_broker_all_services_are_degraded_and_lose_no_event()
+    {
+        using var client = new PlatformClient(platform);
+        var liked = await client.PublishAsync("Vase");
+        var created = 0;
+
+        await WithoutAsync(
             platform.RabbitMq,
             async () =>
             {
@@ -26,8 +31,15 @@ public sealed class StoppedServerTests(PlatformFixture platform)
                     """200 {"status":"degraded","database":"connected","messaging":"disconnected","service":"main"}""",
                     main.ToString()
                 );
+
+                created = await client.CreateAsync("Bowl");
+                await client.LikeAsync(liked);
             }
         );
+
+        Assert.Equal("Bowl", (await client.WaitForMainAsync(created, product => product is not null))!.Title);
+        Assert.Equal(1, await client.WaitForLikesAsync(liked));
+    }
 
     [Fact]
     public Task Without_the_database_all_services_are_unhealthy() =>

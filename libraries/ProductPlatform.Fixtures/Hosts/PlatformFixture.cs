@@ -24,9 +24,11 @@ public sealed class PlatformFixture : IAsyncLifetime
 
     public DistributedApplication App => _app ?? throw new InvalidOperationException("The platform is not started.");
 
-    public ServerControl MySql => new(App, Resource("mysql"));
+    public ServerControl MySql => Control("mysql");
 
-    public ServerControl RabbitMq => new(App, Resource("messaging"));
+    public ServerControl RabbitMq => Control("messaging");
+
+    public ServerControl Control(string resource) => new(App, Resource(resource));
 
     public HttpClient Client(string service) => App.CreateHttpClient(service, "http");
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
@@ -6,7 +7,7 @@ using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.Testing.Servers;
 
-/// <summary>Stops, kills, freezes and restarts a server.</summary>
+/// <summary>Stops, kills, freezes and restarts a server or a service.</summary>
 public sealed class ServerControl : IFaultTarget
 {
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(120);
@@ -38,7 +39,8 @@ public sealed class ServerControl : IFaultTarget
     /// <summary>Kills the server (SIGKILL).</summary>
     public async Task KillAsync()
     {
-        ProcessSignals.Send(await ReadProcessIdAsync(), ProcessSignal.Kill);
+        using (var process = Process.GetProcessById(await ReadProcessIdAsync()))
+            process.Kill();
         await WaitForExitAsync();
     }
 
@@ -86,6 +88,12 @@ public sealed class ServerControl : IFaultTarget
 
     private async Task<int> ReadProcessIdAsync()
     {
+        if (_resource is ProjectResource && _app.ResourceNotifications.TryGetCurrentState(_resource.Name, out var state))
+        {
+            var id = state.Snapshot.Properties.Single(property => property.Name == "executable.pid").Value;
+            return Convert.ToInt32(id, CultureInfo.InvariantCulture);
+        }
+
         var pidFile = _resource switch
         {
             NativeMySqlResource mySql => mySql.Files.PidFile,
