@@ -5,6 +5,7 @@ using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Keys;
 using ProductPlatform.Testing;
+using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.SystemTests.Security;
 
@@ -14,7 +15,7 @@ public sealed class KeyRingTests : IAsyncLifetime
     private readonly string _directory = Directory.CreateTempSubdirectory("productplatform-keys-").FullName;
     private readonly DashboardFixture _dashboard = new();
 
-    public Task InitializeAsync() => _dashboard.InitializeAsync();
+    public async Task InitializeAsync() => await _dashboard.StartAsync(await ServerPair.SharedAsync());
 
     public async Task DisposeAsync()
     {

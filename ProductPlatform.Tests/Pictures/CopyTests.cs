@@ -21,16 +21,19 @@ public sealed class CopyTests : IAsyncLifetime
     private PictureHost _host = null!;
     private Visitor _staff = null!;
 
+    private CopyOptions Copying => _dashboard.App.Services.GetRequiredService<IOptions<CopyOptions>>().Value;
+
     public async Task InitializeAsync()
     {
         _host = await PictureHost.StartAsync();
         await _dashboard.InitializeAsync();
-        _dashboard.App.Services.GetRequiredService<IOptions<CopyOptions>>().Value.AllowedHosts = "localhost";
+        Copying.AllowedHosts = "localhost";
         _staff = await _dashboard.VisitAsSuperuserAsync();
     }
 
     public async Task DisposeAsync()
     {
+        Copying.AllowedHosts = new CopyOptions().AllowedHosts;
         _staff.Dispose();
         await _dashboard.DisposeAsync();
         await _host.DisposeAsync();

@@ -12,7 +12,7 @@ using RabbitMQ.Client;
 
 namespace ProductPlatform.Testing;
 
-/// <summary>Runs services of the platform in the test process, with two new databases and a new virtual host.</summary>
+/// <summary>Runs services of the platform in the test process, with two empty databases and a new virtual host.</summary>
 internal sealed class Scenario : IAsyncDisposable
 {
     /// <summary>The secret of the internal APIs.</summary>
@@ -27,7 +27,7 @@ internal sealed class Scenario : IAsyncDisposable
     private readonly List<IHost> _hosts = [];
     private IConnection? _connection;
     private IConnection? _isolated;
-    private bool _ownsVirtualHost;
+    private Action? _release;
 
     internal IConnection Connection => _connection ?? throw new InvalidOperationException("Open a channel first.");
 
@@ -48,15 +48,24 @@ internal sealed class Scenario : IAsyncDisposable
     {
         servers ??= await ServerPair.SharedAsync();
         route ??= database => database;
-        var scenario = new Scenario
+        var adminPool = servers.GetDatabasePool(OpenAdmin);
+        var mainPool = servers.GetDatabasePool(OpenMain);
+        var admin = await adminPool.LeaseAsync();
+        var main = await mainPool.LeaseAsync();
+        var broker = await servers.CreateVirtualHostAsync();
+        return new Scenario
         {
             Servers = servers,
-            AdminDatabase = route(await CreateAdminDatabaseAsync(servers)),
-            MainDatabase = route(await CreateMainDatabaseAsync(servers)),
-            Broker = await servers.CreateVirtualHostAsync(),
-            _ownsVirtualHost = true,
+            AdminDatabase = route(admin),
+            MainDatabase = route(main),
+            Broker = broker,
+            _release = () =>
+            {
+                adminPool.Return(admin);
+                mainPool.Return(main);
+                servers.ReleaseVirtualHost(broker);
+            },
         };
-        return scenario;
     }
 
     /// <summary>Creates a database with the tables of Admin. An application that starts without them can't show forms at first.</summary>
@@ -139,9 +148,9 @@ internal sealed class Scenario : IAsyncDisposable
 
     internal MainDbContext OpenMain() => OpenMain(MainDatabase);
 
-    private static AdminDbContext OpenAdmin(string database) => new(CreateOptions<AdminDbContext>(database));
+    internal static AdminDbContext OpenAdmin(string database) => new(CreateOptions<AdminDbContext>(database));
 
-    private static MainDbContext OpenMain(string database) => new(CreateOptions<MainDbContext>(database));
+    internal static MainDbContext OpenMain(string database) => new(CreateOptions<MainDbContext>(database));
 
     private static DbContextOptions<TContext> CreateOptions<TContext>(string database)
         where TContext : DbContext
@@ -179,6 +188,7 @@ internal sealed class Scenario : IAsyncDisposable
             return await db.Set<ProductPlatform.Messaging.Publishing.OutboxMessage>().CountAsync();
     }
 
+    /// <summary>Stops the hosts. Other tests then get the databases, so stop everything else that uses them first.</summary>
     public async ValueTask DisposeAsync()
     {
         foreach (var host in _hosts)
@@ -201,8 +211,6 @@ internal sealed class Scenario : IAsyncDisposable
                 await connection.DisposeAsync();
         }
 
-        if (_ownsVirtualHost)
-            Servers.ReleaseVirtualHost(Broker);
-        _ownsVirtualHost = false;
+        Interlocked.Exchange(ref _release, null)?.Invoke();
     }
 }

@@ -17,25 +17,29 @@ namespace ProductPlatform.Fixtures.Browser;
 /// <summary>Runs the dashboard in a browser with a separate database.</summary>
 public sealed class BrowserFixture : IAsyncLifetime
 {
-    private AdminApp _app = null!;
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
+        Scenario.OpenAdmin,
+        (database, broker) => Task.FromResult(AdminApp.Start(database, broker, TestSignIn.Replace))
+    );
+
+    private PooledApp<AdminApp> _lease = null!;
     private Chrome _chrome = null!;
 
     /// <summary>The URI of the broker.</summary>
-    internal string Broker { get; private set; } = "";
+    internal string Broker => _lease.Broker;
 
     public async Task InitializeAsync()
     {
-        var servers = await ServerPair.SharedAsync();
-        Broker = await servers.CreateVirtualHostAsync();
-        _app = AdminApp.Start(await Scenario.CreateAdminDatabaseAsync(servers), Broker, TestSignIn.Replace);
-        _chrome = await Chrome.StartAsync(_app.ClientOptions.BaseAddress, "/admin/icon.svg");
+        _lease = await Apps.LeaseAsync();
+        _chrome = await Chrome.StartAsync(_lease.App.ClientOptions.BaseAddress, "/admin/icon.svg");
     }
 
     public async Task DisposeAsync()
     {
         if (_chrome is not null)
             await _chrome.DisposeAsync();
-        await _app.DisposeAsync();
+        if (_lease is not null)
+            Apps.Return(_lease);
     }
 
     internal Task<Tab> OpenAsync(TabOptions? options = null) => _chrome.OpenAsync(options ?? new TabOptions());
@@ -44,7 +48,7 @@ public sealed class BrowserFixture : IAsyncLifetime
     internal HttpClient CreateClient(string language) =>
         new()
         {
-            BaseAddress = _app.ClientOptions.BaseAddress,
+            BaseAddress = _lease.App.ClientOptions.BaseAddress,
             DefaultRequestHeaders = { { "Accept-Language", language }, { "Cookie", $"{TestSignIn.Cookie}={TestSignIn.Superuser}" } },
         };
 
@@ -122,7 +126,7 @@ public sealed class BrowserFixture : IAsyncLifetime
     internal async Task<T> WithAsync<TService, T>(Func<TService, Task<T>> use)
         where TService : notnull
     {
-        await using var scope = _app.Services.CreateAsyncScope();
+        await using var scope = _lease.App.Services.CreateAsyncScope();
         return await use(scope.ServiceProvider.GetRequiredService<TService>());
     }
 }

@@ -63,6 +63,7 @@ public sealed class ServersTestFramework(IMessageSink messages) : XunitTestFrame
         protected override async Task BeforeTestAssemblyFinishedAsync()
         {
             await Browser.Chrome.StopSharedAsync();
+            await Hosts.AppPool.StopAllAsync();
             await ServerPair.StopSharedAsync();
             Aggregator.Run(_environment.RequireUnchanged);
             await base.BeforeTestAssemblyFinishedAsync();

@@ -7,27 +7,29 @@ using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Fixtures.Hosts;
 
-/// <summary>Starts Admin.Api with a real database and broker.</summary>
+/// <summary>Leases an Admin.Api with a real database and broker.</summary>
 public sealed class AdminApiFixture : IAsyncLifetime
 {
-    private string _database = "";
-    private string _broker = "";
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
+        Scenario.OpenAdmin,
+        (database, broker) => Task.FromResult(AdminApp.Start(database, broker))
+    );
 
-    internal AdminApp App { get; private set; } = null!;
+    private PooledApp<AdminApp> _lease = null!;
+
+    internal AdminApp App => _lease.App;
 
     /// <summary>A client that doesn't follow redirects.</summary>
     public HttpClient Http { get; private set; } = null!;
 
     public async Task InitializeAsync()
     {
-        var servers = await ServerPair.SharedAsync();
-        (_database, _broker) = (await Scenario.CreateAdminDatabaseAsync(servers), await servers.CreateVirtualHostAsync());
-        App = Start();
+        _lease = await Apps.LeaseAsync();
         Http = App.NewClient();
     }
 
     /// <summary>Starts another Admin.Api with the same database and broker but other settings. The caller disposes it.</summary>
-    public AdminApp Start(params (string Key, string Value)[] settings) => AdminApp.Start(_database, _broker, settings);
+    public AdminApp Start(params (string Key, string Value)[] settings) => AdminApp.Start(_lease.Database, _lease.Broker, settings);
 
     /// <summary>Creates a product and returns its ID.</summary>
     public async Task<int> CreateProductAsync(string title = "t", string image = "i")
@@ -66,9 +68,14 @@ public sealed class AdminApiFixture : IAsyncLifetime
         return result;
     }
 
-    public async Task DisposeAsync()
+    public Task DisposeAsync()
     {
-        Http.Dispose();
-        await App.DisposeAsync();
+        if (_lease is not null)
+        {
+            Http.Dispose();
+            Apps.Return(_lease);
+        }
+
+        return Task.CompletedTask;
     }
 }

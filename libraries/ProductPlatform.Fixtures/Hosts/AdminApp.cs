@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
@@ -83,6 +84,8 @@ public sealed class AdminApp : WebApplicationFactory<AdminApiMarker>
         await db.SaveChangesAsync();
         return key;
     }
+
+    internal void ClearMemoryCache() => ((MemoryCache)Services.GetRequiredService<IMemoryCache>()).Clear();
 
     /// <summary>Collects the log from now on.</summary>
     internal FakeLogCollector CollectLog()

@@ -14,13 +14,20 @@ using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Fixtures.Hosts;
 
-/// <summary>Starts Admin.Api with a real database, and creates users who can sign in.</summary>
+/// <summary>Leases an Admin.Api with a real database, and creates users who can sign in.</summary>
 public sealed class DashboardFixture : IAsyncLifetime
 {
     /// <summary>Almost disables the limit of failed sign-ins, because all tests have the same address.</summary>
     private static readonly (string Key, string Value) ManyFailures = ("SignIn:FailuresPerAddress", "100000");
 
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
+        Scenario.OpenAdmin,
+        (database, broker) => Task.FromResult(StartApp(database, broker))
+    );
+
     private static int _numbers;
+
+    private PooledApp<AdminApp>? _lease;
 
     /// <summary>The connection string of the database.</summary>
     public string Database { get; private set; } = "";
@@ -30,20 +37,17 @@ public sealed class DashboardFixture : IAsyncLifetime
 
     public AdminApp App { get; private set; } = null!;
 
-    public async Task InitializeAsync() => await StartAsync(await ServerPair.SharedAsync());
+    public async Task InitializeAsync()
+    {
+        _lease = await Apps.LeaseAsync();
+        await UseAsync(_lease.App, _lease.Database, _lease.Broker);
+    }
 
-    /// <summary>Starts Admin.Api with other servers, for tests that stop them.</summary>
+    /// <summary>Starts an Admin.Api that no other test gets, for tests that stop it or its servers, or change its keys.</summary>
     internal async Task StartAsync(ServerPair servers) =>
         await StartAsync(await Scenario.CreateAdminDatabaseAsync(servers), await servers.CreateVirtualHostAsync());
 
-    internal async Task StartAsync(string database, string broker)
-    {
-        Database = database;
-        Broker = broker;
-        App = Start(("RateLimits:SignInsPerMinute", "0"), ("Api:AnonymousWrites", "false"));
-        // Keep a superuser when tests demote others.
-        await AddUserAsync(user => user.IsSuperuser = true);
-    }
+    internal Task StartAsync(string database, string broker) => UseAsync(StartApp(database, broker), database, broker);
 
     /// <summary>Starts another Admin.Api with the same database. The caller disposes it.</summary>
     public AdminApp Start(params (string Key, string Value)[] settings) => AdminApp.Start(Database, Broker, [ManyFailures, .. settings]);
@@ -129,5 +133,23 @@ public sealed class DashboardFixture : IAsyncLifetime
             db.Users.AsNoTracking().Include(user => user.Permissions).Include(user => user.Groups).SingleAsync(user => user.Id == id)
         );
 
-    public async Task DisposeAsync() => await App.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        if (_lease is not null)
+            Apps.Return(_lease);
+        else if (App is not null)
+            await App.DisposeAsync();
+    }
+
+    private static AdminApp StartApp(string database, string broker) =>
+        AdminApp.Start(database, broker, ManyFailures, ("RateLimits:SignInsPerMinute", "0"), ("Api:AnonymousWrites", "false"));
+
+    private async Task UseAsync(AdminApp app, string database, string broker)
+    {
+        App = app;
+        Database = database;
+        Broker = broker;
+        // Keep a superuser when tests demote others.
+        await AddUserAsync(user => user.IsSuperuser = true);
+    }
 }

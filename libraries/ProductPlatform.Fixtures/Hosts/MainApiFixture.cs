@@ -10,7 +10,7 @@ using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Fixtures.Hosts;
 
-/// <summary>Starts Main.Api with a real database and broker and a stub of Admin.</summary>
+/// <summary>Leases a Main.Api with a real database and broker and a stub of Admin.</summary>
 public sealed class MainApiFixture : IAsyncLifetime
 {
     // These timeouts are long enough for a busy machine. Tests of slow responses have their own settings.
@@ -22,33 +22,31 @@ public sealed class MainApiFixture : IAsyncLifetime
         ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "10000"),
     ];
 
-    private string _database = "";
-    private string _broker = "";
-    private MainApp _app = null!;
+    private static readonly Pool<PooledApp<AppWithStub>> Apps = AppPool.Create(Scenario.OpenMain, AppWithStub.StartAsync);
+
+    private PooledApp<AppWithStub> _lease = null!;
 
     public HttpClient Http { get; private set; } = null!;
 
-    public string Database => _database;
+    public string Database => _lease.Database;
 
-    public string Pictures => PictureFolder.For(_broker);
+    public string Pictures => PictureFolder.For(_lease.Broker);
 
-    public AdminStub Admin { get; } = new();
+    public AdminStub Admin => _lease.App.Admin;
 
     public async Task InitializeAsync()
     {
-        var servers = await ServerPair.SharedAsync();
-        (_database, _broker) = (await Scenario.CreateMainDatabaseAsync(servers), await servers.CreateVirtualHostAsync());
-        await Admin.StartAsync();
-        _app = Start(Admin, LongTimeouts);
-        Http = _app.NewClient();
+        _lease = await Apps.LeaseAsync();
+        Admin.Answer = AdminStub.User(1);
+        Http = _lease.App.Main.NewClient();
     }
 
     /// <summary>Starts another Main.Api with the same database and broker but another Admin. The caller disposes it.</summary>
     public MainApp Start(AdminStub admin, params (string Key, string Value)[] settings) =>
-        MainApp.Start(_database, _broker, admin.Address, settings);
+        MainApp.Start(Database, _lease.Broker, admin.Address, settings);
 
     /// <summary>Starts another Main.Api with the same Admin, which serves HTTPS.</summary>
-    public MainApp StartWith(X509Certificate2 certificate) => MainApp.Start(_database, _broker, Admin.Address, certificate);
+    public MainApp StartWith(X509Certificate2 certificate) => MainApp.Start(Database, _lease.Broker, Admin.Address, certificate);
 
     /// <summary>Adds a product as Admin's event would.</summary>
     public async Task<int> AddProductAsync(
@@ -93,17 +91,37 @@ public sealed class MainApiFixture : IAsyncLifetime
     /// <summary>Uses the database, and then counts the change as all raw SQL must.</summary>
     public async Task<T> WithDatabaseAsync<T>(Func<MainDbContext, Task<T>> use)
     {
-        await using var scope = _app.Services.CreateAsyncScope();
+        await using var scope = _lease.App.Main.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
         var result = await use(db);
         await db.CountChangeAsync(CancellationToken.None);
         return result;
     }
 
-    public async Task DisposeAsync()
+    public Task DisposeAsync()
     {
-        Http.Dispose();
-        await _app.DisposeAsync();
-        await Admin.StopAsync();
+        if (_lease is not null)
+        {
+            Http.Dispose();
+            Apps.Return(_lease);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private sealed record AppWithStub(MainApp Main, AdminStub Admin) : IAsyncDisposable
+    {
+        internal static async Task<AppWithStub> StartAsync(string database, string broker)
+        {
+            var admin = new AdminStub();
+            await admin.StartAsync();
+            return new(MainApp.Start(database, broker, admin.Address, LongTimeouts), admin);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Main.DisposeAsync();
+            await Admin.StopAsync();
+        }
     }
 }

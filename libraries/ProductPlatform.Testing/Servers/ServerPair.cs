@@ -33,6 +33,7 @@ public sealed class ServerPair : IAsyncDisposable
     private readonly DataFolder _data;
     private readonly IBrokerTool _brokerTool;
     private readonly ConcurrentDictionary<Type, Lazy<Task<DatabaseTemplate>>> _templates = new();
+    private readonly ConcurrentDictionary<Type, Pool<string>> _databasePools = new();
     private readonly VirtualHostPool _virtualHosts;
     private bool _keepsData;
 
@@ -166,13 +167,27 @@ public sealed class ServerPair : IAsyncDisposable
     internal async Task<string> CreateDatabaseAsync<TContext>(Func<string, TContext> open)
         where TContext : DbContext
     {
-        var template = await _templates
-            .GetOrAdd(typeof(TContext), _ => new(async () => await DatabaseTemplate.CreateAsync(await CreateDatabaseAsync(), open)))
-            .Value;
+        var template = await GetTemplateAsync(open);
         var database = await CreateDatabaseAsync();
         await template.CopyToAsync(database);
         return database;
     }
+
+    /// <summary>Returns the pool of databases that are like those of <see cref="CreateDatabaseAsync{TContext}"/>.</summary>
+    internal Pool<string> GetDatabasePool<TContext>(Func<string, TContext> open)
+        where TContext : DbContext =>
+        _databasePools.GetOrAdd(
+            typeof(TContext),
+            _ => new Pool<string>(
+                () => CreateDatabaseAsync(open),
+                async database => await (await GetTemplateAsync(open)).TryResetAsync(database),
+                discardAsync: _ => ValueTask.CompletedTask
+            )
+        );
+
+    internal Task<DatabaseTemplate> GetTemplateAsync<TContext>(Func<string, TContext> open)
+        where TContext : DbContext =>
+        _templates.GetOrAdd(typeof(TContext), _ => new(async () => await DatabaseTemplate.CreateAsync(await CreateDatabaseAsync(), open))).Value;
 
     /// <summary>Creates an empty virtual host and returns its URI.</summary>
     public async Task<string> CreateVirtualHostAsync() => $"{BrokerUri}/{await _virtualHosts.TakeAsync()}";
