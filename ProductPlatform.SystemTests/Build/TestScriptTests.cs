@@ -8,9 +8,12 @@ namespace ProductPlatform.SystemTests.Build;
 /// <summary>Tests what each form of <c>./test</c> installs, builds and checks. The SDK and the installer only record their calls.</summary>
 public sealed class TestScriptTests : IDisposable
 {
+    private const string Solution = "ProductPlatform.sln";
+
     // Each test project writes its own result file. One test is skipped until the installer has been asked for the program in NEEDS.
     private const string Sdk = """
         [ "$1" = tool ] || echo "$1 $2" >>steps
+        echo "$*" >"$1-arguments"
         [ "$1" = test ] || exit 0
         report() { echo "$3<Counters total=\"$4\" executed=\"$2\" passed=\"$2\" failed=\"0\" />" >"${TEST_LOGS%/*}/$1.trx"; }
         report unit 0 '' 0
@@ -34,12 +37,14 @@ public sealed class TestScriptTests : IDisposable
         _programs.Add("installer", "[ \"$2\" != unavailable ] && echo install $* >>steps");
 
         Directory.CreateDirectory(Path.Combine(_root, "eng"));
-        foreach (var script in (string[])["test", "eng/dotnet"])
+        foreach (var script in (string[])["test", "eng/dotnet", "eng/test-report.sh"])
             File.Copy(Path.Combine(Repository.Root, script), Path.Combine(_root, script));
         File.Move(Path.Combine(_programs.Folder, "installer"), Path.Combine(_root, "eng/install-servers"));
 
         var tests = Directory.CreateDirectory(Path.Combine(_root, "ProductPlatform.Tests"));
         File.WriteAllText(Path.Combine(tests.FullName, "Likes.cs"), "class LikeTests;");
+        var systemTests = Directory.CreateDirectory(Path.Combine(_root, "ProductPlatform.SystemTests"));
+        File.WriteAllText(Path.Combine(systemTests.FullName, "Faults.cs"), "class FaultTests;");
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -56,20 +61,24 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Theory]
-    [InlineData("./test", "install tests", true)]
-    [InlineData("./test all", "install tests", true)]
-    [InlineData("./test long", "install tests", false)]
-    [InlineData("./test --filter liketests", "install", false)]
-    [InlineData("./test --filter='OfUnitTests|LikeTests'", "install", false)]
-    [InlineData("./test --filter Category=Long", "install", false)]
-    [InlineData("REQUIRE_ALL_TESTS=1 ./test --filter LikeTests", "install tests", false)]
-    public async Task A_filter_decides_what_is_installed_and_whether_the_format_is_checked(string command, string install, bool checks)
+    [InlineData("./test", "install browser", "eng/everyday-tests.slnf", false)]
+    [InlineData("./test all", "install tests", Solution, true)]
+    [InlineData("./test long", "install tests", "ProductPlatform.SystemTests", false)]
+    [InlineData("./test chaos", "install tests", "ProductPlatform.SystemTests", false)]
+    [InlineData("./test --filter liketests", "install", Solution, false)]
+    [InlineData("./test --filter FaultTests", "install", Solution, false)]
+    [InlineData("./test --filter='OfUnitTests|LikeTests'", "install", Solution, false)]
+    [InlineData("./test --filter Category=Long", "install", Solution, false)]
+    [InlineData("REQUIRE_ALL_TESTS=1 ./test --filter LikeTests", "install tests", Solution, false)]
+    public async Task The_command_decides_what_is_installed_built_and_checked(string command, string install, string project, bool checks)
     {
         var result = await RunAsync(command);
 
         Assert.Equal([install], ReadSteps().Where(step => step.StartsWith("install", StringComparison.Ordinal)));
         Assert.Equal(checks, ReadSteps().Contains("csharpier check"));
-        Assert.Equal("test ProductPlatform.sln", ReadSteps()[^1]);
+        Assert.Equal(checks, !Read("build-arguments").Contains("RunAnalyzers=false", StringComparison.Ordinal));
+        Assert.Contains($"build {project}", ReadSteps());
+        Assert.Equal($"test {project}", ReadSteps()[^1]);
         Assert.EndsWith("\n2 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
         Assert.Equal(0, result.ExitCode);
     }
@@ -99,6 +108,77 @@ public sealed class TestScriptTests : IDisposable
 
         Assert.Equal((1, "No tests were run.\n"), (result.ExitCode, result.StandardError));
     }
+
+    [Fact]
+    public async Task The_category_Long_has_no_tests_with_a_command_of_their_own()
+    {
+        await RunAsync("./test --filter 'Category=Long&Tls'");
+
+        Assert.Matches(@"--filter \(Category=Long&Category!=Chaos&\S+&Category!=Install\)&Tls\n", Read("test-arguments"));
+    }
+
+    [Fact]
+    public async Task Failures_are_shown_and_fail_the_run_and_passed_tests_are_only_counted()
+    {
+        _programs.Add(
+            "dotnet",
+            """
+            [ "$1" = test ] || exit 0
+            printf '  Passed One [1 ms]\n  Failed Two [2 s]\n  Error Message:\n   Expected 3\n'
+            echo '<Counters total="2" executed="2" passed="1" failed="1" />' >"${TEST_LOGS%/*}/a.trx"
+            exit 1
+            """
+        );
+
+        var result = await RunAsync("./test");
+
+        Assert.EndsWith(
+            "immediately)\n  Failed Two [2 s]\n  Error Message:\n   Expected 3\n1 passed, 1 failed\n",
+            result.StandardOutput,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(1, result.ExitCode);
+    }
+
+    [Fact]
+    public async Task A_test_host_that_crashes_fails_the_run()
+    {
+        _programs.Add("dotnet", $"{Sdk}\nexit 1");
+
+        Assert.Equal(1, (await RunAsync("./test")).ExitCode);
+    }
+
+    [Fact]
+    public async Task The_progress_is_shown_after_ten_seconds()
+    {
+        // Bash lets a script set its clock.
+        const string Clock = "read() { SECONDS=$((SECONDS + 100)); builtin read \"$@\"; }";
+
+        var result = await RunAsync($". eng/test-report.sh; {Clock}; printf '  Passed A\\n  Passed B\\n' | show_progress");
+
+        Assert.Matches(@"^  \d+ s: 1 passed and 0 failed so far\n  \d+ s: 2 passed and 0 failed so far\n$", result.StandardOutput);
+    }
+
+    [Fact]
+    public async Task The_ten_slowest_classes_are_named()
+    {
+        // Each class has two tests that begin before midnight and end after it.
+        var results =
+            from number in Enumerable.Range(1, 12)
+            from test in (string[])["One", "Two(text: &quot;a.b&quot;)"]
+            select $"""<UnitTestResult testName="ProductPlatform.Tests.Class{number}.{test}" """
+                + $"""startTime="2026-01-01T23:59:59.0000000+00:00" endTime="2026-01-02T00:00:{number:00}.0000000+00:00" />""";
+        await File.WriteAllLinesAsync(Path.Combine(_root, "a.trx"), results);
+
+        var result = await RunAsync(". eng/test-report.sh; list_slowest_classes .");
+
+        Assert.Equal(
+            Enumerable.Range(3, 10).Reverse().Select(number => $"{2 * (number + 1)} s  Tests.Class{number}"),
+            result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        );
+    }
+
+    private string Read(string file) => File.ReadAllText(Path.Combine(_root, file));
 
     private string[] ReadSteps() => File.ReadAllLines(Path.Combine(_root, "steps"));
 
