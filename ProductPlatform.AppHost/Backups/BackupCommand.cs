@@ -3,7 +3,7 @@ using System.CommandLine.Help;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Storage;
-using ProductPlatform.Backups;
+using ProductPlatform.Operations.Backups;
 
 namespace ProductPlatform.AppHost.Backups;
 

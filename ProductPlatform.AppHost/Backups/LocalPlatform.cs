@@ -1,7 +1,6 @@
 using CliWrap;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
-using ProductPlatform.Backups;
 
 namespace ProductPlatform.AppHost.Backups;
 

@@ -3,7 +3,6 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
-using ProductPlatform.Backups;
 using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.AppHost.Backups;

@@ -1,7 +1,9 @@
 using System.IO.Compression;
 using Dapper;
 using MySqlConnector;
-using ProductPlatform.Backups;
+using ProductPlatform.Operations;
+using ProductPlatform.Operations.Backups;
+using ProductPlatform.Operations.Machine;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.Backup;
@@ -25,7 +27,7 @@ public sealed class BackupFormatTests
         (string, string)[] pictures = [("Pictures__Folder", second.PictureFolder)];
         Assert.True((await BackupScript.RunWithAsync(copy, pictures, "restore", fromCommand.Folder)).IsSuccess);
         var created = await BackupScript.RunWithAsync(copy, pictures, "create", second.BackupFolder);
-        var fromScript = await Backups.Backup.OpenAsync(created.StandardOutput.Trim(), CancellationToken.None);
+        var fromScript = await Operations.Backups.Backup.OpenAsync(created.StandardOutput.Trim(), CancellationToken.None);
         Assert.Equal("picture", await File.ReadAllTextAsync(fromScript.GetPath("pictures/a.webp")));
 
         await ExecuteAsync(original.MainDatabase, "DELETE FROM notes");
@@ -94,7 +96,7 @@ public sealed class BackupFormatTests
         );
         // A file has the name of the folder for backups.
         platform.Files.Add("backups");
-        var restoration = new Restoration(platform, new Backups.Backup("unread"), TextWriter.Null);
+        var restoration = new Restoration(platform, new Operations.Backups.Backup("unread"), TextWriter.Null);
         var options = new RestoreOptions("unread", MayReplace: true, SkipsBackup: false);
 
         var error = await Assert.ThrowsAsync<OperationException>(() =>
@@ -120,7 +122,7 @@ public sealed class BackupFormatTests
 
     private static async Task AssertRefusedAsync(string folder, string expected)
     {
-        var error = await Assert.ThrowsAsync<OperationException>(() => Backups.Backup.OpenAsync(folder, CancellationToken.None));
+        var error = await Assert.ThrowsAsync<OperationException>(() => Operations.Backups.Backup.OpenAsync(folder, CancellationToken.None));
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 

@@ -1,5 +1,6 @@
 using CliWrap;
-using ProductPlatform.Backups;
+using ProductPlatform.Operations;
+using ProductPlatform.Operations.Backups;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.Backup;
@@ -25,7 +26,7 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IDisposab
                     .Set("ConnectionStrings__messaging", scenario.Broker)
             );
 
-    public Task<Backups.Backup> BackUpAsync() =>
+    public Task<Operations.Backups.Backup> BackUpAsync() =>
         new BackupWriter(this, BackupFolder, TextWriter.Null, TimeProvider.System).CreateAsync(
             new Dictionary<string, byte[]> { ["secrets/key"] = [1, 2, 3] },
             CancellationToken.None

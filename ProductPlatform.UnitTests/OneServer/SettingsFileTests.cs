@@ -1,5 +1,5 @@
 using CsCheck;
-using ProductPlatform.Backups;
+using ProductPlatform.Operations;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Settings;
 

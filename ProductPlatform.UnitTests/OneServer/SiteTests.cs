@@ -1,4 +1,4 @@
-using ProductPlatform.Backups;
+using ProductPlatform.Operations;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Servers;
 using ProductPlatform.Server.Settings;

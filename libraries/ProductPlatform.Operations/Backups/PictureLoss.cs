@@ -1,4 +1,4 @@
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Backups;
 
 /// <summary>Notices that pictures are gone, for example with a volume that isn't mounted, while earlier backups still have them.</summary>
 public static class PictureLoss

@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Backups;
 
 /// <summary>The arguments of <c>restore</c>, which are the same on a server and with <c>./run</c>.</summary>
 /// <param name="MayReplace">Whether the operator allows to replace data.</param>

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Text;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Machine;
 
 /// <summary>Runs other programs, and turns their failures into messages for the operator.</summary>
 public static class Programs

@@ -1,4 +1,4 @@
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations;
 
 /// <summary>One of the four processes.</summary>
 /// <param name="Name">The name in commands and in the names of units.</param>
@@ -30,6 +30,3 @@ public interface IPlatform
 
     Task StopAsync(CancellationToken cancellationToken);
 }
-
-/// <summary>A command can't do its work. The message says what to do, and is shown without a stack trace.</summary>
-public sealed class OperationException(string message, Exception? cause = null) : Exception(message, cause);

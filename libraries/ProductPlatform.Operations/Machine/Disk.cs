@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Machine;
 
 /// <summary>File operations that .NET lacks.</summary>
 public static partial class Disk

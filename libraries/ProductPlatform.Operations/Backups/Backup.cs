@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Backups;
 
 /// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See docs/backup.md#the-files-of-a-backup.</summary>
 public sealed record Backup(string Folder)

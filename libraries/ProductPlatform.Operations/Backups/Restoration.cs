@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Backups;
 
 /// <summary>Replaces the data of a platform with a backup, and brings both services into agreement. It can be repeated after an interruption.</summary>
 /// <param name="output">Receives the progress.</param>

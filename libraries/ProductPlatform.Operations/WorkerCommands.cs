@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations;
 
 /// <summary>Runs the operator commands of the workers of a platform.</summary>
 public static class WorkerCommands

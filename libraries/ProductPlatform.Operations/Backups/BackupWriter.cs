@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 
-namespace ProductPlatform.Backups;
+namespace ProductPlatform.Operations.Backups;
 
 /// <summary>Creates a backup while the services run. It gets its name only after it was read again and verified.</summary>
 /// <param name="folder">The folder that has all backups.</param>
