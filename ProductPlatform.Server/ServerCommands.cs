@@ -120,7 +120,7 @@ internal static class ServerCommands
             async (parse, cancellationToken) =>
             {
                 RequireRoot();
-                await using var held = await OperationLock.AcquireAsync(cancellationToken);
+                using var held = await OperationLock.AcquireAsync(cancellationToken);
                 await run(parse, cancellationToken);
             }
         );

@@ -21,7 +21,7 @@ internal sealed class WorkerSettings(string folder, string worker, ResourceNotif
             return null;
 
         // A killed platform leaves its file, but not its lock. Other programs can have its ports by now.
-        await using var unusedLock = TryLock(path);
+        using var unusedLock = TryLock(path);
         return unusedLock is null ? JsonSerializer.Deserialize<WorkerSetting[]>(await File.ReadAllTextAsync(path)) : null;
     }
 
@@ -38,14 +38,13 @@ internal sealed class WorkerSettings(string folder, string worker, ResourceNotif
 
         // Platforms with external servers can share a folder. Commands then reach the first one.
         var path = GetPath(folder, worker);
-        await using var held = TryLock(path);
+        using var held = TryLock(path);
         if (held is null)
             return;
 
         try
         {
-            await PrivateFile.WriteAsync($"{path}.new", JsonSerializer.Serialize(settings), CancellationToken.None);
-            File.Move($"{path}.new", path, overwrite: true);
+            AtomicFile.WritePrivate(path, JsonSerializer.Serialize(settings));
             await Task.Delay(Timeout.Infinite, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
@@ -63,12 +62,11 @@ internal sealed class WorkerSettings(string folder, string worker, ResourceNotif
     private static string GetPath(string folder, string worker) => Path.Combine(folder, "commands", $"{worker}.json");
 
     /// <summary>Returns null if another process has the lock, or if the folder isn't writable.</summary>
-    private static FileStream? TryLock(string path)
+    private static FileLock? TryLock(string path)
     {
         try
         {
-            DataFolder.CreatePrivate(Path.GetDirectoryName(path)!);
-            return new FileStream($"{path}.lock", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return FileLock.TryAcquire($"{path}.lock");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

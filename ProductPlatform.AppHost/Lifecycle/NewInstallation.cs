@@ -27,7 +27,7 @@ internal static class NewInstallation
                     return;
 
                 var marker = GetMarker(migrate.ApplicationBuilder);
-                DataFolder.CreatePrivate(Path.GetDirectoryName(marker)!);
+                Disk.CreatePrivateFolder(Path.GetDirectoryName(marker)!);
                 await File.WriteAllTextAsync(marker, $"Outside Development, {Setting} is true by default.\n", cancellationToken);
             }
         );

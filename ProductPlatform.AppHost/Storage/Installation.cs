@@ -96,16 +96,8 @@ internal sealed record Installation
             Servers = Servers is null or ServerKind.External ? servers : Servers,
         };
 
-        var file = Path.Combine(Folder, FileName);
-        DataFolder.CreatePrivate(Folder);
-        using (var stream = File.Create($"{file}.new"))
-        {
-            JsonSerializer.Serialize(stream, record, Format);
-            // Otherwise, a power failure can leave an empty file with the final name.
-            stream.Flush(flushToDisk: true);
-        }
-
-        File.Move($"{file}.new", file, overwrite: true);
+        Disk.CreatePrivateFolder(Folder);
+        AtomicFile.Write(Path.Combine(Folder, FileName), JsonSerializer.Serialize(record, Format));
     }
 
     private static Installation Parse(string json) =>

@@ -27,7 +27,7 @@ internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
         var json = Files.ToJson(this with { Problem = line?[..Math.Min(line.Length, MaxProblemLength)] });
         try
         {
-            Files.Write(Paths.BackupStatus, json);
+            AtomicFile.Write(Paths.BackupStatus, json);
         }
         catch (IOException)
         {

@@ -82,7 +82,7 @@ internal static class Installer
         {
             await Caddy.WithdrawAsync(cancellationToken);
             var file = $"{Paths.Configuration}/{site.WebServer.ToString().ToLowerInvariant()}.conf";
-            Files.Write(file, ProxyConfiguration.Create(site));
+            AtomicFile.Write(file, ProxyConfiguration.Create(site));
             Console.WriteLine($"\n{Files.Read(file)}\n{ProxyConfiguration.DescribeSteps(site, file)}\n");
         }
 

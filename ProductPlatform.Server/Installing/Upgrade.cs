@@ -46,7 +46,7 @@ internal static class Upgrade
         try
         {
             Console.WriteLine($"Switching to version {next.Version}");
-            Files.Write(Paths.UpgradeMarker, "");
+            AtomicFile.Write(Paths.UpgradeMarker, "");
             await ActivateAsync(platform, known, cancellationToken);
         }
         catch (Exception exception)

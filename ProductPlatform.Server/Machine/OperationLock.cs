@@ -1,9 +1,9 @@
 namespace ProductPlatform.Server.Machine;
 
-/// <summary>Lets one command at a time change the installation. The system releases the lock of a killed process.</summary>
+/// <summary>Lets one command at a time change the installation.</summary>
 internal static class OperationLock
 {
-    public static async Task<FileStream> AcquireAsync(CancellationToken cancellationToken)
+    public static async Task<FileLock> AcquireAsync(CancellationToken cancellationToken)
     {
         var held = TryAcquire();
         if (held is null)
@@ -23,17 +23,5 @@ internal static class OperationLock
         return held is null;
     }
 
-    private static FileStream? TryAcquire()
-    {
-        const string path = $"{Paths.Runtime}/lock";
-        Disk.CreatePrivateFolder(Paths.Runtime);
-        try
-        {
-            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
-        }
-        catch (IOException) when (File.Exists(path))
-        {
-            return null;
-        }
-    }
+    private static FileLock? TryAcquire() => FileLock.TryAcquire($"{Paths.Runtime}/lock");
 }

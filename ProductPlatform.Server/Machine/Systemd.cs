@@ -26,7 +26,7 @@ internal static class Systemd
         );
 
     /// <summary>Adds settings to a unit of a package.</summary>
-    public static void WriteDropIn(string unit, string text) => Files.Write($"{Paths.Units}/{unit}.d/{DropIn}", text);
+    public static void WriteDropIn(string unit, string text) => AtomicFile.Write($"{Paths.Units}/{unit}.d/{DropIn}", text);
 
     public static void DeleteDropIn(string unit) => Files.Delete($"{Paths.Units}/{unit}.d/{DropIn}");
 }

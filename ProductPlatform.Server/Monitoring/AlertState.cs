@@ -30,7 +30,7 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
     public void Save()
     {
         Disk.CreatePrivateFolder(Paths.Runtime);
-        Files.Write(File, Files.ToJson(this));
+        AtomicFile.Write(File, Files.ToJson(this));
     }
 
     /// <summary>Returns the state after a check that has found these problems.</summary>

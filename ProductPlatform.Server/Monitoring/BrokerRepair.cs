@@ -33,7 +33,7 @@ internal static class BrokerRepair
 
         Console.WriteLine("Restarting RabbitMQ, because queues are down.");
         Disk.CreatePrivateFolder(Paths.Runtime);
-        Files.Write(Stamp, "");
+        AtomicFile.Write(Stamp, "");
         await Systemd.RunAsync(["restart", "--no-block", LocalBroker.Unit], cancellationToken);
     }
 }

@@ -26,7 +26,7 @@ internal sealed record Release(string Folder)
 
     /// <summary>The installed release; null if the platform isn't installed.</summary>
     public static Release? Current =>
-        Files.FindTarget(Paths.Current) is { } folder && Directory.Exists(folder) ? new Release(folder) : null;
+        Disk.FindLinkTarget(Paths.Current) is { } folder && Directory.Exists(folder) ? new Release(folder) : null;
 
     public string Version => Files.Read(Path.Combine(Folder, VersionFile)).Trim();
 

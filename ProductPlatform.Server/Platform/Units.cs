@@ -17,7 +17,7 @@ internal static class Units
     public static async Task WriteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         foreach (var (name, text) in Create(platform))
-            Files.Write($"{Paths.Units}/{name}", $"{Heading}\n{text}\n");
+            AtomicFile.Write($"{Paths.Units}/{name}", $"{Heading}\n{text}\n");
         await ServerUnits.KeepRunningAsync(platform.Site, platform.Settings, cancellationToken);
         await Systemd.ReloadAsync(cancellationToken);
         await Systemd.RunAsync(["enable", .. Service.All.Select(GetName), .. Timers], cancellationToken);

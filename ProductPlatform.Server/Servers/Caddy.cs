@@ -29,7 +29,7 @@ internal static class Caddy
     public static async Task PublishAsync(Site site, CancellationToken cancellationToken)
     {
         var earlier = Files.Read(OwnFile);
-        Files.Write(OwnFile, ProxyConfiguration.Create(site));
+        AtomicFile.Write(OwnFile, ProxyConfiguration.Create(site));
         Files.AppendLine(Caddyfile, Import);
         try
         {
@@ -40,7 +40,7 @@ internal static class Caddy
         {
             // Otherwise, the other sites would be gone after the next restart.
             if (earlier.Length > 0)
-                Files.Write(OwnFile, earlier);
+                AtomicFile.Write(OwnFile, earlier);
             else
                 RemoveFiles();
             throw new OperationException(
@@ -76,7 +76,7 @@ internal static class Caddy
         const string candidate = "/etc/caddy/.productplatform-check";
         try
         {
-            Files.Write(candidate, configuration, Files.Private);
+            AtomicFile.WritePrivate(candidate, configuration);
             await Tool.RunAsync("caddy", ["adapt", "--adapter", "caddyfile", "--config", candidate], cancellationToken);
             return null;
         }

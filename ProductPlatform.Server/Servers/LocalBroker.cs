@@ -56,7 +56,7 @@ internal static class LocalBroker
             await Systemd.RunAsync(["stop", Unit, "epmd.socket", "epmd.service"], cancellationToken);
 
         // This file is first, because it tells a repeated installation that the other changes are its own.
-        Files.Write(
+        AtomicFile.Write(
             OwnConfiguration,
             """
             # ProductPlatform: only this machine can connect, and the broker fits into a small server.
@@ -73,7 +73,7 @@ internal static class LocalBroker
         Files.AppendLine($"{Folder}/rabbitmq-env.conf", "SERVER_ADDITIONAL_ERL_ARGS=\"+sbwt none +sbwtdcpu none +sbwtdio none\"");
         // rabbitmqctl also opens a port while it runs.
         Files.AppendLine($"{Folder}/rabbitmq-env.conf", "CTL_ERL_ARGS=\"-kernel inet_dist_use_interface {127,0,0,1}\"");
-        Files.Write($"{Paths.Units}/epmd.socket.d/loopback.conf", "[Socket]\nListenStream=\nListenStream=127.0.0.1:4369\n");
+        AtomicFile.Write($"{Paths.Units}/epmd.socket.d/loopback.conf", "[Socket]\nListenStream=\nListenStream=127.0.0.1:4369\n");
         await Systemd.ReloadAsync(cancellationToken);
     }
 
@@ -87,17 +87,18 @@ internal static class LocalBroker
 
         var password = Uri.UnescapeDataString(new UriBuilder(settings[Setting]!).Password);
         // rabbitmqctl 4.0 waits forever for definitions on standard input. It runs as the broker's user.
-        var folder = Directory.CreateDirectory($"/run/productplatform-{Guid.NewGuid():n}", Files.Private | UnixFileMode.UserExecute);
+        var folder = $"/run/productplatform-{Guid.NewGuid():n}";
+        Disk.CreatePrivateFolder(folder);
         try
         {
-            var file = Path.Combine(folder.FullName, "definitions.json");
-            Files.Write(file, CreateDefinitions(password), Files.Private);
-            await Tool.RunAsync("chown", ["rabbitmq", file, folder.FullName], cancellationToken);
+            var file = Path.Combine(folder, "definitions.json");
+            AtomicFile.WritePrivate(file, CreateDefinitions(password));
+            await Tool.RunAsync("chown", ["rabbitmq", file, folder], cancellationToken);
             await Tool.RunAsync("rabbitmqctl", ["import_definitions", file], cancellationToken);
         }
         finally
         {
-            folder.Delete(recursive: true);
+            Disk.DeleteFolder(folder);
         }
     }
 

@@ -72,7 +72,7 @@ internal static class LocalDatabase
     /// <c>bind-address</c> and listens on all addresses after the next boot.
     /// </summary>
     public static void Restrict() =>
-        Files.Write(
+        AtomicFile.Write(
             $"{Paths.Units}/mariadb.socket.d/loopback.conf",
             $"[Socket]\nListenStream=\nListenStream=@mariadb\nListenStream=/run/mysqld/mysqld.sock\nListenStream=127.0.0.1:{Port}\n"
         );

@@ -31,7 +31,7 @@ internal sealed partial class SettingsFile(string text)
 
     public static SettingsFile Read() => new(Files.Read(Paths.Settings));
 
-    public void Save() => Files.Write(Paths.Settings, Text, Files.Private);
+    public void Save() => AtomicFile.WritePrivate(Paths.Settings, Text);
 
     public void Set(string name, string value)
     {

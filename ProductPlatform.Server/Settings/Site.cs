@@ -30,7 +30,7 @@ internal sealed record Site(string Host, string AdminHost, string Email, WebServ
     /// <summary>Returns null if <c>install</c> has never passed its checks.</summary>
     public static Site? Find() => Files.ReadJson<Site>(Paths.Site);
 
-    public void Save() => Files.Write(Paths.Site, Files.ToJson(this));
+    public void Save() => AtomicFile.Write(Paths.Site, Files.ToJson(this));
 
     public string GetLocalAddress(Service service) => $"http://127.0.0.1:{Ports[service.Name]}";
 }

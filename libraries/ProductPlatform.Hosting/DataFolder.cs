@@ -3,12 +3,11 @@ namespace ProductPlatform.Hosting;
 /// <summary>A data directory. Only one run can use it at a time. The lock ends when it is disposed or its process ends.</summary>
 internal sealed class DataFolder : IDisposable
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private const int MaxConcurrentRuns = 9;
 
-    private readonly FileStream _lock;
+    private readonly FileLock _lock;
 
-    private DataFolder(string path, FileStream held) => (Path, _lock) = (path, held);
+    private DataFolder(string path, FileLock held) => (Path, _lock) = (path, held);
 
     public string Path { get; }
 
@@ -35,22 +34,13 @@ internal sealed class DataFolder : IDisposable
     {
         try
         {
-            CreatePrivate(path);
-            // The operating system releases the lock when the process ends, even if it is killed.
-            return new DataFolder(
-                path,
-                new FileStream(System.IO.Path.Combine(path, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
-            );
+            return FileLock.TryAcquire(System.IO.Path.Combine(path, "lock")) is { } held ? new DataFolder(path, held) : null;
         }
         catch (UnauthorizedAccessException)
         {
             throw new DistributedApplicationException(
                 $"The data directory {path} is not writable for this user. Set DataDirectory to another folder."
             );
-        }
-        catch (IOException) when (File.Exists(System.IO.Path.Combine(path, "lock")))
-        {
-            return null;
         }
         catch (IOException exception)
         {
@@ -62,17 +52,8 @@ internal sealed class DataFolder : IDisposable
     public string CreateSubfolder(string name)
     {
         var path = System.IO.Path.Combine(Path, name);
-        CreatePrivate(path);
+        Disk.CreatePrivateFolder(path);
         return path;
-    }
-
-    /// <summary>Creates a directory that only the current user can access, if it doesn't exist.</summary>
-    public static void CreatePrivate(string path)
-    {
-        if (OperatingSystem.IsWindows())
-            Directory.CreateDirectory(path);
-        else
-            Directory.CreateDirectory(path, OwnerOnly);
     }
 
     public void Dispose() => _lock.Dispose();

@@ -51,7 +51,7 @@ internal sealed partial class MySqlFiles(MySqlProgram program, string directory)
         Directory.CreateDirectory(Temporary);
         if (!Directory.Exists(Data))
             await InitializeAsync(logger, cancellationToken);
-        await PrivateFile.WriteAsync(InitFile, CreateStatements(password, databases), cancellationToken);
+        AtomicFile.WritePrivate(InitFile, CreateStatements(password, databases));
     }
 
     /// <summary>Returns the statements that give root a password and let it connect from a host.</summary>

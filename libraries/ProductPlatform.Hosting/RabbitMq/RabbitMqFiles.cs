@@ -58,9 +58,9 @@ internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string dire
 
         var cookie = GetPath("home/.erlang.cookie");
         if (!File.Exists(cookie))
-            await PrivateFile.WriteAsync(cookie, RandomNumberGenerator.GetHexString(40), cancellationToken);
+            AtomicFile.WritePrivate(cookie, RandomNumberGenerator.GetHexString(40));
         await File.WriteAllTextAsync(GetPath("enabled_plugins"), "[].\n", cancellationToken);
-        await PrivateFile.WriteAsync(GetPath("definitions.json"), CreateDefinitions(password), cancellationToken);
+        AtomicFile.WritePrivate(GetPath("definitions.json"), CreateDefinitions(password));
         await File.WriteAllTextAsync(
             GetPath("rabbitmq.conf"),
             $"""

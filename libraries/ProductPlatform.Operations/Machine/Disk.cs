@@ -19,6 +19,10 @@ public static partial class Disk
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
+    /// <summary>Returns null if the path isn't a symbolic link.</summary>
+    public static string? FindLinkTarget(string path) =>
+        new FileInfo(path) is { LinkTarget: not null } link ? link.ResolveLinkTarget(returnFinalTarget: true)!.FullName : null;
+
     public static void DeleteFolder(string path)
     {
         if (Directory.Exists(path))
