@@ -58,11 +58,7 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
     {
         var program =
             ProjectProgram.Find(Programs[service]) ?? throw new OperationException($"{service.Program} is not built. Start ./run once.");
-        var inherited = Environment.GetEnvironmentVariables().Keys.Cast<string>().ToList();
-        var variables = inherited.ToDictionary(name => name, Environment.GetEnvironmentVariable);
-        WorkerCommand.Apply(_getSettings(service), variables);
-        // The value null removes an inherited variable.
-        inherited.ForEach(name => variables.TryAdd(name, null));
+        var variables = WorkerCommand.Combine(_getSettings(service), WorkerCommand.ReadVariables());
         return Cli.Wrap(program.Command).WithWorkingDirectory(program.WorkingDirectory).WithEnvironmentVariables(variables);
     }
 

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using CliWrap;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.AppHost.Storage;
@@ -50,47 +50,52 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
         var program =
             ProjectProgram.Find(Workers[Worker])
             ?? throw new DistributedApplicationException($"The program of {Worker} is missing. Start the platform with ./run first.");
-        var start = new ProcessStartInfo(program.Command, Arguments) { WorkingDirectory = program.WorkingDirectory };
+        var command = Cli.Wrap(program.Command).WithArguments(Arguments).WithWorkingDirectory(program.WorkingDirectory);
         if (!Arguments.Contains("--help"))
-            await AddSettingsAsync(start.Environment);
+        {
+            // Reading the settings removes connection strings from this process, but the command keeps its copy: 'import' needs them.
+            var inherited = ReadVariables();
+            command = command.WithEnvironmentVariables(Combine(await ReadSettingsAsync(), inherited));
+        }
 
-        using var process = Process.Start(start)!;
-        await process.WaitForExitAsync();
-        return process.ExitCode;
+        return await command.RunOnConsoleAsync();
     }
 
-    private async Task AddSettingsAsync(IDictionary<string, string?> environment)
-    {
-        // The builder removes connection strings from this process, but the command keeps its copy: 'import' needs them.
-        var folder = DataSet.Choose(HostSettings.CreateBuilder(HostArguments)).Folder;
-        var settings =
-            await WorkerSettings.ReadAsync(folder, Worker)
-            ?? throw new DistributedApplicationException(
-                $"No platform is running with the data in {folder}. Start it and wait until it is ready. "
-                    + $"If you started it with --production, --DataSet or --DataDirectory, put the same arguments before {Worker}."
-            );
-        Apply(settings, environment);
-    }
+    /// <summary>Returns the environment variables of this process.</summary>
+    public static Dictionary<string, string?> ReadVariables() =>
+        Environment.GetEnvironmentVariables().Keys.Cast<string>().ToDictionary(name => name, Environment.GetEnvironmentVariable);
 
     /// <summary>
     /// Adds the settings of the platform to the operator's variables. The operator can replace what the worker inherited, but not what the
     /// AppHost gave it, and nothing that selects the data.
     /// </summary>
-    internal static void Apply(IReadOnlyList<WorkerSetting> settings, IDictionary<string, string?> environment)
+    /// <returns>The variables of the program. The value null removes an inherited one.</returns>
+    public static Dictionary<string, string?> Combine(IReadOnlyList<WorkerSetting> settings, Dictionary<string, string?> inherited)
     {
         // Several variables can set one key, with a prefix or in another case.
         var given = settings
             .Where(setting => setting.IsFromAppHost)
             .Select(setting => HostSettings.ToKey(setting.Name))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        foreach (var variable in environment.Keys.ToList())
+        var variables = inherited.ToDictionary(variable => variable.Key, variable => IsFixed(variable.Key) ? null : variable.Value);
+        foreach (var setting in settings)
+            variables[setting.Name] = variables.GetValueOrDefault(setting.Name) ?? setting.Value;
+        return variables;
+
+        bool IsFixed(string variable)
         {
             var key = HostSettings.ToKey(variable);
-            if (given.Contains(key) || Targets.Contains(key.Split(ConfigurationPath.KeyDelimiter)[0], StringComparer.OrdinalIgnoreCase))
-                environment.Remove(variable);
+            return given.Contains(key) || Targets.Contains(key.Split(ConfigurationPath.KeyDelimiter)[0], StringComparer.OrdinalIgnoreCase);
         }
+    }
 
-        foreach (var setting in settings)
-            environment.TryAdd(setting.Name, setting.Value);
+    private async Task<WorkerSetting[]> ReadSettingsAsync()
+    {
+        var folder = DataSet.Choose(HostSettings.CreateBuilder(HostArguments)).Folder;
+        return await WorkerSettings.ReadAsync(folder, Worker)
+            ?? throw new DistributedApplicationException(
+                $"No platform is running with the data in {folder}. Start it and wait until it is ready. "
+                    + $"If you started it with --production, --DataSet or --DataDirectory, put the same arguments before {Worker}."
+            );
     }
 }

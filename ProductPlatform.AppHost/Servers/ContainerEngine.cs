@@ -1,7 +1,7 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using System.Reflection;
 using System.Text.Json;
+using CliWrap;
 
 namespace ProductPlatform.AppHost.Servers;
 
@@ -18,11 +18,11 @@ internal sealed record ContainerEngine(string Name, string? Problem = null)
         var configured = GetConfigured(configuration);
         string[] arguments = configured is { Length: > 0 } ? ["info", "--container-runtime", configured] : ["info"];
         var name = GetName(configuration);
-        var result = await StartAsync(FindOrchestrator(configuration), arguments, "Restore the packages again (dotnet restore).");
-        if (result is null)
+        var info = Cli.Wrap(FindOrchestrator(configuration)).WithArguments(arguments);
+        if (await RunInTimeAsync(info, "Restore the packages again (dotnet restore).") is not { } output)
             return new ContainerEngine(name, DescribeTimeout(name));
 
-        var containers = JsonSerializer.Deserialize<Info>(result.Output, JsonSerializerOptions.Web)?.Containers;
+        var containers = JsonSerializer.Deserialize<Info>(output, JsonSerializerOptions.Web)?.Containers;
         var reason = containers?.Error?.ReplaceLineEndings(" ").Trim();
         return containers switch
         {
@@ -46,16 +46,25 @@ internal sealed record ContainerEngine(string Name, string? Problem = null)
     /// <exception cref="DistributedApplicationException">The command has failed.</exception>
     public async Task<string[]> RunAsync(params string[] arguments)
     {
-        var result = await TryRunAsync(arguments);
-        return result.ExitCode == 0
-            ? result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            : throw new DistributedApplicationException($"'{Name} {string.Join(' ', arguments)}' has failed: {result.Error.Trim()}");
+        var command = Cli.Wrap(Name).WithArguments(arguments);
+        var output =
+            await RunInTimeAsync(command, "Add it to the PATH.") ?? throw new DistributedApplicationException(DescribeTimeout(Name));
+        return output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
     }
 
     /// <summary>Runs a command of the engine that may end with an error.</summary>
     /// <exception cref="DistributedApplicationException">The engine doesn't respond.</exception>
-    public async Task<Result> TryRunAsync(params string[] arguments) =>
-        await StartAsync(Name, arguments, "Add it to the PATH.") ?? throw new DistributedApplicationException(DescribeTimeout(Name));
+    public async Task TryRunAsync(params string[] arguments)
+    {
+        try
+        {
+            await RunAsync(arguments);
+        }
+        catch (DistributedApplicationException exception) when (exception.InnerException is OperationException)
+        {
+            // The engine has answered with an error.
+        }
+    }
 
     private static string DescribeTimeout(string name) =>
         $"{name} did not respond within {Timeout.TotalSeconds:0} s. Restart the container engine.";
@@ -73,38 +82,25 @@ internal sealed record ContainerEngine(string Name, string? Problem = null)
             .First(metadata => string.Equals(metadata.Key, "dcpclipath", StringComparison.OrdinalIgnoreCase))
             .Value!;
 
-    /// <summary>Returns null if the program doesn't end in time.</summary>
+    /// <summary>Returns the output; null if the program doesn't end in time.</summary>
     /// <param name="remedy">What to do if the program is missing.</param>
-    private static async Task<Result?> StartAsync(string program, string[] arguments, string remedy)
+    private static async Task<string?> RunInTimeAsync(Command command, string remedy)
     {
         using var timeout = new CancellationTokenSource(Timeout);
         try
         {
-            using var process = Process.Start(
-                new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
-            )!;
-            try
-            {
-                var texts = await Task.WhenAll(
-                    process.StandardOutput.ReadToEndAsync(timeout.Token),
-                    process.StandardError.ReadToEndAsync(timeout.Token)
-                );
-                await process.WaitForExitAsync(timeout.Token);
-                return new Result(process.ExitCode, texts[0], texts[1]);
-            }
-            catch (OperationCanceledException)
-            {
-                process.Kill(entireProcessTree: true);
-                return null;
-            }
+            return await command.RunAsync(timeout.Token);
         }
-        catch (Win32Exception exception)
+        catch (OperationCanceledException)
         {
-            throw new DistributedApplicationException($"{program} cannot be started: {exception.Message}. {remedy}", exception);
+            return null;
+        }
+        catch (OperationException exception)
+        {
+            var isMissing = exception.InnerException is Win32Exception;
+            throw new DistributedApplicationException(isMissing ? $"{exception.Message}. {remedy}" : exception.Message, exception);
         }
     }
-
-    internal sealed record Result(int ExitCode, string Output, string Error);
 
     private sealed record Info(Containers? Containers);
 

@@ -59,7 +59,7 @@ internal static class BackupSecrets
             // The services tell PFX from PEM by the extension.
             var file = $"{Paths.Configuration}/{name}{Path.GetExtension(value)}";
             if (File.Exists(saved))
-                await Tool.RunAsync("install", ["--mode=640", $"--group={group}", saved, file], cancellationToken);
+                await Tool.Create("install", "--mode=640", $"--group={group}", saved, file).RunAsync(cancellationToken);
             settings.Set(name, File.Exists(saved) ? file : value);
         }
 

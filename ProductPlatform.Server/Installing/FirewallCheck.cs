@@ -4,7 +4,7 @@ namespace ProductPlatform.Server.Installing;
 internal static class FirewallCheck
 {
     public static async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
-        FindProblem(await Tool.TryRunAsync("ufw", ["status", "verbose"], cancellationToken) ?? "");
+        FindProblem(await Tool.Create("ufw", "status", "verbose").TryRunAsync(cancellationToken) ?? "");
 
     /// <param name="status">The output of <c>ufw status verbose</c>. A rule begins with its ports, such as <c>80,443/tcp</c>.</param>
     internal static string? FindProblem(string status)

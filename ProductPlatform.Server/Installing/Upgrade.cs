@@ -78,7 +78,7 @@ internal static class Upgrade
     /// <summary>The command <c>productplatform</c> stays that of the previous version until the check has passed.</summary>
     private static async Task ActivateAsync(InstalledPlatform platform, List<HealthFailure> known, CancellationToken cancellationToken)
     {
-        await Tool.RunAsync(platform.Release.Launcher, [ConfigureCommand], cancellationToken);
+        await Tool.Create(platform.Release.Launcher, ConfigureCommand).RunAsync(cancellationToken);
         await platform.RestartAsync(known, cancellationToken);
         await Files.LinkAsync(Paths.Current, platform.Release.Folder);
         File.Delete(Paths.UpgradeMarker);

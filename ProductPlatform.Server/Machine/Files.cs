@@ -50,7 +50,7 @@ internal static class Files
     }
 
     public static Task LinkAsync(string path, string target) =>
-        Tool.RunAsync("ln", ["--symbolic", "--force", "--no-target-directory", target, path], CancellationToken.None);
+        Tool.Create("ln", "--symbolic", "--force", "--no-target-directory", target, path).RunAsync(CancellationToken.None);
 
     public static void Delete(string path)
     {

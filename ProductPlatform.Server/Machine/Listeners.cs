@@ -21,11 +21,8 @@ internal static class Listeners
             return null;
 
         // A line ends with users:(("nginx",pid=612,fd=5)).
-        var sockets = await Tool.TryRunAsync(
-            "ss",
-            ["--listening", "--tcp", "--processes", "--no-header", $"sport = :{port}"],
-            cancellationToken
-        );
+        var sockets = await Tool.Create("ss", "--listening", "--tcp", "--processes", "--no-header", $"sport = :{port}")
+            .TryRunAsync(cancellationToken);
         return sockets?.Split('"') is [_, var name, ..] ? name : UnknownProgram;
     }
 

@@ -19,7 +19,8 @@ internal static class Packages
     ];
 
     public static async Task<bool> IsInstalledAsync(string package, CancellationToken cancellationToken) =>
-        await Tool.TryRunAsync("dpkg-query", ["--show", "--showformat=${db:Status-Status}", package], cancellationToken) == "installed";
+        await Tool.Create("dpkg-query", "--show", "--showformat=${db:Status-Status}", package).TryRunAsync(cancellationToken)
+        == "installed";
 
     public static async Task InstallAsync(IEnumerable<string> packages, CancellationToken cancellationToken)
     {
@@ -34,12 +35,12 @@ internal static class Packages
         var updateFailure = await UpdateAsync(cancellationToken);
 
         // These steps aren't canceled, because a killed dpkg leaves packages half installed. The first two repair that.
-        await Tool.TryRunAsync("dpkg", ["--configure", "--pending", "--force-confold"], CancellationToken.None);
-        if (await Tool.TryRunAsync("dpkg", ["--audit"], cancellationToken) is not "")
-            await Tool.TryRunAsync("apt-get", [.. Install, "--fix-broken"], CancellationToken.None);
+        await Tool.Create("dpkg", "--configure", "--pending", "--force-confold").TryRunAsync(CancellationToken.None);
+        if (await Tool.Create("dpkg", "--audit").TryRunAsync(cancellationToken) is not "")
+            await Tool.Create("apt-get", [.. Install, "--fix-broken"]).TryRunAsync(CancellationToken.None);
         try
         {
-            await Tool.RunAsync("apt-get", [.. Install, .. missing], CancellationToken.None);
+            await Tool.Create("apt-get", [.. Install, .. missing]).RunAsync(CancellationToken.None);
         }
         catch (OperationException exception) when (updateFailure is not null)
         {
@@ -66,7 +67,7 @@ internal static class Packages
                 Console.WriteLine("Waiting for another apt, such as the automatic updates of a new server");
             try
             {
-                await Tool.RunAsync("apt-get", ["update", "--quiet"], cancellationToken);
+                await Tool.Create("apt-get", "update", "--quiet").RunAsync(cancellationToken);
                 return failure = null;
             }
             catch (OperationException exception)

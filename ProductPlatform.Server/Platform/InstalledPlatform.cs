@@ -84,13 +84,9 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     /// <summary>Creates the user of the services, and gives it its folders and the pictures that root has restored.</summary>
     public async Task PrepareFoldersAsync(CancellationToken cancellationToken)
     {
-        if (await Tool.TryRunAsync("id", [User], cancellationToken) is null)
+        if (await Tool.Create("id", User).TryRunAsync(cancellationToken) is null)
         {
-            await Tool.RunAsync(
-                "useradd",
-                ["--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User],
-                cancellationToken
-            );
+            await Tool.Create("useradd", "--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User).RunAsync(cancellationToken);
         }
 
         Directory.CreateDirectory(Paths.State);
@@ -98,9 +94,9 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
         if (PictureFolder is { } pictures)
             Directory.CreateDirectory(pictures);
         // chown follows no links here. A folder that the owner has chosen elsewhere only gets its new files changed.
-        await Tool.RunAsync("chown", ["--recursive", "--no-dereference", $"{User}:", Paths.Home], cancellationToken);
+        await Tool.Create("chown", "--recursive", "--no-dereference", $"{User}:", Paths.Home).RunAsync(cancellationToken);
         if (PictureFolder is { } other && !other.StartsWith($"{Paths.Home}/", StringComparison.Ordinal))
-            await Tool.RunAsync("chown", ["--recursive", "--no-dereference", "--from=root", $"{User}:", other], cancellationToken);
+            await Tool.Create("chown", "--recursive", "--no-dereference", "--from=root", $"{User}:", other).RunAsync(cancellationToken);
     }
 
     /// <summary>Restarts all services, and waits until they serve pages and have no other failures than the known ones.</summary>
@@ -126,7 +122,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     private static async Task RunUnitsAsync(string action, IReadOnlyList<Service> services, CancellationToken cancellationToken)
     {
         // This resets the number of automatic restarts, by which Health recognizes a service that keeps crashing.
-        await Tool.TryRunAsync("systemctl", ["reset-failed", .. services.Select(Units.GetName)], cancellationToken);
+        await Tool.Create("systemctl", ["reset-failed", .. services.Select(Units.GetName)]).TryRunAsync(cancellationToken);
         await Systemd.RunAsync([action, .. services.Select(Units.GetName)], cancellationToken);
     }
 }

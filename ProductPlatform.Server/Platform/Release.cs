@@ -97,8 +97,8 @@ internal sealed record Release(string Folder)
             );
         }
 
-        await Tool.RunAsync("chmod", ["--recursive", "u=rwX,go=rX", target], cancellationToken);
-        await Tool.RunAsync("sync", ["--file-system", target], cancellationToken);
+        await Tool.Create("chmod", "--recursive", "u=rwX,go=rX", target).RunAsync(cancellationToken);
+        await Tool.Create("sync", "--file-system", target).RunAsync(cancellationToken);
     }
 
     /// <summary>The name has a hash of the programs, because two builds can have the same version.</summary>

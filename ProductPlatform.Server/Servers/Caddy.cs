@@ -77,7 +77,7 @@ internal static class Caddy
         try
         {
             AtomicFile.WritePrivate(candidate, configuration);
-            await Tool.RunAsync("caddy", ["adapt", "--adapter", "caddyfile", "--config", candidate], cancellationToken);
+            await Tool.Create("caddy", "adapt", "--adapter", "caddyfile", "--config", candidate).RunAsync(cancellationToken);
             return null;
         }
         catch (OperationException exception)

@@ -38,7 +38,7 @@ internal static class LocalBroker
     public static bool IsOwn(SettingsFile settings) => IsManaged(settings) && File.Exists(OwnConfiguration);
 
     public static async Task<bool> HasDownQueuesAsync(CancellationToken cancellationToken) =>
-        await Tool.TryRunAsync("rabbitmqctl", ["list_queues", "state", "--vhost", Name, "--silent"], cancellationToken) is { } states
+        await Tool.Create("rabbitmqctl", "list_queues", "state", "--vhost", Name, "--silent").TryRunAsync(cancellationToken) is { } states
         && states.Split('\n').Any(state => state is "down" or "noproc" or "crashed");
 
     public static async Task<string?> FindProblemAsync(CancellationToken cancellationToken) =>
@@ -93,8 +93,8 @@ internal static class LocalBroker
         {
             var file = Path.Combine(folder, "definitions.json");
             AtomicFile.WritePrivate(file, CreateDefinitions(password));
-            await Tool.RunAsync("chown", ["rabbitmq", file, folder], cancellationToken);
-            await Tool.RunAsync("rabbitmqctl", ["import_definitions", file], cancellationToken);
+            await Tool.Create("chown", "rabbitmq", file, folder).RunAsync(cancellationToken);
+            await Tool.Create("rabbitmqctl", "import_definitions", file).RunAsync(cancellationToken);
         }
         finally
         {
@@ -150,6 +150,6 @@ internal static class LocalBroker
             && await ListAsync("list_queues") == ""
             && await ListAsync("list_users") == "guest\t[administrator]";
 
-        Task<string?> ListAsync(string command) => Tool.TryRunAsync("rabbitmqctl", [command, "--silent"], cancellationToken);
+        Task<string?> ListAsync(string command) => Tool.Create("rabbitmqctl", command, "--silent").TryRunAsync(cancellationToken);
     }
 }

@@ -2,6 +2,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using CliWrap;
+using CliWrap.Buffered;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting;
 using ProductPlatform.Testing;
@@ -84,8 +86,11 @@ internal sealed partial class ManifestDeployment : IAsyncDisposable
 
     public async Task<string> ReadLogAsync(string name)
     {
-        var result = await Docker.TryRunAsync("logs", $"{_name}-{name}");
-        return result.Output + result.Error;
+        var result = await Cli.Wrap(Docker.Name)
+            .WithArguments(["logs", $"{_name}-{name}"])
+            .WithValidation(CommandResultValidation.None)
+            .ExecuteBufferedAsync();
+        return result.StandardOutput + result.StandardError;
     }
 
     /// <summary>Stops and removes the containers of these resources, if they exist.</summary>

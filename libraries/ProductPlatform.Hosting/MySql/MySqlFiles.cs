@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using CliWrap;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Database.Schema;
 
@@ -91,39 +91,14 @@ internal sealed partial class MySqlFiles(MySqlProgram program, string directory)
             ? ["--initialize-insecure", $"--datadir={temporary}", "--skip-log-bin", "--secure-file-priv=NULL"]
             // The path is relative, because mariadb-install-db doesn't quote it in one of its commands.
             : [$"--datadir=./{Path.GetFileName(temporary)}", "--skip-test-db", "--skip-name-resolve", LogFileSize];
-        await RunAsync(program.Initializer ?? program.Server, ["--no-defaults", .. arguments, .. RootArguments], cancellationToken);
-        Directory.Move(temporary, Data);
-    }
-
-    private async Task RunAsync(string command, string[] arguments, CancellationToken cancellationToken)
-    {
-        var start = new ProcessStartInfo(command, arguments)
-        {
-            WorkingDirectory = directory,
+        await Cli.Wrap(program.Initializer ?? program.Server)
+            .WithArguments(["--no-defaults", .. arguments, .. RootArguments])
+            .WithWorkingDirectory(directory)
             // A starting server deletes all temporary tables in its temporary directory, so it must not share one with other servers. The
             // path is an environment variable, because mariadb-install-db doesn't quote options.
-            Environment = { ["TMPDIR"] = Temporary },
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var process = Process.Start(start) ?? throw new DistributedApplicationException($"{command} did not start.");
-        try
-        {
-            var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
-            var errors = process.StandardError.ReadToEndAsync(cancellationToken);
-            await process.WaitForExitAsync(cancellationToken);
-            if (process.ExitCode != 0)
-            {
-                throw new DistributedApplicationException(
-                    $"{command} failed with exit code {process.ExitCode}:\n{await output}{await errors}"
-                );
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            process.Kill(entireProcessTree: true);
-            throw;
-        }
+            .WithEnvironmentVariables(variables => variables.Set("TMPDIR", Temporary))
+            .RunAsync(cancellationToken);
+        Directory.Move(temporary, Data);
     }
 
     private static partial class Log
