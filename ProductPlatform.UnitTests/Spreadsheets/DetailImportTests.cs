@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
 using Admin.Api.Importing;
+using Admin.Api.Importing.Descriptions;
 using Admin.Data.Products;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

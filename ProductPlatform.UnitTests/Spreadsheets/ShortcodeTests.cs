@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Api.Importing.Descriptions;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

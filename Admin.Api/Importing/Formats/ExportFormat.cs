@@ -1,5 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
+using Admin.Api.Importing.Descriptions;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing.Formats;

@@ -3,7 +3,7 @@ using AngleSharp.Html;
 using AngleSharp.Html.Parser;
 using AngleSharp.Text;
 
-namespace Admin.Api.Fields;
+namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>Converts the descriptions of shop programs to plain text.</summary>
 internal static partial class HtmlText

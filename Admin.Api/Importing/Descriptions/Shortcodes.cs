@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 
-namespace Admin.Api.Fields;
+namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>
 /// Removes the shortcodes of WordPress and its page builders, such as <c>[vc_column width="1/2"]</c>. Each plug-in has its own names, so a

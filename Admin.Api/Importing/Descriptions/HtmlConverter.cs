@@ -4,7 +4,7 @@ using AngleSharp.Html.Parser;
 using AngleSharp.Html.Parser.Tokens.Struct;
 using AngleSharp.Text;
 
-namespace Admin.Api.Fields;
+namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>Writes the text that a browser shows. It builds no tree, so its time is linear also for deep nesting.</summary>
 /// <param name="keepsLines">Whether the line breaks of the source count.</param>

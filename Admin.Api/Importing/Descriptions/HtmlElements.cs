@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Admin.Api.Fields;
+namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>The kinds of HTML elements, by their names in lowercase.</summary>
 internal static class HtmlElements

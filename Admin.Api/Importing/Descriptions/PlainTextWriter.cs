@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Admin.Api.Fields;
+namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>
 /// Lays out lines, list items, table cells and exponents as plain text. A separator is written only when a word follows, so there is no
