@@ -10,47 +10,57 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
 {
     private const int MaxFewFeatured = 200;
 
+    /// <summary>How a query finds the selected products.</summary>
+    private enum QueryPlan
+    {
+        /// <summary>There is no search, so the database reads the index of the order.</summary>
+        ReadIndex,
+
+        /// <summary>The query has the IDs of a few matches, and the database looks up each of them.</summary>
+        LookUpMatches,
+
+        /// <summary>The database returns sorted IDs, and this process picks the many matches from them.</summary>
+        ScanForMatches,
+    }
+
+    private QueryPlan Plan =>
+        matches is null ? QueryPlan.ReadIndex
+        : matches.AreFew ? QueryPlan.LookUpMatches
+        : QueryPlan.ScanForMatches;
+
+    private TitleMatches Matches => matches ?? throw new InvalidOperationException("The selection has no search.");
+
+    /// <summary>Whether the matches alone decide which products are selected.</summary>
+    private bool SearchesWholeCatalogue => matches is not null && category is null;
+
     /// <summary>Without a search, the time grows with the result.</summary>
     public async Task<int> CountAsync(CancellationToken cancellationToken)
     {
-        if (matches is not null && category is null)
-            return matches.Count;
+        if (SearchesWholeCatalogue)
+            return Matches.Count;
 
-        return matches is { AreFew: false }
-            ? await matches.CountAsync(Filter().Select(product => product.Id), cancellationToken)
+        return Plan == QueryPlan.ScanForMatches
+            ? await Matches.CountAsync(Filter().Select(product => product.Id), cancellationToken)
             : await Filter().CountAsync(cancellationToken);
     }
 
     /// <summary>Estimates how many IDs the database reads to count the products and to list the first ones.</summary>
-    public long EstimateReads(int listed)
-    {
-        if (matches is null)
-            return listed;
-        if (category is not null && !matches.AreFew)
-            return category.Products;
-        return sort is Sorting.Newest or Sorting.Featured ? 0 : matches.EstimateReads(listed);
-    }
+    public long EstimateReads(int listed) =>
+        Plan switch
+        {
+            QueryPlan.ReadIndex => listed,
+            QueryPlan.ScanForMatches when category is not null => category.Products,
+            _ when sort is Sorting.Newest or Sorting.Featured => 0,
+            _ => Matches.EstimateReads(listed),
+        };
 
     /// <summary>Returns the IDs of a page. The time grows with <paramref name="skip"/>.</summary>
     public async Task<List<int>> ListAsync(int skip, int take, CancellationToken cancellationToken)
     {
-        var parts = Divide();
-        if (sort == Sorting.Featured && category is not null)
-        {
-            // The index of the category lacks the places. Reading the featured products twice is faster than reading each row for its place.
-            parts[^1] = Filter().OrderByDescending(product => product.Id);
-        }
-
-        if (matches is null || category is not null)
-            return [.. (await TakeAsync(parts, skip + take, cancellationToken)).Skip(skip)];
-
-        // The matches are sorted by ID in memory, so the last part needs no query.
-        var first =
-            sort == Sorting.Featured && matches.AreFew && await ReadFewFeaturedAsync(cancellationToken) is { } featured
-                ? featured.FindAll(matches.Contains)
-                : await TakeAsync(parts[..^1], skip + take, cancellationToken);
-        var listed = first.ToHashSet();
-        return [.. first.Concat(matches.Descending().Where(id => !listed.Contains(id))).Skip(skip).Take(take)];
+        var ids = SearchesWholeCatalogue
+            ? await SortLastPartInMemoryAsync(skip + take, cancellationToken)
+            : await SortInDatabaseAsync(skip + take, cancellationToken);
+        return [.. ids.Skip(skip).Take(take)];
     }
 
     /// <summary>Returns the IDs that follow a position, or the first ones if it is null.</summary>
@@ -60,6 +70,29 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
             take,
             cancellationToken
         );
+
+    private Task<List<int>> SortInDatabaseAsync(int take, CancellationToken cancellationToken)
+    {
+        var parts = Divide();
+        if (sort == Sorting.Featured && category is not null)
+        {
+            // The index of the category lacks the places. Reading the featured products twice is faster than reading each row for its place.
+            parts[^1] = Filter().OrderByDescending(product => product.Id);
+        }
+
+        return TakeAsync(parts, take, cancellationToken);
+    }
+
+    /// <summary>The last part of each order is sorted by ID, as the matches are, so it needs no query.</summary>
+    private async Task<IEnumerable<int>> SortLastPartInMemoryAsync(int take, CancellationToken cancellationToken)
+    {
+        var first =
+            sort == Sorting.Featured && Plan == QueryPlan.LookUpMatches && await ReadFewFeaturedAsync(cancellationToken) is { } featured
+                ? featured.FindAll(Matches.Contains)
+                : await TakeAsync(Divide()[..^1], take, cancellationToken);
+        var listed = first.ToHashSet();
+        return first.Concat(Matches.Descending().Where(id => !listed.Contains(id)));
+    }
 
     /// <summary>Returns all featured products, or null if there are many. Reading a few from their index is faster than looking up each match.</summary>
     private async Task<List<int>?> ReadFewFeaturedAsync(CancellationToken cancellationToken)
@@ -75,9 +108,10 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
         foreach (var part in parts.TakeWhile(_ => ids.Count < take))
         {
             var sorted = part.Select(product => product.Id);
-            var found = matches is { AreFew: false }
-                ? await matches.TakeAsync(sorted, 0, take, cancellationToken)
-                : await sorted.Take(take).ToListAsync(cancellationToken);
+            var found =
+                Plan == QueryPlan.ScanForMatches
+                    ? await Matches.TakeAsync(sorted, 0, take, cancellationToken)
+                    : await sorted.Take(take).ToListAsync(cancellationToken);
 
             // A product can be in two parts, also if it changes between their queries.
             ids = [.. ids.Union(found).Take(take)];
@@ -94,10 +128,10 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
     {
         // Without the hint, the servers can choose an index that has the order but not the filter. A search may need the primary key.
         var indexed = $"SELECT * FROM product FORCE INDEX ({index})";
-        var visible = matches switch
+        var visible = Plan switch
         {
-            null => db.Products.FromSqlRaw(indexed).Where(product => product.DeletedAt == null),
-            { AreFew: true } => db.VisibleProducts(matches.Ascending()),
+            QueryPlan.ReadIndex => db.Products.FromSqlRaw(indexed).Where(product => product.DeletedAt == null),
+            QueryPlan.LookUpMatches => db.VisibleProducts(Matches.Ascending()),
             _ => db.Products.Where(product => product.DeletedAt == null),
         };
         return category is null ? visible : visible.InCategory(category);
