@@ -21,21 +21,8 @@ internal sealed class Hearts(VisitorCookie cookie, MainDbContext db)
     private async ValueTask<List<Heart>> ReadAsync(HttpContext context) =>
         _hearts ??= [.. await ReadStoredAsync(context), .. await ReadUnsignedAsync(context)];
 
-    private async Task<List<Heart>> ReadStoredAsync(HttpContext context)
-    {
-        if (await cookie.FindAsync(context) is not { } visitor)
-            return [];
-
-        return await db
-            .Database.SqlQuery<Heart>(
-                $"""
-                SELECT liked.product_id AS ProductId, product.id IS NOT NULL AND product.deleted_at IS NULL AS IsInShop
-                FROM product_user AS liked LEFT JOIN product ON product.id = liked.product_id
-                WHERE liked.visitor_id = {visitor.Id} ORDER BY liked.id DESC
-                """
-            )
-            .ToListAsync(context.RequestAborted);
-    }
+    private async Task<List<Heart>> ReadStoredAsync(HttpContext context) =>
+        await cookie.FindAsync(context) is { } visitor ? await db.ReadHeartsAsync(visitor.Id, context.RequestAborted) : [];
 
     private async Task<List<Heart>> ReadUnsignedAsync(HttpContext context)
     {
@@ -46,6 +33,4 @@ internal sealed class Hearts(VisitorCookie cookie, MainDbContext db)
         var inShop = await db.VisibleProducts(ids).Select(product => product.Id).ToHashSetAsync(context.RequestAborted);
         return ids.ConvertAll(id => new Heart(id, inShop.Contains(id)));
     }
-
-    private sealed record Heart(int ProductId, bool IsInShop);
 }
