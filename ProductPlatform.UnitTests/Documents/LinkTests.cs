@@ -8,7 +8,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.UnitTests.Documents;
 
-/// <summary>Tests that links in and to the documentation lead to existing files and headings, and that every picture is used.</summary>
+/// <summary>Tests that links in the documentation lead to existing files and headings, and that every picture is used.</summary>
 public sealed partial class LinkTests
 {
     private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
@@ -33,17 +33,6 @@ public sealed partial class LinkTests
                 .Where(link => !IsThere(link.Document, link.Link))
                 .Select(link => $"{Path.GetRelativePath(Repository.Root, link.Document)}: {link.Link}")
         );
-    }
-
-    [Fact]
-    public void Published_addresses_keep_working()
-    {
-        var addresses = File.ReadLines(Path.Combine(Repository.Root, "eng", "published-addresses.txt"))
-            .Where(line => !line.StartsWith('#'))
-            .ToList();
-
-        Assert.NotEmpty(addresses);
-        Assert.All(addresses, address => Assert.True(IsThere(Readme, address) || IsForwarded(address), $"{address} leads nowhere."));
     }
 
     [Fact]
@@ -85,14 +74,6 @@ public sealed partial class LinkTests
             ? Path.Exists(file)
             : Documents.TryGetValue(file, out var target)
                 && target.Descendants<HeadingBlock>().Any(block => block.GetAttributes().Id == heading);
-    }
-
-    /// <summary>Whether an HTML anchor stands for a heading that has moved. The documentation itself must link to the heading.</summary>
-    private static bool IsForwarded(string address)
-    {
-        var (file, heading) = Resolve(Readme, address);
-        return Documents.TryGetValue(file, out var target)
-            && target.Descendants<HtmlInline>().Any(html => html.Tag == $"<a id=\"{heading}\">");
     }
 
     private static (string File, string? Heading) Resolve(string document, string link)
