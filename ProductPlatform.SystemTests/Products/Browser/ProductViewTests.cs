@@ -62,7 +62,7 @@ public sealed class ProductViewTests(BrowserFixture dashboard) : IClassFixture<B
         await dashboard.AddAsync($"{_word} a");
         await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
         await tab.GoAsync($"/admin/products?q={_word}&sort=title");
-        await tab.Button("Gallery").ClickAsync();
+        await tab.Button("Grid").ClickAsync();
         await Expect(tab.Page.Locator(".gallery .main")).ToHaveTextAsync([$"{_word} a", $"{_word} b"]);
         await Expect(tab.Page.Locator("[name=sort] option:checked")).ToHaveTextAsync("By title");
         Assert.InRange((await tab.Page.Locator(".gallery .picture").First.BoundingBoxAsync())!.Width, 150, 300);
