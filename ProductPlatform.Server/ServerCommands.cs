@@ -51,6 +51,7 @@ internal static class ServerCommands
             {
                 Hidden = true,
             }.Reading(Upgrade.ConfigureAsync),
+            CreateWriteUnits(),
         };
         foreach (var worker in Workers)
             root.Add(new Command(worker.Name, $"Runs an operator command of {worker.Program}. '{worker.Name} --help' lists them."));
@@ -99,6 +100,19 @@ internal static class ServerCommands
         {
             archive,
         }.Changing((parse, token) => Upgrade.RunAsync(parse.GetRequiredValue(archive), token));
+    }
+
+    /// <summary><c>./productplatform --production</c> calls this command, and then enables and starts the units.</summary>
+    private static Command CreateWriteUnits()
+    {
+        var folder = new Argument<DirectoryInfo>("folder") { Description = "The folder for the units." };
+        var settings = new Argument<FileInfo>("settings") { Description = "The file with the variables of the services." };
+        var command = new Command("write-units", "Writes the units of the four services of this archive.") { folder, settings };
+        command.Hidden = true;
+        command.SetAction(parse =>
+            Units.WriteServices(Release.Own, parse.GetRequiredValue(folder).FullName, parse.GetRequiredValue(settings).FullName)
+        );
+        return command;
     }
 
     private static Command Reading(this Command command, Func<CancellationToken, Task<int>> run)

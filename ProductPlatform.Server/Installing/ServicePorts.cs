@@ -6,25 +6,17 @@ namespace ProductPlatform.Server.Installing;
 /// <summary>Chooses the loopback ports of the services. Other sites of the machine may have the default ones.</summary>
 internal static partial class ServicePorts
 {
-    private static readonly Dictionary<Service, int> Defaults = new()
-    {
-        [Service.AdminApi] = 8000,
-        [Service.AdminWorker] = 8001,
-        [Service.MainApi] = 5000,
-        [Service.MainWorker] = 5001,
-    };
-
     /// <summary>An existing unit keeps its port. The others get the recorded or the default port, or the next free one.</summary>
     public static async Task<Dictionary<string, int>> ChooseAsync(Site site, CancellationToken cancellationToken)
     {
         Dictionary<string, int> ports = [];
-        foreach (var (service, usual) in Defaults)
+        foreach (var service in Service.All)
         {
             var existing = Url().Match(await Systemd.ShowAsync(Units.GetName(service), "Environment", cancellationToken));
             ports[service.Name] = existing.Success
                 ? int.Parse(existing.Groups[1].Value, CultureInfo.InvariantCulture)
                 : Enumerable
-                    .Range(site.Ports.GetValueOrDefault(service.Name, usual), 1000)
+                    .Range(site.Ports.GetValueOrDefault(service.Name, ServiceUnit.DefaultPorts[service.Name]), 1000)
                     .First(port => !Listeners.IsUsed(port) && !ports.ContainsValue(port));
         }
 

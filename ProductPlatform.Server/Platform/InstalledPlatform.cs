@@ -11,14 +11,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 
-    /// <summary>The variables of all services. The settings file can replace them.</summary>
-    public IReadOnlyDictionary<string, string> Defaults =>
-        new Dictionary<string, string>
-        {
-            ["DOTNET_ROOT"] = Release.Runtime,
-            ["services__admin_api__http__0"] = Site.GetLocalAddress(Service.AdminApi),
-            ["services__main_worker__http__0"] = Site.GetLocalAddress(Service.MainWorker),
-        };
+    public ServiceUnit Unit => new(Release, Site.Ports) { PictureFolder = PictureFolder };
 
     /// <exception cref="OperationException">The platform isn't installed.</exception>
     public static InstalledPlatform Open() =>
@@ -39,8 +32,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
                     variables.Set(name, null);
                 variables.Set("HOME", Paths.Home);
                 foreach (
-                    var (name, value) in Defaults
-                        .Concat(Settings.Variables)
+                    var (name, value) in Unit
+                        .Defaults.Concat(Settings.Variables)
                         .ExceptBy([ServerOptions.CopyVariable], variable => variable.Key)
                 )
                 {
@@ -86,7 +79,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     {
         if (await Tool.Create("id", User).TryRunAsync(cancellationToken) is null)
         {
-            await Tool.Create("useradd", "--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User).RunAsync(cancellationToken);
+            await Tool.Create("useradd", "--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User)
+                .RunAsync(cancellationToken);
         }
 
         Directory.CreateDirectory(Paths.State);

@@ -9,7 +9,8 @@ internal static class Units
 
     public static readonly IReadOnlyList<string> Timers = [BackupTimer, "productplatform-watch.timer"];
 
-    private const string Heading = "# 'productplatform install' and 'upgrade' write this file. To change it, use 'systemctl edit'.";
+    private const string Heading =
+        "# Each installation and upgrade of ProductPlatform writes this file. To change it, use 'systemctl edit'.";
 
     public static string GetName(Service service) => $"productplatform-{service.Name}.service";
 
@@ -17,10 +18,18 @@ internal static class Units
     public static async Task WriteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         foreach (var (name, text) in Create(platform))
-            AtomicFile.Write($"{Paths.Units}/{name}", $"{Heading}\n{text}\n");
+            Write(Paths.Units, name, text);
         await ServerUnits.KeepRunningAsync(platform.Site, platform.Settings, cancellationToken);
         await Systemd.ReloadAsync(cancellationToken);
         await Systemd.RunAsync(["enable", .. Service.All.Select(GetName), .. Timers], cancellationToken);
+    }
+
+    /// <summary>Writes only the four services, for an operator who has their own servers, proxy and backups.</summary>
+    public static void WriteServices(Release release, string folder, string settingsFile)
+    {
+        var unit = new ServiceUnit(release, ServiceUnit.DefaultPorts) { SettingsFile = settingsFile, MigratesAtStart = true };
+        foreach (var service in Service.All)
+            Write(folder, GetName(service), unit.Create(service));
     }
 
     public static async Task DeleteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
@@ -35,9 +44,12 @@ internal static class Units
         await Systemd.ReloadAsync(cancellationToken);
     }
 
+    private static void Write(string folder, string name, string text) =>
+        AtomicFile.Write(Path.Combine(folder, name), $"{Heading}\n{text}\n");
+
     private static Dictionary<string, string> Create(InstalledPlatform platform)
     {
-        var units = Service.All.ToDictionary(GetName, service => CreateService(platform, service));
+        var units = Service.All.ToDictionary(GetName, platform.Unit.Create);
         units["productplatform-backup.service"] = $"""
             [Unit]
             Description=ProductPlatform backup
@@ -67,47 +79,6 @@ internal static class Units
         units[Timers[1]] = CreateTimer("check for alerts", "OnActiveSec=1min\nOnUnitActiveSec=1min\nAccuracySec=5s");
         return units;
     }
-
-    /// <summary>The services don't migrate at their start, so that the previous version can start with a newer schema.</summary>
-    private static string CreateService(InstalledPlatform platform, Service service) =>
-        $"""
-            [Unit]
-            Description=ProductPlatform {service.Name}
-            After=network-online.target mysql.service mariadb.service rabbitmq-server.service
-            Wants=network-online.target
-            RequiresMountsFor={QuotePictures(platform)}
-            StartLimitIntervalSec=0
-            {(service == Service.MainWorker ? "" : $"ConditionPathExists=!{Paths.RestoreMarker}\n")}
-            [Service]
-            User={InstalledPlatform.User}
-            EnvironmentFile={Paths.Settings}
-            UnsetEnvironment={ServerOptions.CopyVariable}
-            Environment=ASPNETCORE_URLS={platform.Site.GetLocalAddress(service)}
-            Environment={string.Join(' ', platform.Defaults.Select(variable => $"{variable.Key}={variable.Value}"))}
-            # Large uploads go to the disk. /tmp can be in memory.
-            Environment=ASPNETCORE_TEMP=/var/tmp
-            # Save memory. Otherwise, .NET sizes its young generation by the processor's cache, and libc keeps a heap for each thread.
-            Environment=DOTNET_GCgen0size=0x1000000 DOTNET_GCConserveMemory=5 MALLOC_ARENA_MAX=2
-            WorkingDirectory={Path.GetDirectoryName(platform.Release.GetProgram(service))}
-            ExecStart={platform.Release.GetProgram(service)}
-            StateDirectory=productplatform
-            Restart=always
-            RestartSec=2
-            TimeoutStopSec=30
-            CapabilityBoundingSet=
-            NoNewPrivileges=yes
-            ProtectSystem=strict
-            ReadWritePaths={QuotePictures(platform)}
-            PrivateTmp=yes
-
-            [Install]
-            WantedBy=multi-user.target
-            """;
-
-    private static string QuotePictures(InstalledPlatform platform) =>
-        platform.PictureFolder is { } folder && !folder.StartsWith($"{Paths.Home}/", StringComparison.Ordinal)
-            ? $"\"{folder.Replace("%", "%%", StringComparison.Ordinal)}\""
-            : Paths.Home;
 
     private static string CreateTimer(string description, string schedule) =>
         $"""

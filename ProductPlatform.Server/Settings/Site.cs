@@ -32,5 +32,7 @@ internal sealed record Site(string Host, string AdminHost, string Email, WebServ
 
     public void Save() => AtomicFile.Write(Paths.Site, Files.ToJson(this));
 
-    public string GetLocalAddress(Service service) => $"http://127.0.0.1:{Ports[service.Name]}";
+    public static string GetLocalAddress(int port) => $"http://127.0.0.1:{port}";
+
+    public string GetLocalAddress(Service service) => GetLocalAddress(Ports[service.Name]);
 }

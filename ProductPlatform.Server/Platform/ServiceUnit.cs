@@ -1,0 +1,86 @@
+namespace ProductPlatform.Server.Platform;
+
+/// <summary>The text of the systemd unit of a service, for <c>install</c> and for <c>./productplatform --production</c>.</summary>
+/// <param name="Ports">The loopback port of each service, by its name.</param>
+internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, int> Ports)
+{
+    public static IReadOnlyDictionary<string, int> DefaultPorts { get; } =
+        new Dictionary<string, int>
+        {
+            [Service.AdminApi.Name] = 8000,
+            [Service.AdminWorker.Name] = 8001,
+            [Service.MainApi.Name] = 5000,
+            [Service.MainWorker.Name] = 5001,
+        };
+
+    public string SettingsFile { get; init; } = Paths.Settings;
+
+    /// <summary>The services can write only to this folder and to <see cref="Paths.Home"/>.</summary>
+    public string? PictureFolder { get; init; }
+
+    /// <summary>
+    /// Whether each start migrates the database first. The services of <c>install</c> don't, so that the previous version can start with a
+    /// newer schema.
+    /// </summary>
+    public bool MigratesAtStart { get; init; }
+
+    /// <summary>The variables of all services. The settings file can replace them.</summary>
+    public IReadOnlyDictionary<string, string> Defaults =>
+        new Dictionary<string, string>
+        {
+            ["DOTNET_ROOT"] = Release.Runtime,
+            ["services__admin_api__http__0"] = GetAddress(Service.AdminApi),
+            ["services__main_worker__http__0"] = GetAddress(Service.MainWorker),
+        };
+
+    private string WritableFolder =>
+        PictureFolder is { } folder && !folder.StartsWith($"{Paths.Home}/", StringComparison.Ordinal) ? Quote(folder) : Paths.Home;
+
+    public string Create(Service service) =>
+        $"""
+            [Unit]
+            Description=ProductPlatform {service.Name}
+            After=network-online.target mysql.service mariadb.service rabbitmq-server.service
+            Wants=network-online.target
+            RequiresMountsFor={WritableFolder}
+            StartLimitIntervalSec=0
+            {(service == Service.MainWorker ? "" : $"ConditionPathExists=!{Paths.RestoreMarker}\n")}
+            [Service]
+            User={InstalledPlatform.User}
+            EnvironmentFile={Escape(SettingsFile)}
+            UnsetEnvironment={ServerOptions.CopyVariable}
+            Environment=ASPNETCORE_URLS={GetAddress(service)}
+            Environment={string.Join(' ', Defaults.Select(variable => Quote($"{variable.Key}={variable.Value}")))}
+            # Large uploads go to the disk. /tmp can be in memory.
+            Environment=ASPNETCORE_TEMP=/var/tmp
+            # Save memory. Otherwise, .NET sizes its young generation by the processor's cache, and libc keeps a heap for each thread.
+            Environment=DOTNET_GCgen0size=0x1000000 DOTNET_GCConserveMemory=5 MALLOC_ARENA_MAX=2
+            WorkingDirectory={Escape(Path.GetDirectoryName(Release.GetProgram(service))!)}
+            {CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
+            StateDirectory=productplatform
+            Restart=always
+            RestartSec=2
+            TimeoutStopSec=30
+            CapabilityBoundingSet=
+            NoNewPrivileges=yes
+            ProtectSystem=strict
+            ReadWritePaths={WritableFolder}
+            PrivateTmp=yes
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    /// <summary>In a unit, a percent sign begins a placeholder.</summary>
+    private static string Escape(string text) => text.Replace("%", "%%", StringComparison.Ordinal);
+
+    private static string Quote(string text) => $"\"{Escape(text)}\"";
+
+    private string GetAddress(Service service) => Site.GetLocalAddress(Ports[service.Name]);
+
+    private string CreateMigration(Service service)
+    {
+        var worker = service == Service.AdminApi || service == Service.AdminWorker ? Service.AdminWorker : Service.MainWorker;
+        return MigratesAtStart ? $"TimeoutStartSec=30min\nExecStartPre={Quote(Release.GetProgram(worker))} migrate\n" : "";
+    }
+}
