@@ -10,6 +10,8 @@ using ProductPlatform.ServiceDefaults.Management;
 
 if (args is [Probe.Argument, .. var path])
     return await Probe.RunAsync(path.FirstOrDefault(Probe.DefaultPath));
+if (args is [PlatformVersion.Argument])
+    return PlatformVersion.Print();
 
 var builder = WebApplication.CreateBuilder(args);
 

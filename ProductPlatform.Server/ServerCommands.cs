@@ -31,6 +31,7 @@ internal static class ServerCommands
         var root = new Command("productplatform", "Installs and operates ProductPlatform on this server.")
         {
             new HelpOption(),
+            new VersionOption(),
             CreateInstall(),
             new Command("status", "Says whether all is well. The exit code is 1 if it isn't.").Reading(StatusReport.PrintAsync),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(

@@ -15,6 +15,7 @@ public static class ServiceDefaultsExtensions
     {
         StartFailure.Register();
         builder.AddSecretFiles();
+        builder.Services.AddVersionLog();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);

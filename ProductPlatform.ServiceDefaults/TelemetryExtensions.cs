@@ -27,6 +27,8 @@ internal static class TelemetryExtensions
             .Services.AddOpenTelemetry()
             .ConfigureResource(resource =>
             {
+                // OTEL_RESOURCE_ATTRIBUTES is read again, so that an operator can replace the version.
+                resource.AddAttributes([new("service.version", PlatformVersion.Text)]).AddEnvironmentVariableDetector();
                 // A name that is set here would override OTEL_SERVICE_NAME, which the SDK reads.
                 if (string.IsNullOrEmpty(builder.Configuration["OTEL_SERVICE_NAME"]))
                     resource.AddService(serviceName);

@@ -40,7 +40,7 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
     public async Task<int> RunAsync()
     {
         // Without a command, the program would start a second worker.
-        if (Arguments is [] || (Arguments[0].StartsWith('-') && Arguments[0] != "--help"))
+        if (Arguments is [] || (Arguments[0].StartsWith('-') && Arguments[0] is not ("--help" or "--version")))
         {
             throw new DistributedApplicationException(
                 $"A command must follow {Worker}; '{Worker} --help' lists them. Put settings such as --production before {Worker}."
@@ -51,7 +51,7 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
             ProjectProgram.Find(Workers[Worker])
             ?? throw new DistributedApplicationException($"The program of {Worker} is missing. Start the platform with ./run first.");
         var command = Cli.Wrap(program.Command).WithArguments(Arguments).WithWorkingDirectory(program.WorkingDirectory);
-        if (!Arguments.Contains("--help"))
+        if (!Arguments.Contains("--help") && Arguments is not ["--version"])
         {
             // Reading the settings removes connection strings from this process, but the command keeps its copy: 'import' needs them.
             var inherited = ReadVariables();

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Configuration.UserSecrets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.AppHost.Lifecycle;
 
@@ -149,6 +150,7 @@ internal sealed class StartupReport(
                                 or as admin, {DescribePassword()}
                                 (a password that you chose in the dashboard replaces it)
               Aspire dashboard  {GetLoginUrl() ?? "off"}
+              Version           {PlatformVersion.Text}
 
             The platform is ready. Ctrl-C stops it; the data stays.
             """;

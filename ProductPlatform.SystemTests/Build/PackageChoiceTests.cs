@@ -93,11 +93,11 @@ public sealed class PackageChoiceTests : IDisposable
     {
         Requires.Linux("shell scripts");
 
-        // The next step of the script calls git. This function ends the script there.
+        // The next step of the script calls eng/version. This function ends the script there.
         var (_, output) = await _checkout.RunAsync(
             "bash",
             "-c",
-            $"git() {{ echo continues >&2; return 1; }}; STAND_INS={setting}; . deploy/images/build"
+            $"eng/version() {{ echo continues >&2; return 1; }}; STAND_INS={setting}; . deploy/images/build"
         );
 
         Assert.Equal(isReported, output.Contains("accept the stand-ins with STAND_INS=allow", StringComparison.Ordinal));

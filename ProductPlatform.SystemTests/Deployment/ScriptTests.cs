@@ -1,5 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.ServiceDefaults;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.Deployment;
@@ -64,7 +65,7 @@ public sealed class ScriptTests : IDisposable
             .WithEnvironmentVariables(variables => variables.Set("VERSION", "88a53c2"))
             .ExecuteBufferedAsync();
 
-        Assert.Equal("1.0.0", answer.StandardOutput.Trim());
+        Assert.Equal(PlatformVersion.Text.Split('+')[0], answer.StandardOutput.Trim());
     }
 
     [Fact]
