@@ -25,6 +25,24 @@ public sealed class FileTests : IDisposable
     }
 
     [Fact]
+    public void A_link_stays_and_is_not_followed_to_a_device()
+    {
+        // On Windows, creating a link needs a privilege.
+        if (OperatingSystem.IsWindows())
+            return;
+
+        var target = Path.Combine(_folder, "target");
+        var link = File.CreateSymbolicLink(Path.Combine(_folder, "link"), target).FullName;
+        // This device doesn't exist, so that a fault can't replace a real one.
+        var masked = File.CreateSymbolicLink(Path.Combine(_folder, "masked"), "/dev/missing/null").FullName;
+
+        AtomicFile.Write(link, "text");
+
+        Assert.Equal("text", File.ReadAllText(target));
+        Assert.Contains("unmask", Assert.Throws<IOException>(() => AtomicFile.Write(masked, "text")).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_lock_has_one_holder_until_it_is_released()
     {
         var path = Path.Combine(_folder, "new", "lock");

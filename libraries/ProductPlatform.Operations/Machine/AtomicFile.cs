@@ -17,6 +17,10 @@ public static class AtomicFile
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         var target = Disk.FindLinkTarget(path) ?? path;
+        // 'systemctl mask' creates a link to /dev/null, which root could replace.
+        if (target.StartsWith("/dev/", StringComparison.Ordinal) && !target.StartsWith("/dev/shm/", StringComparison.Ordinal))
+            throw new IOException($"{path} is a link to {target}. Delete the link, or unmask its unit.");
+
         var unfinished = $"{target}.unfinished";
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
