@@ -782,6 +782,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("had_display");
 
+                    b.Property<long>("HadOtherMembers")
+                        .HasColumnType("bigint")
+                        .HasColumnName("had_other_members");
+
                     b.Property<DateTime?>("HiddenAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("hidden_at");
@@ -945,6 +949,10 @@ namespace Admin.Data.Migrations
                     b.Property<bool>("HadDisplay")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("had_display");
+
+                    b.Property<long>("HadOtherMembers")
+                        .HasColumnType("bigint")
+                        .HasColumnName("had_other_members");
 
                     b.Property<bool>("Hidden")
                         .ValueGeneratedOnAdd()

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Products;
 
 /// <summary>An entry of the product history with the previous entry of its product.</summary>
@@ -38,26 +40,35 @@ public static class ChangedRevisions
         return rows.ConvertAll(row => new ChangedRevision(row.Entry, byId.GetValueOrDefault(row.PreviousId)));
     }
 
-    /// <summary>Completes untracked entries that a version without details or without galleries has written.</summary>
+    /// <summary>Completes untracked entries that a version with fewer fields has written.</summary>
     public static async Task CompleteDetailsAsync(
         this AdminDbContext db,
         IEnumerable<ProductRevision> entries,
         CancellationToken cancellationToken
     )
     {
-        foreach (var chunk in entries.Where(entry => !entry.HadDisplay && entry.Kind != RevisionKind.Created).Chunk(IdsPerQuery))
+        var incomplete = entries.Where(entry => !entry.MissingMembers.IsEmpty && entry.Kind != RevisionKind.Created);
+        foreach (var chunk in incomplete.GroupBy(entry => entry.MissingMembers).SelectMany(group => group.Chunk(IdsPerQuery)))
         {
             var ids = chunk.Select(entry => entry.ProductId).Distinct().ToList();
-            var withoutDetails = chunk.Where(entry => !entry.HadDetails).Select(entry => entry.ProductId).Distinct().ToList();
             var newest = chunk.Max(entry => entry.Version);
             var known = await db
                 .ProductHistory.AsNoTracking()
                 .Where(entry => ids.Contains(entry.ProductId) && entry.Version < newest)
-                .Where(entry => entry.HadDisplay || (entry.HadDetails && withoutDetails.Contains(entry.ProductId)))
+                .WhereContainsAny(chunk[0].MissingMembers)
                 .ToListAsync(cancellationToken);
             var byProduct = known.ToLookup(entry => entry.ProductId);
             foreach (var entry in chunk)
                 entry.CompleteDetails(byProduct[entry.ProductId]);
         }
+    }
+
+    private static IQueryable<ProductRevision> WhereContainsAny(this IQueryable<ProductRevision> entries, MemberSet members)
+    {
+        var wantsFirst = members.Overlaps(MemberSet.First);
+        var wantsDisplay = members.Overlaps(MemberSet.Display);
+        return entries.Where(entry =>
+            (wantsFirst && entry.HadDetails) || (wantsDisplay && entry.HadDisplay) || (entry.HadOtherMembers & members.Bits) != 0
+        );
     }
 }

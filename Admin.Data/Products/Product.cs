@@ -3,7 +3,7 @@ using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data.Products;
 
-public sealed class Product : ProductColumns
+public sealed class Product : RecordedColumns
 {
     /// <summary>The maximum length of a title or an image, in Unicode code points.</summary>
     public const int MaxTextLength = ProductContent.MaxTextLength;
@@ -26,12 +26,6 @@ public sealed class Product : ProductColumns
 
     /// <summary>The UTC time of the last change of the content or the visibility.</summary>
     public DateTime UpdatedAt { get; set; }
-
-    /// <summary>Whether the product has or had details. Its events then contain them, so that Main also learns of their removal.</summary>
-    public bool HadDetails { get; set; }
-
-    /// <summary>The same as <see cref="HadDetails"/> for the <see cref="ProductDisplay"/>. Such a product also counts as having details.</summary>
-    public bool HadDisplay { get; set; }
 
     /// <summary>The unique form of the SKU. See <see cref="Skus.GetKey"/>.</summary>
     public string? SkuKey { get; private set; }
@@ -60,8 +54,7 @@ public sealed class Product : ProductColumns
         var product = new Product
         {
             Id = deletion.ProductId,
-            HadDetails = history.Any(entry => entry.HadDetails),
-            HadDisplay = history.Any(entry => entry.HadDisplay),
+            Members = history.Aggregate(MemberSet.None, (members, entry) => members.Union(entry.Members)),
             Likes = deletion.Likes,
             InitialLikes = deletion.InitialLikes,
             HiddenAt = deletion.Hidden ? now : null,
@@ -77,10 +70,11 @@ public sealed class Product : ProductColumns
     internal void SetContent(ProductContent content)
     {
         Content = content;
-        HadDisplay |= content.Display != ProductDisplay.None;
-        HadDetails |= HadDisplay || content.Details != ProductDetails.None;
+        AddMembers(MemberSet.FindFilled(content));
         SkuKey = Sku is null ? null : Skus.GetKey(Sku);
     }
+
+    internal void AddMembers(MemberSet members) => Members = Members.Union(members).WithRequired();
 
     internal void Change(ProductContent content, bool isHidden, DateTime now)
     {

@@ -106,8 +106,8 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             Version = version,
             Kind = kind,
             Content = product.Content,
-            HadDetails = product.HadDetails,
-            HadDisplay = product.HadDisplay,
+            // After a rollback, the product can have members of a later version, whose values this entry lacks.
+            Members = product.Members.Intersect(MemberSet.Known),
             Hidden = product.IsHidden,
             Likes = product.Likes,
             InitialLikes = product.InitialLikes,
@@ -115,6 +115,5 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             ChangedAt = now,
         };
 
-    internal static ProductState CreateState(Product product) =>
-        new(product.Id, product.Content, product.Likes, product.HadDetails, product.HadDisplay);
+    internal static ProductState CreateState(Product product) => new(product.Id, product.Content, product.Likes, product.Members);
 }

@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 
@@ -5,7 +6,12 @@ namespace Admin.Data.Products;
 
 /// <summary>A product in Main's database.</summary>
 /// <param name="Deleted">Whether Main only stores that the product was deleted.</param>
-public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false);
+/// <param name="Members">The bits of the members that have a value. Earlier releases send only the two flags.</param>
+public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false, long Members = 0)
+{
+    internal MemberSet Filled =>
+        new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
+}
 
 public sealed record ResyncResult(int Announced, int Deleted);
 
@@ -73,8 +79,7 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
                 {
                     product.Version = ProductVersions.Next(product.Version, main.GetValueOrDefault(product.Id)?.Version ?? 0);
                     // After Admin was restored from a backup, Main can have details that Admin never saw.
-                    product.HadDisplay |= main.GetValueOrDefault(product.Id) is { HasDisplay: true };
-                    product.HadDetails |= product.HadDisplay || main.GetValueOrDefault(product.Id) is { HasDetails: true };
+                    product.AddMembers(main.GetValueOrDefault(product.Id)?.Filled ?? MemberSet.None);
                     db.Outbox.Add(
                         product.IsHidden
                             ? OutgoingEvents.ProductDeleted(product.Id, product.Version, now)

@@ -11,7 +11,7 @@ public enum RevisionKind
 }
 
 /// <summary>An entry of the product history: the product after a change or before its deletion, and the user who did it.</summary>
-public sealed class ProductRevision : ProductColumns
+public sealed class ProductRevision : RecordedColumns
 {
     public long Id { get; private set; }
 
@@ -34,19 +34,18 @@ public sealed class ProductRevision : ProductColumns
     public required string Actor { get; init; }
     public DateTime ChangedAt { get; init; }
 
-    /// <summary>The value of <see cref="Product.HadDetails"/>; false in all entries that a version without details has written.</summary>
-    public bool HadDetails { get; init; }
+    /// <summary>The members that this version knows and the entry doesn't contain.</summary>
+    internal MemberSet MissingMembers => MemberSet.Known.Except(Members);
 
-    /// <summary>The same for <see cref="Product.HadDisplay"/>.</summary>
-    public bool HadDisplay { get; init; }
-
-    /// <summary>A version neither changes nor records fields that it doesn't know. Its entries get those of the entry before.</summary>
+    /// <summary>A version neither changes nor records fields that it doesn't know. They keep the value of the last entry that has them.</summary>
     /// <param name="history">Other entries of the same product.</param>
     internal void CompleteDetails(IEnumerable<ProductRevision> history)
     {
-        if (!HadDetails && history.Where(entry => entry.HadDetails && entry.Version < Version).MaxBy(entry => entry.Version) is { } known)
-            Content = Content with { Details = known.Content.Details };
-        if (!HadDisplay && history.Where(entry => entry.HadDisplay && entry.Version < Version).MaxBy(entry => entry.Version) is { } shown)
-            Content = Content with { Display = shown.Content.Display };
+        var missing = MissingMembers;
+        foreach (var earlier in history.Where(entry => entry.Version < Version).OrderByDescending(entry => entry.Version))
+        {
+            Content = missing.Intersect(earlier.Members).Copy(earlier.Content, Content);
+            missing = missing.Except(earlier.Members);
+        }
     }
 }

@@ -86,6 +86,7 @@ public static class RetentionExtensions
                     && later.Version > entry.Version
                     && (later.HadDetails || !entry.HadDetails)
                     && (later.HadDisplay || !entry.HadDisplay)
+                    && (later.HadOtherMembers & entry.HadOtherMembers) == entry.HadOtherMembers
                 )
             )
             .OrderBy(entry => entry.ChangedAt)

@@ -27,11 +27,17 @@ internal static class ProductEndpoints
                     product.Id,
                     product.Version,
                     product.DeletedAt != null,
-                    product.Content.Details != ProductDetails.None,
-                    product.Content.Display != ProductDisplay.None
+                    MemberSet.FindFilled(product.Content).Bits
                 ))
                 .ToListAsync(cancellationToken)
         );
 
-    private sealed record ProductBody(int Id, long Version, bool Deleted, bool HasDetails, bool HasDisplay);
+    /// <param name="Members">The bits of the members that have a value.</param>
+    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members)
+    {
+        // Admin.Worker of earlier releases reads these instead of the members.
+        public bool HasDetails => new MemberSet(Members).Overlaps(MemberSet.First);
+
+        public bool HasDisplay => new MemberSet(Members).Overlaps(MemberSet.Display);
+    }
 }

@@ -90,7 +90,7 @@ public sealed class DisplayTests(CatalogueFixture catalogue) : IClassFixture<Cat
     {
         var product = await catalogue.AddAsync(("link", "mailto:a@shop.example"));
 
-        var message = OutgoingEvents.ProductUpdated(new ProductState(product.Id, product.Content, 0, HadDetails: true), 2, DateTime.UtcNow);
+        var message = OutgoingEvents.ProductUpdated(new ProductState(product.Id, product.Content, 0, MemberSet.First), 2, DateTime.UtcNow);
 
         Assert.EndsWith(
             """

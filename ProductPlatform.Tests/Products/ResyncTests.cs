@@ -84,6 +84,19 @@ public sealed class ResyncTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_resync_removes_optional_fields_that_only_Main_has()
+    {
+        await CreateAsync("a");
+        await _platform.WaitUntilProductsMatchAsync();
+        await _platform.MainSqlAsync($"UPDATE product SET price = 5, sold_out = TRUE");
+        await using var main = _platform.Scenario.OpenMain();
+
+        await ResyncAsync();
+
+        await Eventually.GetAsync(() => main.Products.AsNoTracking().SingleAsync(), copy => copy is { Price: null, SoldOut: false });
+    }
+
+    [Fact]
     public async Task A_product_can_be_changed_after_a_resync()
     {
         var product = await CreateAsync("a");

@@ -41,6 +41,28 @@ public sealed class UndoAfterMaintenanceTests
         Assert.Equal("Right", (await db.Products.AsNoTracking().SingleAsync()).Title);
     }
 
+    [Theory]
+    [InlineData("had_details")]
+    [InlineData("had_display")]
+    [InlineData("had_other_members")]
+    public async Task Retention_keeps_the_last_entry_with_members_that_later_entries_lack(string column)
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        var worker = await scenario.StartAdminWorkerAsync();
+        var retention = worker.Services.GetServices<IHostedService>().OfType<RetentionService<AdminDbContext>>().Single();
+        await using var db = scenario.OpenAdmin();
+        var store = new ProductStore(db, TimeProvider.System);
+        var product = await store.CreateAsync(new("Version 1", "i"), 0, "ann", CancellationToken.None);
+        foreach (var title in (string[])["Version 2", "Version 3", "Version 4"])
+            await store.UpdateAsync(product.Id, new(_ => new(title, "i"), "ann"), null, CancellationToken.None);
+        var expire = $"UPDATE product_history SET changed_at = '2000-01-01', {column} = IF(version > 2, 0, 1)";
+        await db.Database.ExecuteSqlRawAsync(expire);
+
+        await retention.DeleteExpiredAsync(CancellationToken.None);
+
+        Assert.Equal([2L, 4L], await db.ProductHistory.Select(entry => entry.Version).Order().ToListAsync());
+    }
+
     [Fact]
     public async Task A_resync_does_not_count_as_an_edit()
     {

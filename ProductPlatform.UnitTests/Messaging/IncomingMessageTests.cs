@@ -91,7 +91,7 @@ public sealed class IncomingMessageTests
     [InlineData("""["a"]""")]
     public void An_old_producers_own_member_details_is_ignored(string details) =>
         Assert.Equal(
-            new ProductEvent(7, new ProductContent("t", "i"), null) { HasDetails = false },
+            new ProductEvent(7, new ProductContent("t", "i"), null) { Members = MemberSet.None },
             Read("main", "product_created", $$"""{"id":7,"title":"t","image":"i","details":{{details}}}""")
         );
 

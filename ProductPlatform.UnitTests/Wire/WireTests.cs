@@ -44,7 +44,7 @@ public sealed class WireTests
             Sku = "T-1",
             Category = "Kitchen",
         };
-        var product = new ProductState(1, new("Teapot", "/a") { Details = details }, 3, HadDetails: true);
+        var product = new ProductState(1, new("Teapot", "/a") { Details = details }, 3, MemberSet.First);
 
         var body = Encoding.UTF8.GetString(OutgoingEvents.ProductUpdated(product, 2, Occurred).Body);
 

@@ -1,25 +1,24 @@
-using System.Globalization;
+using System.Collections.Immutable;
 
 namespace ProductPlatform.Catalogue;
 
+/// <summary>The optional fields of a product as the members of <c>details</c> in events and exports.</summary>
 public static class DetailMembers
 {
-    /// <summary>Returns the members of <c>details</c> in events and exports, in their order.</summary>
-    /// <param name="withDisplay">Whether the members of <see cref="ProductDisplay"/> follow.</param>
-    public static OrderedDictionary<string, object?> From(ProductContent content, bool withDisplay)
-    {
-        OrderedDictionary<string, object?> members = [];
-        foreach (var rule in ProductRules.Details)
-            members[rule.Name] = rule.Read(content.Details);
+    /// <summary>Add new members at the end, and never remove one. Admin's database stores their positions in a <see cref="MemberSet"/>.</summary>
+    public static readonly ImmutableArray<DetailMember> All =
+    [
+        new TextMember(ProductRules.Description),
+        new PriceMember(),
+        new TextMember(ProductRules.Link),
+        new TextMember(ProductRules.Sku),
+        new TextMember(ProductRules.Category),
+        new GalleryMember(),
+        new SoldOutMember(),
+        new FeaturedMember(),
+    ];
 
-        members.Insert(1, "price", content.Details.Price?.ToString(CultureInfo.InvariantCulture));
-        if (withDisplay)
-        {
-            members["gallery"] = content.Display.Gallery.ToArray();
-            members["soldOut"] = content.Display.SoldOut;
-            members["featured"] = content.Display.Featured;
-        }
-
-        return members;
-    }
+    /// <summary>Returns the names and JSON values of some members, in their order.</summary>
+    public static OrderedDictionary<string, object?> From(ProductContent content, MemberSet members) =>
+        new(members.Members.Select(member => KeyValuePair.Create(member.Name, member.Format(content))));
 }

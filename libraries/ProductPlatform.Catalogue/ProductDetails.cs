@@ -1,10 +1,8 @@
-using System.Text.Json.Serialization;
-
 namespace ProductPlatform.Catalogue;
 
 /// <summary>
 /// The optional fields of a product, which the Python services don't have. A missing value is null, never an empty text.
-/// Lengths are in Unicode code points. Product events contain this record as <c>details</c>.
+/// Lengths are in Unicode code points. <see cref="DetailMembers"/> has their form in events.
 /// </summary>
 public sealed record ProductDetails
 {
@@ -19,7 +17,6 @@ public sealed record ProductDetails
     public string? Description { get; init; }
 
     /// <summary>The price in the shop's currency.</summary>
-    [JsonNumberHandling(JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString)]
     public decimal? Price
     {
         get;

@@ -2,10 +2,7 @@ using System.Collections;
 
 namespace ProductPlatform.Catalogue;
 
-/// <summary>
-/// How the shop presents a product. These fields are newer than the <see cref="ProductDetails"/>, so programs and earlier versions can know
-/// those without knowing these.
-/// </summary>
+/// <summary>How the shop presents a product.</summary>
 public sealed record ProductDisplay
 {
     public static readonly ProductDisplay None = new();

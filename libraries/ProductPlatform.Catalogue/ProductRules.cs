@@ -41,7 +41,7 @@ public static class ProductRules
         (details, text) => details with { Category = text }
     );
 
-    public static readonly IReadOnlyList<DetailRule> Details = [Description, Link, Sku, Category];
+    public static IEnumerable<DetailRule> Details => DetailMembers.All.OfType<TextMember>().Select(member => member.Rule);
 
     /// <summary>Returns a rule for an attribute, whose arguments can't be objects.</summary>
     /// <param name="member">The name of the rule in this class.</param>

@@ -26,6 +26,17 @@ public class TextRule(int maxLength)
         if (IsLink && !ProductDetails.IsLink(text))
             yield return FieldFault.NotLink;
     }
+
+    /// <summary>Returns why a message can't contain a text, as the end of a sentence; null if it can.</summary>
+    public string? FindFaultInMessage(string text) =>
+        // The producer has stored the text already, so a null character is no reason to keep the product out of the shop.
+        Check(text).Except([FieldFault.NullCharacter]).ToList() switch
+        {
+            [] => null,
+            [FieldFault.TooLong, ..] => $"has more than {maxLength} characters.",
+            [FieldFault.NotLink, ..] => "is not an http, https, mailto or tel address.",
+            _ => "is not valid Unicode.",
+        };
 }
 
 /// <summary>The rule of an optional text, and its place in <see cref="ProductDetails"/>.</summary>

@@ -105,9 +105,9 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
                 AllColumns => basic with
                 {
                     Visible = product.HiddenAt is null,
-                    Details = DetailMembers.From(product.Content, withDisplay: true),
+                    Details = DetailMembers.From(product.Content, MemberSet.Known),
                 },
-                null when product.HadDetails => basic with { Details = DetailMembers.From(product.Content, withDisplay: false) },
+                null when product.HadDetails => basic with { Details = DetailMembers.From(product.Content, MemberSet.First) },
                 _ => basic,
             };
         }

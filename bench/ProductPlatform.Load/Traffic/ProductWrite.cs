@@ -61,7 +61,7 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
 
     private static JsonContent CreateBody(ProductContent content)
     {
-        var body = DetailMembers.From(content, withDisplay: true);
+        var body = DetailMembers.From(content, MemberSet.Known);
         body["title"] = content.Title;
         body["image"] = content.Image;
         return JsonContent.Create(body);

@@ -9,9 +9,8 @@ using ProductPlatform.ServiceDefaults;
 namespace ProductPlatform.Messaging.Publishing;
 
 /// <summary>The product state that an event contains.</summary>
-/// <param name="HadDetails">Whether the product has or had details. Only then, the event contains them.</param>
-/// <param name="HadDisplay">The same for the members of <see cref="ProductDisplay"/>.</param>
-public sealed record ProductState(int Id, ProductContent Content, ulong Likes, bool HadDetails = false, bool HadDisplay = false);
+/// <param name="Members">The members of <c>details</c>. Without any, the event has the shape of the Python services.</param>
+public sealed record ProductState(int Id, ProductContent Content, ulong Likes, MemberSet Members = default);
 
 /// <summary>Creates the outbox rows of the platform's events. Add the row in the transaction of the change.</summary>
 public static class OutgoingEvents
@@ -91,15 +90,15 @@ public static class OutgoingEvents
     private static OutboxMessage CreateProductEvent(string type, ProductState product, long version, DateTime occurredAt)
     {
         var message = new ProductMessage(product.Id, product.Content.Title, product.Content.Image, product.Likes);
-        var body = product.HadDetails
-            ? JsonSerializer.SerializeToUtf8Bytes(new DetailedMessage(message, CreateDetails(product)), DetailedJson)
-            : JsonSerializer.SerializeToUtf8Bytes(message, Json);
+        var body = product.Members.IsEmpty
+            ? JsonSerializer.SerializeToUtf8Bytes(message, Json)
+            : JsonSerializer.SerializeToUtf8Bytes(new DetailedMessage(message, CreateDetails(product)), DetailedJson);
         return new(Topology.ProductExchange, type, body, occurredAt) { Version = version };
     }
 
     private static OrderedDictionary<string, object?> CreateDetails(ProductState product)
     {
-        var details = DetailMembers.From(product.Content, withDisplay: product.HadDisplay);
+        var details = DetailMembers.From(product.Content, product.Members);
         // An earlier worker refuses a mailto or tel link, and ignores an unknown member.
         if (ProductDetails.IsContactLink(product.Content.Details.Link))
         {

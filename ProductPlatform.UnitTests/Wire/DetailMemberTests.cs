@@ -1,0 +1,180 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Admin.Api.Fields;
+using Admin.Data.Products;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Messaging.Publishing;
+using RabbitMQ.Client;
+
+namespace ProductPlatform.UnitTests.Wire;
+
+/// <summary>
+/// Tests that a member that a message or a history entry lacks keeps its value. A new text field is tested without a change here.
+/// </summary>
+public sealed class DetailMemberTests
+{
+    private const string FiveMembers = """{"description":"New","price":null,"link":null,"sku":null,"category":null}""";
+
+    private static readonly MemberSet Later = MemberSet.Known.Except(MemberSet.First);
+
+    /// <summary>A product with a value in every field of the dashboard.</summary>
+    private static readonly ProductContent Full = ProductField.Content.Aggregate(ProductContent.Empty, Fill);
+
+    private static readonly ProductContent Plain = new(Full.Title, Full.Image);
+
+    public static TheoryData<string> LaterNames => [.. Later.Members.Select(member => member.Name)];
+
+    [Fact]
+    public void Every_optional_field_is_a_member()
+    {
+        foreach (var (filled, none) in new (object, object)[] { (Full.Details, ProductDetails.None), (Full.Display, ProductDisplay.None) })
+            Assert.All(filled.GetType().GetProperties(), field => Assert.NotEqual(field.GetValue(none), field.GetValue(filled)));
+
+        Assert.Equal(MemberSet.Known, MemberSet.FindFilled(Full));
+        Assert.Equal(Full, Apply(CreateBody(Full), Plain));
+    }
+
+    [Fact]
+    public void Members_keep_the_positions_that_databases_have_stored()
+    {
+        string[] released = ["description", "price", "link", "sku", "category", "gallery", "soldOut", "featured"];
+
+        Assert.Equal(released, DetailMembers.All.Take(released.Length).Select(member => member.Name));
+    }
+
+    [Fact]
+    public void An_event_with_five_members_replaces_them_and_keeps_all_later_ones()
+    {
+        var expected = Later.Copy(Full, Plain with { Details = new() { Description = "New" } });
+
+        Assert.Equal(expected, Apply(CreateBody(FiveMembers), Full));
+    }
+
+    [Fact]
+    public void The_first_five_members_count_as_one_value()
+    {
+        var expected = Later.Copy(Full, Plain with { Details = new() { Sku = "T-1" } });
+
+        Assert.Equal(expected, Apply(CreateBody("""{"SKU":"T-1"}"""), Full));
+    }
+
+    [Fact]
+    public void An_event_without_details_keeps_all_members() => Assert.Equal(Full, Apply(CreateBody(Plain), Full));
+
+    [Theory]
+    [MemberData(nameof(LaterNames))]
+    public void An_event_that_removes_all_other_values_keeps_a_member_that_it_lacks_or_has_with_another_type(string name)
+    {
+        var expected = Find(name).Copy(Full, Plain);
+        var body = CreateBody(Full, Plain);
+        var details = body["details"]!.AsObject();
+        Assert.Equal(Plain, Apply(body, Full));
+
+        details[name] = new JsonObject();
+        Assert.Equal(expected, Apply(body, Full));
+
+        details.Remove(name);
+        Assert.Equal(expected, Apply(body, Full));
+    }
+
+    [Theory]
+    [MemberData(nameof(LaterNames))]
+    public void An_event_with_only_one_later_member_changes_nothing_else(string name)
+    {
+        var details = new JsonObject { [name] = CreateBody(Full)["details"]![name]!.DeepClone() };
+        var stored = Find(name).Copy(Plain, Full);
+
+        Assert.Equal(Full, Apply(CreateBody(details.ToJsonString()), stored));
+    }
+
+    [Theory]
+    [MemberData(nameof(LaterNames))]
+    public void An_event_has_a_later_member_only_if_the_product_has_or_had_it(string name)
+    {
+        var member = Find(name);
+        var others = Later.Except(member.WithRequired());
+
+        Assert.False(CreateBody(others.Union(MemberSet.First).Copy(Full, Plain))["details"]!.AsObject().ContainsKey(name));
+        Assert.Equal(
+            member.WithRequired().Members.Select(sent => sent.Name),
+            CreateBody(member.Copy(Full, Plain), Plain)["details"]!.AsObject().Select(sent => sent.Key)
+        );
+    }
+
+    [Fact]
+    public void The_members_of_a_gallery_follow_the_first_five()
+    {
+        var content = Plain with { Display = new() { Gallery = new(["/b"]) } };
+
+        Assert.Equal(
+            """{"description":null,"price":null,"link":null,"sku":null,"category":null,"gallery":["/b"],"soldOut":false,"featured":null}""",
+            CreateBody(content)["details"]!.ToJsonString()
+        );
+    }
+
+    [Theory]
+    [MemberData(nameof(LaterNames))]
+    public void A_history_entry_that_lacks_a_member_gets_the_value_of_the_last_entry_with_it(string name)
+    {
+        var member = Find(name);
+        var others = MemberSet.Known.Except(member);
+        var entry = CreateEntry(4, Plain, others);
+
+        entry.CompleteDetails([
+            CreateEntry(1, Plain, MemberSet.Known),
+            CreateEntry(2, Full, MemberSet.Known),
+            CreateEntry(3, Plain, others),
+            CreateEntry(5, Plain, MemberSet.Known),
+        ]);
+
+        Assert.Equal(member.Copy(Full, Plain), entry.Content);
+    }
+
+    private static MemberSet Find(string name) => MemberSet.From(DetailMembers.All.Single(member => member.Name == name));
+
+    private static ProductContent Fill(ProductContent content, ContentField field)
+    {
+        var text = field switch
+        {
+            PriceField or FeaturedField => "7",
+            SoldOutField => "yes",
+            _ => $"https://example.com/{field.Name}",
+        };
+        List<string> errors = [];
+        var filled = field.Parse(text, content, field.Name, errors);
+        Assert.Empty(errors);
+        return filled;
+    }
+
+    private static ProductRevision CreateEntry(long version, ProductContent content, MemberSet members) =>
+        new()
+        {
+            Version = version,
+            Content = content,
+            Members = members,
+            Actor = "ann",
+        };
+
+    /// <summary>Returns the event of a product that had these contents in turn.</summary>
+    private static JsonNode CreateBody(params ProductContent[] versions)
+    {
+        var product = new Product { Id = 1 };
+        foreach (var content in versions)
+            product.SetContent(content);
+
+        return JsonNode.Parse(OutgoingEvents.ProductUpdated(ProductJournal.CreateState(product), 2, DateTime.UnixEpoch).Body)!;
+    }
+
+    private static JsonNode CreateBody(string details)
+    {
+        var body = CreateBody(Plain);
+        body["details"] = JsonNode.Parse(details);
+        return body;
+    }
+
+    private static ProductContent Apply(JsonNode body, ProductContent stored) =>
+        ProductEvent
+            .Read(EventNames.ProductUpdated, new IncomingMessage(new BasicProperties(), Encoding.UTF8.GetBytes(body.ToJsonString())))!
+            .ApplyTo(stored);
+}
