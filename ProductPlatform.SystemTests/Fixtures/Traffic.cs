@@ -22,6 +22,8 @@ internal sealed record Acknowledged(IReadOnlyDictionary<int, int> Edits, IReadOn
         var titles = await admin.Products.ToDictionaryAsync(product => product.Id, product => product.Title);
         var likes = await main.Likes.Select(like => new { like.ProductId, like.UserId }).ToListAsync();
 
+        Assert.NotEmpty(Edits);
+        Assert.NotEmpty(Likes);
         Assert.Empty(await WronglyCountedAsync(platform.Scenario));
         // A product can have one more edit that was not acknowledged yet.
         Assert.DoesNotContain(Edits, edit => !titles.TryGetValue(edit.Key, out var title) || Traffic.ParseEdit(title) < edit.Value);

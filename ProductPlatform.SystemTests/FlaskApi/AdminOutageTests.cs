@@ -103,7 +103,7 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
         };
 
         var held = Answer.GetAsync(http, "POST", path);
-        Assert.Equal(1, await Eventually.GetAsync(() => Task.FromResult(_admin.RequestCount), asked => asked == 1));
+        await Eventually.GetAsync(() => Task.FromResult(_admin.RequestCount), asked => asked == 1);
         using var refused = await Answer.SendAsync(http, "POST", path);
         Assert.Equal(Problem.NoUser, await Answer.FromAsync(refused));
         Assert.NotNull(refused.Headers.RetryAfter);
@@ -166,7 +166,7 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
 
         await _admin.StartAsync();
         var path = await PathAsync();
-        Assert.Equal(200, (await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200)).Status);
+        await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200);
     }
 
     [Fact]
@@ -191,7 +191,7 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
         Assert.Equal(asked, _admin.RequestCount);
 
         _admin.Answer = AdminStub.User(1);
-        Assert.Equal(200, (await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200)).Status);
+        await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200);
     }
 
     [Fact]
