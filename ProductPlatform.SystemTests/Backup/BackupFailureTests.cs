@@ -153,7 +153,10 @@ public sealed class BackupFailureTests : IAsyncLifetime
             Broker = _scenario.Broker,
         };
 
-        await BackupScript.CreateAsync(scenario, _folder);
+        var backup = await BackupScript.CreateAsync(scenario, _folder);
+
+        var check = await BackupScript.RunAsync(scenario, null, "check", backup);
+        Assert.EndsWith("is complete.", check.StandardOutput.Trim(), StringComparison.Ordinal);
     }
 
     private string Fake(string program, string script) =>

@@ -27,5 +27,7 @@ public sealed class HostListBackupTests : IDisposable
 
         Assert.True(hasPrimary == (result.ExitCode == 0), $"Exit code {result.ExitCode}: {result.StandardError}");
         Assert.Equal(!hasPrimary, result.StandardError.Contains($"{down}: ERROR", StringComparison.Ordinal));
+        var check = await BackupScript.RunAsync(scenario, null, "check", result.StandardOutput.Trim());
+        Assert.Equal(hasPrimary, check.StandardOutput.Contains("is complete.", StringComparison.Ordinal));
     }
 }

@@ -189,8 +189,15 @@ public sealed class ProxyTests(AdminApiFixture admin) : IClassFixture<AdminApiFi
     }
 
     /// <summary>Returns the names of the cookies that the response sets, without deleted ones.</summary>
-    private static IEnumerable<string> Set(HttpResponseMessage response) =>
-        response.Headers.GetValues("Set-Cookie").Where(cookie => !cookie.Contains("01 Jan 1970", StringComparison.Ordinal));
+    private static List<string> Set(HttpResponseMessage response)
+    {
+        var cookies = response
+            .Headers.GetValues("Set-Cookie")
+            .Where(cookie => !cookie.Contains("01 Jan 1970", StringComparison.Ordinal))
+            .ToList();
+        Assert.NotEmpty(cookies);
+        return cookies;
+    }
 
     private static Task<HttpResponseMessage> SendAsync(HttpClient http, string path, string host) =>
         http.SendAsync(new HttpRequestMessage(HttpMethod.Get, path) { Headers = { Host = host } });

@@ -40,7 +40,9 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
             async () => (await RulesAsync()).All(rule => rule.GetProperty("health").GetString() != "unknown"),
             "every rule was evaluated"
         );
-        Assert.All(await RulesAsync(), rule => Assert.True(rule.GetProperty("health").GetString() == "ok", rule.ToString()));
+        var rules = await RulesAsync();
+        Assert.NotEmpty(rules);
+        Assert.All(rules, rule => Assert.True(rule.GetProperty("health").GetString() == "ok", rule.ToString()));
     }
 
     [Fact]
@@ -103,6 +105,8 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
 
         var platform = await SmokeTestAsync(shop, admin);
         Assert.True(platform.ExitCode == 0, platform.StandardOutput + platform.StandardError);
+        // The script also succeeds for a shop without products, whose likes it can't test.
+        Assert.Contains("Liking by two visitors works.", platform.StandardOutput, StringComparison.Ordinal);
         Assert.NotEqual(0, (await SmokeTestAsync(admin, shop)).ExitCode);
     }
 

@@ -39,7 +39,9 @@ public sealed class KeyRingTests : IAsyncLifetime
 
         using var elsewhere = replica.NewVisitor(cookies: cookies);
         Assert.Equal(200, await elsewhere.StatusAsync("/admin"));
-        Assert.All(await KeysAsync(), key => Assert.True(IsEncrypted(key), key));
+        var keys = await KeysAsync();
+        Assert.NotEmpty(keys);
+        Assert.All(keys, key => Assert.True(IsEncrypted(key), key));
     }
 
     [Fact]

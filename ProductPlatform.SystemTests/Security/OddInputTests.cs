@@ -217,6 +217,7 @@ public sealed class OddInputTests(DashboardFixture dashboard) : IClassFixture<Da
                     .Replace("{status:int}", "404", StringComparison.Ordinal)
                     .ToLowerInvariant()
             );
+        Assert.Contains("/admin/login", pages);
         Assert.Empty(pages.Except(Templates).Distinct());
     }
 }

@@ -99,11 +99,13 @@ public sealed class ArchitectureTests
 
     /// <summary>The check of compiled types leaves out views.</summary>
     [Fact]
-    public void No_view_uses_the_routes_of_the_Python_services() =>
-        Assert.DoesNotContain(
-            Repository.Files("*.cshtml"),
-            view => File.ReadAllText(view).Contains("PythonPair", StringComparison.Ordinal)
-        );
+    public void No_view_uses_the_routes_of_the_Python_services()
+    {
+        var views = Repository.Files("*.cshtml").ToList();
+
+        Assert.NotEmpty(views);
+        Assert.DoesNotContain(views, view => File.ReadAllText(view).Contains("PythonPair", StringComparison.Ordinal));
+    }
 
     [Theory]
     [MemberData(nameof(Forbidden))]

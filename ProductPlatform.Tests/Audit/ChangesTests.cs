@@ -203,6 +203,9 @@ public sealed partial class ChangesTests(DashboardFixture dashboard) : IClassFix
         await LogAsync(AuditKind.SignedIn, "x");
         using var visitor = await dashboard.VisitAsync("products.view");
 
+        using var administrator = await dashboard.VisitAsSuperuserAsync();
+
+        Assert.Single(await RowsAsync(administrator, $"who={_who}&kind=SignedIn"));
         Assert.Empty(await RowsAsync(visitor, $"who={_who}&kind=SignedIn"));
     }
 

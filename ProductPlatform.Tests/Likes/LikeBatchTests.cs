@@ -139,7 +139,9 @@ public sealed class LikeBatchTests : IAsyncLifetime
         );
 
         await using var db = _scenario.OpenMain();
-        Assert.All(await ProductTotals.CompareAsync(db, 0, 10, CancellationToken.None), row => Assert.Equal(row.Likes, row.Total));
+        var totals = await ProductTotals.CompareAsync(db, 0, 10, CancellationToken.None);
+        Assert.NotEmpty(totals);
+        Assert.All(totals, row => Assert.Equal(row.Likes, row.Total));
         var removed = await db.RemovedLikes.CountAsync();
         Assert.NotEqual(0, removed);
         Assert.Equal(removed, await db.Outbox.CountAsync(message => message.Type == "product_unliked"));

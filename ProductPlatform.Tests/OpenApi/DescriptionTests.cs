@@ -63,6 +63,7 @@ public sealed class DescriptionTests(DescriptionFixture apis) : IClassFixture<De
         var document = JsonNode.Parse(await http.GetStringAsync("/openapi/v1.json"))!;
 
         Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
+        Assert.NotEmpty(Operations(document));
         Assert.All(
             Operations(document),
             operation =>

@@ -48,7 +48,7 @@ public sealed class ProjectorTests : IAsyncLifetime
         }
 
         await using var db = _scenario.OpenMain();
-        Assert.All(await db.Products.ToListAsync(), product => Assert.Equal("third", product.Title));
+        Assert.Equal(Enumerable.Repeat("third", id), await db.Products.Select(product => product.Title).ToListAsync());
     }
 
     [Fact]

@@ -217,6 +217,8 @@ public sealed class ResyncTests : IAsyncLifetime
     public async Task The_command_prints_the_number_of_events()
     {
         await CreateAsync("a");
+        await _platform.WaitUntilProductsMatchAsync();
+        await _platform.MainSqlAsync($"UPDATE product SET title = 'damaged'");
 
         var resync = await OperatorProcess.RunAsync(
             _platform.Scenario,
@@ -228,6 +230,7 @@ public sealed class ResyncTests : IAsyncLifetime
 
         Assert.Equal(0, resync.ExitCode);
         Assert.StartsWith("1 products announced, 0 announced as deleted.", resync.StandardOutput, StringComparison.Ordinal);
+        await _platform.WaitUntilProductsMatchAsync();
     }
 
     private Task<int> CreateAsync(string title) => _platform.CreateProductAsync(title);

@@ -166,6 +166,7 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
 
         using var response = await http.SendAsync(request);
 
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         Assert.DoesNotContain("planted", await http.GetStringAsync("/"), StringComparison.Ordinal);
     }
 

@@ -49,6 +49,7 @@ public sealed partial class TranslationTests
     {
         var (pages, scripts) = Services[service].ReadTranslations(language);
 
+        Assert.NotEmpty(pages);
         Assert.Empty(
             pages
                 .Concat(scripts)

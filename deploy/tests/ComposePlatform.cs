@@ -12,6 +12,7 @@ namespace ProductPlatform.ContainerTests;
 public sealed class ComposePlatform : IAsyncLifetime
 {
     private static readonly Regex RandomPart = new("[0-9a-f]{48}");
+    private static readonly Regex FormToken = new("name=\"__RequestVerificationToken\"[^>]* value=\"([^\"]+)\"");
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("platform-");
     private readonly Dictionary<string, string?> _environment;
 
@@ -113,6 +114,21 @@ public sealed class ComposePlatform : IAsyncLifetime
         using var answer = await Admin.PostAsJsonAsync("/api/products", new { title, image = "/pictures/teapot.svg" });
         answer.EnsureSuccessStatusCode();
         return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetInt32();
+    }
+
+    internal string ReadSecret(string name) => File.ReadAllText(Path.Combine(_directory.FullName, "secrets", name)).Trim();
+
+    internal async Task<bool> CanSignInAsync(string name, string password)
+    {
+        using var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = Admin.BaseAddress };
+        var token = FormToken.Match(await browser.GetStringAsync("/admin/login")).Groups[1].Value;
+        using var form = new FormUrlEncodedContent([
+            new("username", name),
+            new("password", password),
+            new("__RequestVerificationToken", token),
+        ]);
+        using var answer = await browser.PostAsync("/admin/login", form);
+        return answer.Headers.Location?.ToString() == "/admin";
     }
 
     internal Task<HttpResponseMessage> LikeAsync(int product) => Shop.PostAsync($"/flask/api/products/{product}/like", content: null);

@@ -116,6 +116,7 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         );
 
         Assert.Contains("boss", output, StringComparison.Ordinal);
+        Assert.True(await platform.CanSignInAsync("boss", platform.ReadSecret("admin-password")));
     }
 
     [Fact]

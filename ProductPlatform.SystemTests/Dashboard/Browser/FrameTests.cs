@@ -109,6 +109,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         await tab.GoAsync(path);
         await tab.Page.EvaluateAsync("() => { document.body.style.fontFamily = 'Verdana, \"DejaVu Sans\", sans-serif' }");
 
+        Assert.NotEqual(0, await tab.Page.Locator(".stacked tbody td").CountAsync());
         Assert.Empty(
             await tab.Page.EvaluateAsync<string[]>(
                 """

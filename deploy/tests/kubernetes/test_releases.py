@@ -129,7 +129,9 @@ class ReleasesTest(unittest.TestCase):
         with prepare() as cluster:
             cluster.script("deploy", "production", version="1")
 
-            for process, peak in read_peak_memory().items():
+            peaks = read_peak_memory()
+            self.assertEqual(set(cluster.pods()), set(peaks))
+            for process, peak in peaks.items():
                 limit = cluster.pods()[process]["containers"][0]["resources"]["limits"]["memory"]
                 mebibytes = int(limit[:-2]) * {"Mi": 1, "Gi": 1024}[limit[-2:]]
                 # .NET limits its heap to three quarters of the container's memory.
