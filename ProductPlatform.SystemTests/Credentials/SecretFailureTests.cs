@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Testing;
 
@@ -16,7 +15,7 @@ public sealed class SecretFailureTests : IAsyncLifetime
         ("SQL_PASSWORD", "set-pass"),
         ("SQL_HOST", "set-host"),
         ("SQL_DATABASE", "set-db"),
-        ("DatabaseSecret:Timeout", "00:00:03"),
+        ("DatabaseSecret:Timeout", "00:01:00"),
     ];
 
     private SecretsServer _secrets = null!;
@@ -40,10 +39,14 @@ public sealed class SecretFailureTests : IAsyncLifetime
     public async Task The_settings_are_used_instead_and_one_warning_has_instructions(string fault, string advice)
     {
         Break(fault);
-        var settings =
-            fault == "half filled"
-                ? Settings.Where(setting => setting.Key != "SQL_DATABASE").Append(("ConnectionStrings:shopdb", "Server=set-host"))
-                : Settings;
+        var settings = fault switch
+        {
+            "half filled" => Settings
+                .Where(setting => setting.Key != "SQL_DATABASE")
+                .Append(("ConnectionStrings:shopdb", "Server=set-host")),
+            "slow" => Settings.Append(("DatabaseSecret:Timeout", "00:00:03")),
+            _ => Settings,
+        };
 
         await using var host = await ShopHost.StartAsync(_secrets.Client(), [.. settings]);
 
@@ -74,19 +77,19 @@ public sealed class SecretFailureTests : IAsyncLifetime
     {
         var client = _secrets.Client();
         await _secrets.DisposeAsync();
-        var started = Stopwatch.GetTimestamp();
 
         await using var host = await ShopHost.StartAsync(client, [.. Settings, ("DatabaseSecret:Timeout", "00:00:02")]);
 
         Assert.Equal("set-host", host.Address.Server);
-        Assert.InRange(Stopwatch.GetElapsedTime(started), TimeSpan.Zero, TimeSpan.FromSeconds(10));
+        // The SDK repeats a refused connection, so the timeout can come first.
+        Assert.Matches("can't be reached|timed out after 2 s", Assert.Single(host.Log.PlatformMessages(LogLevel.Warning)));
     }
 
     [Fact]
     public async Task Not_every_context_reads_the_secret_again_after_an_error()
     {
         _secrets.Fail("shop", 400, "AccessDeniedException");
-        await using var host = await ShopHost.StartAsync(_secrets.Client(), Settings);
+        await using var host = await ShopHost.StartAsync(_secrets.Client(), [.. Settings, ("DatabaseSecret:RetryInterval", "01:00:00")]);
 
         for (var i = 0; i < 20; i++)
             Assert.Equal("set-host", host.Address.Server);

@@ -99,7 +99,7 @@ public sealed class FailoverTests(BreakableServers breakable) : IAsyncLifetime
 
         Assert.Equal(LikeOutcome.Liked, await likes.LikeAsync(1, 2, CancellationToken.None));
         await channel.SendAsync("main", "product_deleted", "3");
-        await Eventually.IsTrueAsync(() => IsDeletedAsync(after, 3), "the worker writes to the new server", TimeSpan.FromSeconds(15));
+        await Eventually.IsTrueAsync(() => IsDeletedAsync(after, 3), "the worker writes to the new server");
         await using var db = Open(after);
         Assert.Equal([2], await db.Likes.Select(like => like.UserId).ToListAsync());
     }

@@ -161,7 +161,7 @@ public sealed class MigrationTests
                 async () => await RunningAsync(old.Database, "CREATE INDEX ix_product_deleted_at", seconds: 0) || migration.IsCompleted,
                 "the migration waits for the reader"
             );
-            Assert.Equal(["3"], await DatabaseImage.QueryAsync($"{old.Database};DefaultCommandTimeout=5", "SELECT COUNT(*) FROM product"));
+            Assert.Equal(["3"], await DatabaseImage.QueryAsync(old.Database, "SELECT COUNT(*) FROM product"));
         }
 
         Assert.False(migration.IsCompleted);

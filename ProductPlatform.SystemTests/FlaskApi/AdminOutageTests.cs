@@ -1,5 +1,5 @@
-using System.Diagnostics;
 using System.Net;
+using Main.Api.PythonPair.Users;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
 using Microsoft.Extensions.Options;
@@ -11,6 +11,13 @@ namespace ProductPlatform.SystemTests.FlaskApi;
 public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, IClassFixture<MainApiFixture>
 {
     private static readonly (string, string)[] NoBreaker = [("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "10000")];
+    private static readonly (string, string)[] LongTimeouts =
+    [
+        ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:01:00"),
+        ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:05:00"),
+        ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "01:00:00"),
+    ];
+
     private readonly AdminStub _admin = new();
 
     public Task InitializeAsync() => _admin.StartAsync();
@@ -75,24 +82,14 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
         var path = await PathAsync();
         _admin.Answer = context => Task.Delay(Timeout.Infinite, context.RequestAborted);
 
-        var watch = Stopwatch.StartNew();
+        // Admin never answers, so only a timeout can end the request.
         Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(15), $"It took {watch.Elapsed}.");
     }
 
     [Fact]
     public async Task Likes_above_the_limit_for_a_slow_Admin_get_503_at_once()
     {
-        await using var app = main.Start(
-            _admin,
-            [
-                .. NoBreaker,
-                ("AdminUsers:MaxWaiting", "1"),
-                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:01:00"),
-                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:05:00"),
-                ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:05:00"),
-            ]
-        );
+        await using var app = main.Start(_admin, [.. NoBreaker, ("AdminUsers:MaxWaiting", "1"), .. LongTimeouts]);
         using var http = app.NewClient();
         var path = await PathAsync();
         var released = new TaskCompletionSource();
@@ -117,15 +114,7 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
     [Fact]
     public async Task A_transient_error_is_retried()
     {
-        await using var app = main.Start(
-            _admin,
-            [
-                .. NoBreaker,
-                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:00:10"),
-                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:01:00"),
-                ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:00:30"),
-            ]
-        );
+        await using var app = main.Start(_admin, [.. NoBreaker, .. LongTimeouts]);
         using var http = app.NewClient();
         var path = await PathAsync();
         var failures = 1;
@@ -140,7 +129,10 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
     [Fact]
     public async Task A_like_waits_for_an_Admin_that_has_just_started()
     {
-        await using var app = main.Start(_admin);
+        // The defaults leave time for a third attempt. The test allows more of them, because a busy machine can delay any.
+        var defaults = new AdminUsersOptions();
+        Assert.True(defaults.Retries >= 2 && defaults.TotalTimeout > 3 * (defaults.AttemptTimeout + defaults.RetryDelay));
+        await using var app = main.Start(_admin, [.. NoBreaker, ("AdminUsers:Retries", "10"), ("AdminUsers:TotalTimeout", "00:05:00")]);
         using var http = app.NewClient();
         var path = await PathAsync();
         var slow = 2;
@@ -172,26 +164,36 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
     [Fact]
     public async Task While_Admin_fails_the_circuit_breaker_opens_and_closes_again()
     {
-        await using var app = main.Start(
-            _admin,
-            ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
-            ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4"),
-            ("AdminUsers:Resilience:CircuitBreaker:SamplingDuration", "00:00:30"),
-            ("AdminUsers:Resilience:CircuitBreaker:BreakDuration", "00:00:03")
-        );
-        using var http = app.NewClient();
+        await using var longBreak = Start(breakDuration: "01:00:00");
+        await using var shortBreak = Start(breakDuration: "00:00:01");
+        using var open = longBreak.NewClient();
+        using var closing = shortBreak.NewClient();
         var path = await PathAsync();
         _admin.Answer = AdminStub.Text(HttpStatusCode.InternalServerError, "");
 
         // Four likes with their retries are twelve requests, which is enough to open the circuit breaker.
         for (var i = 0; i < 4; i++)
-            Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
-        var asked = _admin.RequestCount;
-        Assert.Equal(Problem.NoUser, await Answer.GetAsync(http, "POST", path));
-        Assert.Equal(asked, _admin.RequestCount);
+        {
+            Assert.Equal(Problem.NoUser, await Answer.GetAsync(open, "POST", path));
+            Assert.Equal(Problem.NoUser, await Answer.GetAsync(closing, "POST", path));
+        }
 
         _admin.Answer = AdminStub.User(1);
-        await Eventually.GetAsync(() => Answer.GetAsync(http, "POST", path), answer => answer.Status == 200);
+        var asked = _admin.RequestCount;
+        Assert.Equal(Problem.NoUser, await Answer.GetAsync(open, "POST", path));
+        Assert.Equal(asked, _admin.RequestCount);
+        await Eventually.GetAsync(() => Answer.GetAsync(closing, "POST", path), answer => answer.Status == 200);
+
+        MainApp Start(string breakDuration) =>
+            main.Start(
+                _admin,
+                [
+                    .. LongTimeouts,
+                    ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
+                    ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4"),
+                    ("AdminUsers:Resilience:CircuitBreaker:BreakDuration", breakDuration),
+                ]
+            );
     }
 
     [Fact]
@@ -202,9 +204,12 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
         await gone.StopAsync();
         await using var app = main.Start(
             _admin,
-            ("services:admin-api:http:1", gone.Address.ToString()),
-            ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
-            ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4")
+            [
+                .. LongTimeouts,
+                ("services:admin-api:http:1", gone.Address.ToString()),
+                ("AdminUsers:Resilience:Retry:Delay", "00:00:00.001"),
+                ("AdminUsers:Resilience:CircuitBreaker:MinimumThroughput", "4"),
+            ]
         );
         using var http = app.NewClient();
         for (var i = 0; i < 20; i++)

@@ -18,7 +18,7 @@ public sealed class SlowReaderTests(MainApiFixture main) : IClassFixture<MainApi
     public async Task Clients_that_stop_reading_do_not_block_others()
     {
         var servers = await ServerPair.SharedAsync();
-        var database = $"{await servers.CreateDatabaseAsync()};Maximum Pool Size=10;Connection Timeout=3";
+        var database = $"{await servers.CreateDatabaseAsync()};Maximum Pool Size=10;Connection Timeout=60";
         await using var app = MainApp.Start(database, await servers.CreateVirtualHostAsync(), main.Admin.Address);
         using var http = app.NewClient();
         await FillAsync(app);
@@ -41,7 +41,7 @@ public sealed class SlowReaderTests(MainApiFixture main) : IClassFixture<MainApi
     public async Task Requests_that_wait_for_the_version_share_a_connection()
     {
         var servers = await ServerPair.SharedAsync();
-        var database = $"{await servers.CreateDatabaseAsync()};Maximum Pool Size=10;Connection Timeout=3";
+        var database = $"{await servers.CreateDatabaseAsync()};Maximum Pool Size=10;Connection Timeout=60";
         await using var app = MainApp.Start(database, await servers.CreateVirtualHostAsync(), main.Admin.Address);
         using var http = app.NewClient();
         await FillAsync(app);

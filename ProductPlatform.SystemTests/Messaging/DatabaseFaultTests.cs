@@ -64,29 +64,16 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
     [Fact]
     public async Task Likes_wait_for_a_locked_row_and_delay_no_others()
     {
-        var (locked, free) = (await AddProductAsync(), await AddProductAsync());
-        await using var db = _scenario.OpenAdmin();
-        await using var transaction = await db.Database.BeginTransactionAsync();
-        await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = {locked} FOR UPDATE");
-        await StartWorkerAsync();
-        await using var channel = await _scenario.OpenChannelAsync();
-        for (var like = 0; like < 5; like++)
+        // Only the worker's own timeout can end its wait for the lock.
+        await SqlAsync("SET GLOBAL innodb_lock_wait_timeout = 3600");
+        try
         {
-            await channel.SendAsync("admin", "product_liked", $"{locked}", $"locked {like}");
-            await channel.SendAsync("admin", "product_liked", $"{free}", $"free {like}");
+            await CountLikesBesideLockedRowAsync();
         }
-
-        // Much less than the server's lock timeout.
-        var soon = TimeSpan.FromSeconds(40);
-        await WaitForLikesAsync(free, 5, soon);
-        // The locked messages are tried again and wait again, while a new message is processed.
-        await channel.SendAsync("admin", "product_liked", $"{free}", "free 5");
-        await WaitForLikesAsync(free, 6, soon);
-        await WaitForLikesAsync(locked, 0);
-        await transaction.RollbackAsync();
-
-        await WaitForLikesAsync(locked, 5);
-        await AssertNoDeadLettersAsync();
+        finally
+        {
+            await SqlAsync("SET GLOBAL innodb_lock_wait_timeout = DEFAULT");
+        }
     }
 
     [Fact]
@@ -229,6 +216,31 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
             CultureInfo.InvariantCulture
         );
 
+    private async Task CountLikesBesideLockedRowAsync()
+    {
+        var (locked, free) = (await AddProductAsync(), await AddProductAsync());
+        await using var db = _scenario.OpenAdmin();
+        await using var transaction = await db.Database.BeginTransactionAsync();
+        await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = {locked} FOR UPDATE");
+        await StartWorkerAsync();
+        await using var channel = await _scenario.OpenChannelAsync();
+        for (var like = 0; like < 5; like++)
+        {
+            await channel.SendAsync("admin", "product_liked", $"{locked}", $"locked {like}");
+            await channel.SendAsync("admin", "product_liked", $"{free}", $"free {like}");
+        }
+
+        await WaitForLikesAsync(free, 5);
+        // The locked messages are tried again and wait again, while a new message is processed.
+        await channel.SendAsync("admin", "product_liked", $"{free}", "free 5");
+        await WaitForLikesAsync(free, 6);
+        await WaitForLikesAsync(locked, 0);
+        await transaction.RollbackAsync();
+
+        await WaitForLikesAsync(locked, 5);
+        await AssertNoDeadLettersAsync();
+    }
+
     private async Task SqlAsync(string sql)
     {
         await using var connection = new MySqlConnection(_servers.MySqlConnectionString);
@@ -246,7 +258,7 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
         return product.Id;
     }
 
-    private Task WaitForLikesAsync(int product, ulong expected, TimeSpan? within = null) =>
+    private Task WaitForLikesAsync(int product, ulong expected) =>
         Eventually.IsTrueAsync(
             async () =>
             {
@@ -255,8 +267,7 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
                 Assert.True(likes <= expected, $"{likes} likes were counted instead of {expected}.");
                 return likes == expected;
             },
-            $"{expected} likes are counted",
-            within
+            $"{expected} likes are counted"
         );
 
     private async Task AssertNoDeadLettersAsync()

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
+using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
@@ -180,6 +181,9 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
                 builder.AddMainData();
                 MainWorker.AddWork(builder);
                 builder.Logging.AddProvider(log);
+                // No deadline ends the consumer, so it must stop by itself.
+                builder.Services.AddSingleton<TimeProvider>(new NoStopTimeout());
+                builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = 2 * Eventually.Timeout);
             }
         );
         await _scenario.DeclareTopologyAsync();
@@ -189,7 +193,7 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
         await channel.SendAsync("main", "product_created", """{"id":1,"title":"t","image":"i","likes":0}""", "message 1");
         await WaitForWarningAsync(log, "is unavailable");
 
-        await worker.StopAsync().WaitAsync(TimeSpan.FromSeconds(8));
+        await worker.StopAsync().WaitAsync(Eventually.Timeout);
         await Eventually.IsTrueAsync(async () => await channel.CountAsync("main") == 1, "the message is back in the queue");
     }
 
@@ -236,5 +240,15 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
     {
         await using var scope = api.Services.CreateAsyncScope();
         await scope.ServiceProvider.GetRequiredService<ProductStore>().CreateAsync(new("t", "i"), 0, "test", CancellationToken.None);
+    }
+
+    /// <summary>A clock on which only timers below the stop timeout fire, and only if they are set when they are created.</summary>
+    private sealed class NoStopTimeout : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var fires = dueTime != Timeout.InfiniteTimeSpan && dueTime < MessagingOptions.StopTimeout;
+            return base.CreateTimer(fires ? callback : _ => { }, state, dueTime, period);
+        }
     }
 }

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
@@ -34,9 +35,12 @@ public sealed class SilentHolderTests : IAsyncLifetime
         await using var other = _scenario.OpenAdmin();
         var wanted = new DatabaseLock(other, "test");
         await wanted.OpenAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
-        Assert.False(await wanted.AcquireAsync(TimeSpan.Zero, CancellationToken.None));
 
-        Assert.True(await wanted.AcquireAsync(TimeSpan.FromSeconds(30), CancellationToken.None));
+        Assert.True(await wanted.AcquireAsync(Eventually.Timeout, CancellationToken.None));
+
+        // The server has ended the holder's session.
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => vanished.Database.ExecuteSqlAsync($"DO 1"));
+        Assert.True(DatabaseFailure.IsDatabaseError(failure), failure.ToString());
         await wanted.ReleaseAsync(CancellationToken.None);
     }
 
@@ -89,11 +93,21 @@ public sealed class SilentHolderTests : IAsyncLifetime
     public async Task The_health_is_degraded_while_an_event_waits_for_a_long_time()
     {
         // Without a broker, the relay publishes nothing.
-        var api = await _scenario.StartAdminApiAsync(("ConnectionStrings:messaging", "amqp://127.0.0.1:1"));
-        await AddEventAsync(DateTime.UtcNow.AddSeconds(-29));
+        var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        var api = await _scenario.StartAsync(
+            "Admin.Api",
+            builder =>
+            {
+                builder.AddAdminData();
+                builder.AddAdminPublishing();
+                builder.Services.AddSingleton<TimeProvider>(time);
+            },
+            ("ConnectionStrings:messaging", "amqp://127.0.0.1:1")
+        );
+        await AddEventAsync(time.Start.UtcDateTime.AddSeconds(-29));
         Assert.Equal(HealthStatus.Healthy, (await OutboxAsync(api)).Status);
 
-        await AddEventAsync(DateTime.UtcNow.AddSeconds(-31));
+        await AddEventAsync(time.Start.UtcDateTime.AddSeconds(-31));
         await using (var db = _scenario.OpenAdmin())
             await db.Outbox.OrderBy(message => message.Id).Take(1).ExecuteDeleteAsync();
 

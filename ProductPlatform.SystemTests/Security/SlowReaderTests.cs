@@ -42,7 +42,7 @@ public sealed class SlowReaderTests : IAsyncLifetime
     {
         using var visitor = await _dashboard.VisitAsync("products.view");
         await using var app = _dashboard.Start(
-            ("ConnectionStrings:admindb", $"{_dashboard.Database};Maximum Pool Size=10;Connection Timeout=3")
+            ("ConnectionStrings:admindb", $"{_dashboard.Database};Maximum Pool Size=10;Connection Timeout=60")
         );
         using var http = app.NewClient();
 

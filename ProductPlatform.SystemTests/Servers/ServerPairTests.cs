@@ -109,7 +109,10 @@ public sealed class ServerPairTests(BreakableServers breakable)
         await Assert.ThrowsAsync<MySqlException>(() => ExecuteAsync(impatient, "SELECT 1"));
         await servers.MySql.ResumeAsync();
 
-        Assert.Equal(1, Convert.ToInt32(await ExecuteAsync(impatient, "SELECT 1"), CultureInfo.InvariantCulture));
+        Assert.Equal(
+            1,
+            Convert.ToInt32(await ExecuteAsync($"{impatient};Connection Timeout=60", "SELECT 1"), CultureInfo.InvariantCulture)
+        );
     }
 
     private static async Task<object?> ExecuteAsync(string connectionString, string sql)

@@ -17,7 +17,8 @@ public sealed class ProductIdTests
         Assert.Equal(0, await reader.Products.CountAsync());
 
         await using var db = scenario.OpenAdmin();
-        await new ProductImport(db, TimeProvider.System).ReserveIdsAsync(1000, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(10));
+        // The reader stays until the end of the test, so waiting for it would never end.
+        await new ProductImport(db, TimeProvider.System).ReserveIdsAsync(1000, CancellationToken.None).WaitAsync(Eventually.Timeout);
 
         Assert.Equal(0, await db.Products.CountAsync());
         var product = new Product { Title = "t", Image = "i" };

@@ -75,15 +75,25 @@ public sealed class LikeBatchTests : IAsyncLifetime
         await using var transaction = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"SELECT id FROM product_user WHERE product_id = 1 AND user_id = 1 FOR UPDATE");
 
-        // Other likes wait neither for its transaction nor for the next ID of the table.
-        var locked = LikeAsync(1, 1);
-        await Eventually.IsTrueAsync(IsStoringLikeAsync, "the like waits");
+        var user = 1_000;
 
-        Assert.Equal(LikeOutcome.Liked, await LikeAsync(2, 1_000).WaitAsync(TimeSpan.FromSeconds(1)));
-        var free = await Task.WhenAll(Enumerable.Range(2, 300).Select(user => LikeAsync(2, user))).WaitAsync(TimeSpan.FromSeconds(15));
+        // The wait for a lock ends after two seconds, so a busy machine can need another attempt.
+        await Eventually.IsTrueAsync(
+            async () =>
+            {
+                // Other likes wait neither for its transaction nor for the next ID of the table.
+                var locked = LikeAsync(1, 1);
+                await Eventually.IsTrueAsync(async () => locked.IsCompleted || await IsStoringLikeAsync(), "the like waits");
+                Assert.Equal(LikeOutcome.Liked, await LikeAsync(2, ++user));
+                var wasOvertaken = await IsStoringLikeAsync();
+                var free = await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => LikeAsync(2, ++user)));
 
-        Assert.All(free, outcome => Assert.Equal(LikeOutcome.Liked, outcome));
-        Assert.True(DatabaseFailure.IsUnavailable(await Assert.ThrowsAnyAsync<Exception>(() => locked)));
+                Assert.All(free, outcome => Assert.Equal(LikeOutcome.Liked, outcome));
+                Assert.True(DatabaseFailure.IsUnavailable(await Assert.ThrowsAnyAsync<Exception>(() => locked)));
+                return wasOvertaken;
+            },
+            "another like is stored while the locked one waits"
+        );
     }
 
     [Fact]
@@ -104,6 +114,16 @@ public sealed class LikeBatchTests : IAsyncLifetime
     [Fact]
     public async Task A_locked_total_holds_up_only_the_likes_of_its_product()
     {
+        // The locked likes would give up after five seconds.
+        var api = await _scenario.StartAsync(
+            "Main.Api",
+            builder =>
+            {
+                builder.AddMainData();
+                builder.Services.AddSingleton<TimeProvider>(new NoElapsedTime());
+            }
+        );
+        _likes = api.Services.GetRequiredService<LikeStore>();
         await using var db = _scenario.OpenMain();
         await using var transaction = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = 1 FOR UPDATE");
@@ -186,4 +206,10 @@ public sealed class LikeBatchTests : IAsyncLifetime
         (await ServerSession.ListOfDatabaseAsync(_scenario.MainDatabase)).Exists(session =>
             session.State.Contains("lock", StringComparison.OrdinalIgnoreCase)
         );
+
+    /// <summary>A clock whose timers work, and on which every measured time is zero.</summary>
+    private sealed class NoElapsedTime : TimeProvider
+    {
+        public override long GetTimestamp() => 1;
+    }
 }

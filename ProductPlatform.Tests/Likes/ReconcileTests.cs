@@ -9,7 +9,7 @@ namespace ProductPlatform.Tests.Likes;
 
 public sealed class ReconcileTests : IAsyncLifetime
 {
-    private static readonly TimeSpan SettlingTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan SettlingTimeout = Eventually.Timeout;
 
     private FullPlatform _platform = null!;
     private int _product;

@@ -143,7 +143,8 @@ public sealed class AcknowledgementTests : IAsyncLifetime
         await RedeliverAsync(1);
         var fingerprint = Fingerprints.Create(new BasicProperties { Type = "product_liked" }, Encoding.UTF8.GetBytes($"{_product}"));
         await using var db = _scenario.OpenAdmin();
-        var twin = new UnacknowledgedMessage(Guid.CreateVersion7(), fingerprint, DateTime.UtcNow.AddSeconds(-20));
+        // The row stays young, however long the test takes.
+        var twin = new UnacknowledgedMessage(Guid.CreateVersion7(), fingerprint, DateTime.UtcNow.AddHours(1));
         db.Add(twin);
         await db.SaveChangesAsync();
         await _scenario.StartAdminWorkerAsync();

@@ -1,13 +1,14 @@
-using System.Data;
 using Admin.Data;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Transactions;
+using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
 using RabbitMQ.Client;
@@ -59,18 +60,16 @@ public sealed class RelayTests : IAsyncLifetime
     public async Task A_commit_starts_the_relay_before_the_next_poll()
     {
         var api = await _scenario.StartAdminApiAsync(("Messaging:PollInterval", "00:01:00"));
+        // The setting allows only a minute, which the wait below could outlast.
+        api.Services.GetRequiredService<IOptions<MessagingOptions>>().Value.PollInterval = TimeSpan.FromHours(1);
         await _scenario.DeclareTopologyAsync();
         await CreateProductAsync(api, "first");
         await using var channel = await _scenario.OpenChannelAsync();
         await _scenario.TakeAsync("main", 1);
 
-        // The relay now waits for the next poll in a minute or for a commit.
+        // The relay now waits for the next poll in an hour or for a commit.
         await CreateProductAsync(api, "second");
-        await Eventually.IsTrueAsync(
-            async () => await channel.CountAsync("main") == 1,
-            "the second event is there",
-            TimeSpan.FromSeconds(20)
-        );
+        await Eventually.IsTrueAsync(async () => await channel.CountAsync("main") == 1, "the second event is there");
     }
 
     [Fact]
@@ -158,7 +157,7 @@ public sealed class RelayTests : IAsyncLifetime
     {
         await using var db = _scenario.OpenAdmin();
         var outbox = new OutboxTable(db, TimeProvider.System);
-        await outbox.OpenAsync(TimeSpan.FromSeconds(10), CancellationToken.None);
+        await outbox.OpenAsync(TimeSpan.FromMinutes(5), CancellationToken.None);
         Assert.True(await outbox.TryLeadAsync(CancellationToken.None));
         await using (var other = _scenario.OpenAdmin())
             await other.Database.ExecuteSqlAsync($"KILL {((MySqlConnection)db.Database.GetDbConnection()).ServerThread}");
@@ -226,7 +225,7 @@ public sealed class RelayTests : IAsyncLifetime
         {
             var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
             await db.Products.AnyAsync();
-            Assert.Equal(ConnectionState.Closed, db.Database.GetDbConnection().State);
+            Assert.Equal(System.Data.ConnectionState.Closed, db.Database.GetDbConnection().State);
         }
 
         foreach (var scope in scopes)

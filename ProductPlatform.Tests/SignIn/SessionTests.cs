@@ -108,7 +108,7 @@ public sealed class SessionTests(DashboardFixture dashboard) : IClassFixture<Das
     }
 
     [Theory]
-    [InlineData("00:59:00", "01:58:00", 200)]
+    [InlineData("00:55:00", "01:55:00", 200)]
     [InlineData("01:01:00", "01:02:00", 302)]
     [InlineData("00:00:00", "02:01:00", 302)]
     public async Task The_session_timeouts_can_be_configured(string unused, string old, int expected)

@@ -209,7 +209,7 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
         using var done = new ManualResetEventSlim();
         var running = Enumerable
             .Range(0, PasswordHashing.Capacity)
-            .Select(_ => Task.Run(() => hashing.RunAsync(() => done.Wait(TimeSpan.FromMinutes(1)), CancellationToken.None)))
+            .Select(_ => Task.Run(() => hashing.RunAsync(() => done.Wait(TimeSpan.FromMinutes(5)), CancellationToken.None)))
             .ToList();
         try
         {
@@ -218,16 +218,8 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
                 async () =>
                 {
                     busy?.Dispose();
-                    using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(2));
-                    try
-                    {
-                        busy = await visitor.PostAsync("/admin/login", ("username", user.UserName!), ("password", TestPassword.Text));
-                        return busy.StatusCode == HttpStatusCode.ServiceUnavailable;
-                    }
-                    catch (OperationCanceledException)
-                    {
-                        return false;
-                    }
+                    busy = await visitor.PostAsync("/admin/login", ("username", user.UserName!), ("password", TestPassword.Text));
+                    return busy.StatusCode == HttpStatusCode.ServiceUnavailable;
                 },
                 "sign-in is refused"
             );

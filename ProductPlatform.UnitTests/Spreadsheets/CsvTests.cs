@@ -144,13 +144,12 @@ public sealed class CsvTests
     public async Task The_time_grows_linearly_with_the_length_of_a_cell(char character)
     {
         var cell = "," + new string(character, 1024 * 1024);
-        var started = System.Diagnostics.Stopwatch.GetTimestamp();
 
-        var text = await WriteAsync(["title", "image"], [cell, "i"]);
-        Assert.Equal(cell, Csv.Unescape(Read(text)[^1].Cells[0]));
+        // If the time grew with the square of the length, this would take an hour, and the test would count as hung.
+        var read = await Task.Run(async () => Csv.Unescape(Read(await WriteAsync(["title", "image"], [cell, "i"]))[^1].Cells[0]))
+            .WaitAsync(TimeSpan.FromMinutes(5));
 
-        // It takes much less time. If the time grew with the square of the length, it would take an hour.
-        Assert.InRange(System.Diagnostics.Stopwatch.GetElapsedTime(started).TotalSeconds, 0, 20);
+        Assert.Equal(cell, read);
     }
 
     private static async Task<string> WriteAsync(params string[][] rows)

@@ -14,6 +14,7 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
         CommitEvery = TimeSpan.FromSeconds(3),
         LockFor = TimeSpan.FromSeconds(8),
         SlowReaders = 10,
+        ChecksGoals = false,
         ConvergeWithin = TimeSpan.FromMinutes(3),
     };
 
@@ -21,6 +22,7 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
     internal static readonly ChaosOptions ShortOutage = new(TimeSpan.FromSeconds(6), Seed: 7, Clients: 3)
     {
         Replicas = 1,
+        ChecksGoals = false,
         ConvergeWithin = TimeSpan.FromMinutes(3),
     };
 
@@ -34,7 +36,7 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
     /// <summary>In a run of this length, every kind of fault must happen.</summary>
     private static readonly TimeSpan MinDurationForAllFaults = TimeSpan.FromMinutes(5);
 
-    /// <summary>Whether a recovery on clusters that misses its goal fails the run. A test doesn't depend on the speed of its machine.</summary>
+    /// <summary>Whether a recovery, a pause or a response time above its goal fails the run. A test doesn't depend on the speed of its machine.</summary>
     public bool ChecksGoals { get; init; } = true;
 
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(20);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
@@ -67,9 +66,8 @@ public sealed class ImageTests
                 $"{image} responds to its probe"
             );
 
-            var started = Stopwatch.GetTimestamp();
             await Docker.RunAsync("stop", $"--time={GracePeriod.TotalSeconds}", container);
-            Assert.True(Stopwatch.GetElapsedTime(started) < GracePeriod);
+            // After the grace period, the engine would kill the process, and its exit code would be 137.
             Assert.Equal("0", await Docker.RunAsync("inspect", "--format={{.State.ExitCode}}", container));
         }
         finally

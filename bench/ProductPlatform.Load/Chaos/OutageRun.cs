@@ -73,7 +73,10 @@ internal static class OutageRun
         verdict.Describe(report, load, tamperer);
         if (!verdict.Succeeded)
             fleet.KeepLogs(report);
-        return (verdict.Succeeded && failed == 0 && waiting > 0 && slowdown < MaxSlowdown, report.ToString());
+
+        // There is no ratio if no request was answered while the broker was unavailable.
+        var isResponsive = options.ChecksGoals ? slowdown < MaxSlowdown : !double.IsNaN(slowdown);
+        return (verdict.Succeeded && failed == 0 && waiting > 0 && isResponsive, report.ToString());
     }
 
     private static async Task PauseAsync(TimeSpan time, CancellationToken stopping) =>

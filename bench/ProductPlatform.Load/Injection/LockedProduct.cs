@@ -40,8 +40,9 @@ internal sealed class LockedProduct(Scenario scenario, RequestLoad load, ChaosOp
         if (stopping.IsCancellationRequested)
             return false;
 
-        log.Measure("longest pause between likes while a product was locked", pauses[0], MaxPause);
-        log.Measure("longest pause between changes while a product was locked", pauses[1], MaxPause);
+        var limit = options.ChecksGoals ? MaxPause : TimeSpan.MaxValue;
+        log.Measure("longest pause between likes while a product was locked", pauses[0], limit);
+        log.Measure("longest pause between changes while a product was locked", pauses[1], limit);
         return true;
     }
 

@@ -79,8 +79,9 @@ internal sealed class BatchConsumer<TContext, TEvent>(
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, session.Stopping, deliveries.Ended);
 
         // A stop request cancels all waits immediately, but the current batch can finish.
-        using var finish = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, deliveries.Ended);
-        await using var deadline = session.Stopping.Register(() => finish.CancelAfter(MessagingOptions.StopTimeout));
+        using var overdue = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
+        using var finish = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, deliveries.Ended, overdue.Token);
+        await using var deadline = session.Stopping.Register(() => overdue.CancelAfter(MessagingOptions.StopTimeout));
         try
         {
             while (await deliveries.TakeAsync(ending.Token) is { Count: > 0 } batch)
