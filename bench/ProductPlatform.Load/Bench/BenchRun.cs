@@ -17,6 +17,13 @@ internal static class BenchRun
             .For(options)
             .Where(workload => options.Only.Split('|').Any(part => workload.Name.Contains(part, StringComparison.OrdinalIgnoreCase)))
             .ToList();
+        if (workloads.Count == 0)
+        {
+            throw new ArgumentException(
+                $"No workload has '{options.Only}' in its name. The result files in bench/results list the workloads."
+            );
+        }
+
         await using var host = await PlatformHost.StartAsync(options);
         List<Row> rows = [];
         foreach (var workload in workloads)

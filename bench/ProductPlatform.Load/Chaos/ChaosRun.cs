@@ -69,7 +69,8 @@ internal static class ChaosRun
             .Line("faults that never happened", never)
             .Lines(faults.Log.Longest);
         verdict.Describe(report, load, tamperer);
-        var good = verdict.Succeeded && faults.Log.IsInTime && (never == 0 || !options.ExpectsEveryFault);
+        var hadFaults = options.ExpectsEveryFault ? never == 0 : faults.Log.Counts.Values.Sum() > 0;
+        var good = verdict.Succeeded && load.Visitors.HaveLiked && faults.Log.IsInTime && hadFaults;
         if (!good)
             fleet.KeepLogs(report);
         return (good, report.ToString());

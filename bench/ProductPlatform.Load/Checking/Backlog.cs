@@ -41,7 +41,8 @@ internal static class Backlog
         try
         {
             var counts = await control(["list_queues", "-p", new Uri(scenario.Broker).AbsolutePath[1..], "--no-table-headers", "messages"]);
-            return counts.Split('\n').All(count => count.Trim() is "" or "0");
+            var queues = counts.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+            return queues.Length > 0 && queues.All(count => count == "0");
         }
         catch (CommandExecutionException)
         {

@@ -31,8 +31,8 @@ internal sealed record Verdict(
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Whether likes were stored, nothing is lost or duplicated, and all times are within their limits.</summary>
-    internal bool Succeeded => Stored > 0 && IsComplete && Foreign.IsComplete && IsInTime;
+    /// <summary>Whether likes and changes were stored, nothing is lost or duplicated, and all times are within their limits.</summary>
+    internal bool Succeeded => Stored > 0 && HasChanges && IsComplete && Foreign.IsComplete && IsInTime;
 
     /// <summary>The time from the last fault until the data was consistent, except for messages without an ID.</summary>
     private TimeSpan Converged { get; init; }
@@ -41,6 +41,8 @@ internal sealed record Verdict(
     private TimeSpan Settled { get; init; }
 
     private bool IsInTime { get; init; }
+
+    private bool HasChanges { get; init; }
 
     /// <summary>Null for a run without reports of visits.</summary>
     private VisitBalance? Visits { get; init; }
@@ -104,6 +106,7 @@ internal sealed record Verdict(
                 {
                     Converged = converged ?? elapsed,
                     Settled = elapsed,
+                    HasChanges = load.AcceptedChanges > 0,
                     IsInTime = converged <= options.ConvergeWithin && elapsed <= options.ConvergeWithin + options.WithoutIdWithin,
                 };
             }

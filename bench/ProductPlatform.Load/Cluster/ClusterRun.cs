@@ -96,7 +96,7 @@ internal static class ClusterRun
             .Line("events without a version applied out of order", faults.OutOfOrder)
             .Line("the platform recovered from every fault", hasRecovered ? "yes" : "no")
             .Line("all recoveries met their goals", log.IsInTime ? "yes" : "no");
-        var good = hasRecovered && verdict.Succeeded && log.IsInTime && unclear == 0 && faults.OutOfOrder == 0;
+        var good = hasRecovered && verdict.Succeeded && load.Visitors.HaveLiked && log.IsInTime && unclear == 0 && faults.OutOfOrder == 0;
         if (!good)
             fleet.KeepLogs(report);
         return (good, report.ToString());

@@ -128,8 +128,13 @@ internal sealed class ServiceFaults
         if (!caught)
             return;
 
-        await WaitUntilAsync(async () => await _database.HasTransactionAsync(worker.Account) is false, MaxFreezeTime, stopping);
+        var rolledBack = await WaitUntilAsync(
+            async () => await _database.HasTransactionAsync(worker.Account) is false,
+            MaxFreezeTime,
+            stopping
+        );
         await worker.ResumeAsync();
-        _log.Count(BatchStopped(replicas));
+        if (rolledBack)
+            _log.Count(BatchStopped(replicas));
     }
 }

@@ -26,6 +26,9 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
     /// <summary>The number of requests without an answer or with an error.</summary>
     internal int Failures => _failures;
 
+    /// <summary>Whether the shop has confirmed a like. Otherwise no heart can be wrong.</summary>
+    internal bool HaveLiked => _likes > 0;
+
     internal IReadOnlyDictionary<string, int> Counts =>
         new Dictionary<string, int> { ["likes of visitors accepted"] = _likes, ["removals of visitors accepted"] = _removals };
 

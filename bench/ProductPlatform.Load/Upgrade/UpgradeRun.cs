@@ -193,7 +193,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
             .Line("processes with an exit code other than 0", _failedExits)
             .Line("sessions lost", _sessionsLost);
         verdict.Describe(report, load, tamperer);
-        var good = verdict.Succeeded && failed == 0 && _failedExits == 0 && _sessionsLost == 0;
+        var good = verdict.Succeeded && load.Visitors.HaveLiked && failed == 0 && _failedExits == 0 && _sessionsLost == 0;
         foreach (var fleet in good ? [] : _fleets)
             fleet.KeepLogs(report);
         return (good, report.ToString());

@@ -21,7 +21,7 @@ internal sealed class LoadClient(Uri address) : IDisposable
 
     /// <returns>Whether the status was <paramref name="expected"/>.</returns>
     /// <exception cref="HttpRequestException">
-    /// The status was neither the expected one nor 400, the response to a duplicate like.
+    /// The status was neither the expected one nor 400 for a POST, the response to a duplicate like.
     /// </exception>
     internal async Task<bool> SendAsync(HttpMethod method, string path, HttpStatusCode expected = HttpStatusCode.OK)
     {
@@ -30,7 +30,7 @@ internal sealed class LoadClient(Uri address) : IDisposable
         await response.Content.CopyToAsync(Stream.Null);
         return response.StatusCode == expected
             || (
-                response.StatusCode == HttpStatusCode.BadRequest
+                method == HttpMethod.Post && response.StatusCode == HttpStatusCode.BadRequest
                     ? false
                     : throw new HttpRequestException($"{path} returned status {(int)response.StatusCode}.", null, response.StatusCode)
             );

@@ -32,7 +32,9 @@ internal sealed class Wrk(Uri address, params IReadOnlyList<WrkRequest> requests
         var sample = await RunOnceAsync(time);
         while (sample.Operations + sample.Refused == 0 && time < MaxTime)
             sample = await RunOnceAsync(time *= 5);
-        return sample;
+        return sample.Operations + sample.Refused > 0
+            ? sample
+            : throw new InvalidOperationException($"No request to {requests[0].Path} got a response in {time.TotalSeconds:0} s.");
     }
 
     private async Task<Sample> RunOnceAsync(TimeSpan time)
