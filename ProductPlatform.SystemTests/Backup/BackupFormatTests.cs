@@ -18,12 +18,12 @@ public sealed class BackupFormatTests
     {
         await using var original = await Scenario.CreateAsync();
         await ExecuteAsync(original.MainDatabase, "CREATE TABLE notes AS SELECT @Text AS text");
-        using var first = new ScenarioPlatform(original);
+        await using var first = new ScenarioPlatform(original);
         first.Files.Add("pictures/a.webp", "picture");
         var fromCommand = await first.BackUpAsync();
 
         await using var copy = await BackupScript.CreateEmptyScenarioAsync(original.Servers);
-        using var second = new ScenarioPlatform(copy);
+        await using var second = new ScenarioPlatform(copy);
         (string, string)[] pictures = [("Pictures__Folder", second.PictureFolder)];
         Assert.True((await BackupScript.RunWithAsync(copy, pictures, "restore", fromCommand.Folder)).IsSuccess);
         var created = await BackupScript.RunWithAsync(copy, pictures, "create", second.BackupFolder);
@@ -49,7 +49,7 @@ public sealed class BackupFormatTests
     public async Task Damage_is_found_and_is_not_passed_on_to_the_next_backup()
     {
         await using var scenario = await Scenario.CreateAsync();
-        using var platform = new ScenarioPlatform(scenario);
+        await using var platform = new ScenarioPlatform(scenario);
         platform.Files.Add("pictures/a.webp", "first");
         platform.Files.Add("pictures/b.webp", "second");
         var damaged = await platform.BackUpAsync();
@@ -68,7 +68,7 @@ public sealed class BackupFormatTests
     public async Task A_lost_picture_is_reported_but_one_that_was_deleted_as_unused_is_not()
     {
         await using var scenario = await Scenario.CreateAsync();
-        using var platform = new ScenarioPlatform(scenario);
+        await using var platform = new ScenarioPlatform(scenario);
         platform.Files.Add("pictures/a.webp", "picture");
         await ExecuteAsync(
             scenario.AdminDatabase,
@@ -89,7 +89,7 @@ public sealed class BackupFormatTests
     public async Task Data_that_cannot_be_saved_is_replaced_only_with_the_option_for_that()
     {
         await using var scenario = await Scenario.CreateAsync();
-        using var platform = new ScenarioPlatform(scenario);
+        await using var platform = new ScenarioPlatform(scenario);
         await ExecuteAsync(
             scenario.AdminDatabase,
             "INSERT INTO pictures (name, width, height, size, actor, uploaded_at) VALUES ('a', 1, 1, 7, '', NOW())"
@@ -111,7 +111,7 @@ public sealed class BackupFormatTests
     public async Task A_database_that_fails_leaves_no_backup()
     {
         await using var scenario = await Scenario.CreateAsync();
-        using var platform = new ScenarioPlatform(scenario);
+        await using var platform = new ScenarioPlatform(scenario);
         await ExecuteAsync(scenario.AdminDatabase, $"DROP DATABASE `{new MySqlConnectionStringBuilder(scenario.AdminDatabase).Database}`");
 
         var error = await Assert.ThrowsAsync<OperationException>(platform.BackUpAsync);
