@@ -3,6 +3,10 @@ using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.ServiceDefaults;
+
+if (args is [PlatformVersion.Argument])
+    return PlatformVersion.Print();
 
 IDistributedApplicationBuilder builder;
 Ports ports;
