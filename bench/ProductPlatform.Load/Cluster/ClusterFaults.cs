@@ -123,7 +123,7 @@ internal sealed class ClusterFaults(MySqlGroup group, BrokerCluster brokers, Rec
             async node =>
             {
                 await group.QueryAsync(node.Port, "SET GLOBAL binlog_group_commit_sync_delay = 1000000");
-                await Eventually.GetAsync(() => group.QueryAsync(node.Port, Committing), found => found == "1");
+                await Eventually.GetAsync(() => group.QueryAsync(node.Port, Committing), found => found == "1", ClusterNode.StartTimeout);
                 await node.KillAsync();
             },
             node => node.StartAsync()
