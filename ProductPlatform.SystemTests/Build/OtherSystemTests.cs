@@ -31,7 +31,17 @@ public sealed class OtherSystemTests : IDisposable
             File.CreateSymbolicLink(Path.Combine(_programs.Folder, program), Requires.Program(program));
 
         Directory.CreateDirectory(Path.Combine(_root, "eng"));
-        foreach (var script in (string[])["run", "test", "eng/build-if-changed", "eng/dotnet", "eng/install-servers", "eng/start-apphost", "eng/test-report.sh"])
+        string[] scripts =
+        [
+            "run",
+            "test",
+            "eng/build-if-changed",
+            "eng/dotnet",
+            "eng/install-servers",
+            "eng/start-apphost",
+            "eng/test-report.sh",
+        ];
+        foreach (var script in scripts)
             File.Copy(Path.Combine(Repository.Root, script), Path.Combine(_root, script));
 
         // The installer also finds servers outside PATH.

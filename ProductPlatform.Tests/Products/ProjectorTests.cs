@@ -3,7 +3,6 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
-using ProductPlatform.Tests.Consistency;
 
 namespace ProductPlatform.Tests.Products;
 

@@ -2,7 +2,6 @@ using Admin.Data;
 using AngleSharp.Html.Parser;
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Releases;

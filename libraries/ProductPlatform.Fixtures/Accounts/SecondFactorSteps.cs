@@ -3,7 +3,6 @@ using Admin.Data.Users;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Fixtures.Browser;
 using ProductPlatform.Fixtures.Hosts;
 using ProductPlatform.Testing;
 

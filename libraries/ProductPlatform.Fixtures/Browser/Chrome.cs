@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.Playwright;
-using ProductPlatform.Fixtures.Products;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Fixtures.Browser;

@@ -16,9 +16,11 @@ internal sealed class ProcessEnvironment
     internal static void RequireNoInstanceRole()
     {
         if (Environment.GetEnvironmentVariable(MetadataVariable) != "true")
+        {
             throw new InvalidOperationException(
                 $"Set {MetadataVariable}=true, or run the tests with the settings in eng/tests.runsettings."
             );
+        }
     }
 
     internal void RequireUnchanged()

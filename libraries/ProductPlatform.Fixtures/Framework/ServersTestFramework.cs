@@ -1,5 +1,4 @@
 using System.Reflection;
-using ProductPlatform.Fixtures.Browser;
 using ProductPlatform.Testing.Servers;
 using Xunit.Abstractions;
 using Xunit.Sdk;

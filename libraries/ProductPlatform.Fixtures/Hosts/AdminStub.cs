@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using ProductPlatform.Fixtures.Requests;
 
 namespace ProductPlatform.Fixtures.Hosts;
 

@@ -5,10 +5,8 @@ using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Fixtures.Accounts;
 using ProductPlatform.Fixtures.Browser;
 using ProductPlatform.Fixtures.Processes;
-using ProductPlatform.Fixtures.Products;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 

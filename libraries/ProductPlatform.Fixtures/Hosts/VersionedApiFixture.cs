@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ProductPlatform.Fixtures.Products;
 using ProductPlatform.Fixtures.Requests;
 using ProductPlatform.Testing;
 

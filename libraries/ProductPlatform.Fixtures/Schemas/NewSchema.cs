@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Fixtures.Products;
 
 namespace ProductPlatform.Fixtures.Schemas;
 

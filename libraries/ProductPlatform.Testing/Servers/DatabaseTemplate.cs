@@ -110,7 +110,11 @@ internal sealed partial class DatabaseTemplate
     private static async Task<Dictionary<string, string>> ReadDefinitionsAsync(MySqlConnection connection)
     {
         var names = await ReadAsync(connection, "SHOW TABLES");
-        var definitions = await ReadAsync(connection, string.Concat(names.Select(name => $"SHOW CREATE TABLE `{name}`;")) + "DO 0", column: 1);
+        var definitions = await ReadAsync(
+            connection,
+            string.Concat(names.Select(name => $"SHOW CREATE TABLE `{name}`;")) + "DO 0",
+            column: 1
+        );
         return names.Zip(definitions).ToDictionary();
     }
 

@@ -187,7 +187,9 @@ public sealed class ServerPair : IAsyncDisposable
 
     internal Task<DatabaseTemplate> GetTemplateAsync<TContext>(Func<string, TContext> open)
         where TContext : DbContext =>
-        _templates.GetOrAdd(typeof(TContext), _ => new(async () => await DatabaseTemplate.CreateAsync(await CreateDatabaseAsync(), open))).Value;
+        _templates
+            .GetOrAdd(typeof(TContext), _ => new(async () => await DatabaseTemplate.CreateAsync(await CreateDatabaseAsync(), open)))
+            .Value;
 
     /// <summary>Creates an empty virtual host and returns its URI.</summary>
     public async Task<string> CreateVirtualHostAsync() => $"{BrokerUri}/{await _virtualHosts.TakeAsync()}";
