@@ -13,7 +13,7 @@ show_progress() {
                 printf '%s\n' "$line"
                 ;;
             # The runner repeats each failure, and ./test lists the skipped tests at the end.
-            "[xUnit.net "*"] "*"Cleanup Failure"* | "[xUnit.net "*"] "*"Catastrophic"*) printf '%s\n' "$line" ;;
+            "[xUnit.net "*"Cleanup Failure"* | "[xUnit.net "*Catastrophic*) printf '%s\n' "$line" ;;
             "" | "[xUnit.net "* | "  Skipped "* | "Test run for "* | "A total of "* | "Results File: "*) ;;
             *) printf '%s\n' "$line" ;;
         esac

@@ -15,14 +15,21 @@ public sealed class SampleRemovalTests : IAsyncLifetime
     private const string Page = "/admin/sample-data/remove";
 
     private readonly DashboardFixture _dashboard = new();
+    private Scenario _scenario = null!;
 
     public async Task InitializeAsync()
     {
-        await _dashboard.InitializeAsync();
+        // The samples need a database whose IDs begin at 1.
+        _scenario = await Scenario.CreateAsync();
+        await _dashboard.StartAsync(_scenario.AdminDatabase, _scenario.Broker);
         await _dashboard.WithAsync(services => services.GetRequiredService<DemoData>().AddMissingAsync(default));
     }
 
-    public Task DisposeAsync() => _dashboard.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        await _dashboard.DisposeAsync();
+        await _scenario.DisposeAsync();
+    }
 
     [Fact]
     public async Task Confirmed_samples_are_removed_once_and_never_return()

@@ -37,10 +37,11 @@ public sealed class ServersTestFramework(IMessageSink messages) : XunitTestFrame
     {
         private readonly ProcessEnvironment _environment = new();
 
-        protected override Task AfterTestAssemblyStartingAsync()
+        protected override async Task AfterTestAssemblyStartingAsync()
         {
+            await base.AfterTestAssemblyStartingAsync();
             Aggregator.Run(ProcessEnvironment.RequireNoInstanceRole);
-            return base.AfterTestAssemblyStartingAsync();
+            TestCollectionOrderer = new CollectionsFirst();
         }
 
         protected override async Task<RunSummary> RunTestCollectionsAsync(

@@ -36,6 +36,8 @@ internal static class AppPool
         {
             var servers = await ServerPair.SharedAsync();
             var database = await servers.CreateDatabaseAsync(open);
+            // A test that expects the ID 1 must fail in every order of the classes.
+            await (await servers.GetTemplateAsync(open)).SkipFirstIdsAsync(database);
             var broker = await servers.CreateVirtualHostAsync();
             return new(await startAsync(database, broker), database, broker);
         }

@@ -5,7 +5,6 @@ using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Fixtures.Browser;
 using ProductPlatform.Fixtures.Processes;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;

@@ -30,6 +30,7 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IAsyncDis
                     .Set("ConnectionStrings__maindb", scenario.MainDatabase)
                     .Set("ConnectionStrings__messaging", scenario.Broker)
                     .Set("Pictures__Folder", PictureFolder)
+                    .Set("Storefront__Address", "https://shop.example")
                     .Set("Internal__Secret", Scenario.InternalSecret)
                     .Set("services__main-worker__http__0", (_running.GetValueOrDefault(Service.MainWorker) as WebApplication)?.Urls.First())
             );

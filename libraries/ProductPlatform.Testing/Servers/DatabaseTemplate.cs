@@ -40,6 +40,14 @@ internal sealed partial class DatabaseTemplate
         );
     }
 
+    /// <summary>Lets the IDs of a new copy begin as if it had been used.</summary>
+    internal async Task SkipFirstIdsAsync(string database)
+    {
+        await using var connection = await OpenAsync(database);
+        var numbered = _tables.Where(table => table.Definition.Contains("AUTO_INCREMENT", StringComparison.Ordinal));
+        await ExecuteAsync(connection, numbered.Select(table => $"ALTER TABLE `{table.Name}` AUTO_INCREMENT = 500"));
+    }
+
     /// <summary>Makes a copy that is no longer in use equal to a new one. Returns false if its schema has changed.</summary>
     internal Task<bool> TryResetAsync(string database) =>
         TryChangeAsync(

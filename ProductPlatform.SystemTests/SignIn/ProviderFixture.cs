@@ -4,14 +4,17 @@ using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 
-namespace ProductPlatform.Tests.SignIn;
+namespace ProductPlatform.SystemTests.SignIn;
 
 /// <summary>Starts an OpenID Connect provider, and a dashboard in which the provider's groups determine the roles.</summary>
-public sealed partial class ProviderFixture(DashboardFixture dashboard) : IAsyncLifetime
+public sealed partial class ProviderFixture : IAsyncLifetime
 {
     private const int MaxRedirects = 10;
 
     private static int _numbers;
+
+    /// <summary>A dashboard without the provider, which has the same database.</summary>
+    internal DashboardFixture Dashboard { get; } = new();
 
     internal IdentityProvider Provider { get; private set; } = null!;
 
@@ -19,6 +22,7 @@ public sealed partial class ProviderFixture(DashboardFixture dashboard) : IAsync
 
     public async Task InitializeAsync()
     {
+        await Dashboard.InitializeAsync();
         Provider = await IdentityProvider.StartAsync();
         App = Start(
             ("OpenIdConnect:RoleClaim", "groups"),
@@ -31,11 +35,12 @@ public sealed partial class ProviderFixture(DashboardFixture dashboard) : IAsync
     {
         await App.DisposeAsync();
         await Provider.DisposeAsync();
+        await Dashboard.DisposeAsync();
     }
 
     /// <summary>Starts another dashboard that uses the provider but manages the roles. The caller disposes it.</summary>
     internal AdminApp Start(params (string Key, string Value)[] settings) =>
-        dashboard.Start([
+        Dashboard.Start([
             ("OpenIdConnect:Authority", Provider.Address),
             ("OpenIdConnect:ClientId", IdentityProvider.ClientId),
             ("OpenIdConnect:ClientSecret", IdentityProvider.ClientSecret),
@@ -67,8 +72,8 @@ public sealed partial class ProviderFixture(DashboardFixture dashboard) : IAsync
 
     internal async Task AddEditorAsync(string email)
     {
-        var user = await dashboard.AddUserAsync(added => added.Email = email);
-        await dashboard.QueryAsync(async db =>
+        var user = await Dashboard.AddUserAsync(added => added.Email = email);
+        await Dashboard.QueryAsync(async db =>
         {
             var editors = await db.Groups.Include(group => group.Users).SingleAsync(group => group.Name == "Editor");
             editors.Users.Add(await db.Users.SingleAsync(added => added.Id == user.Id));
@@ -84,7 +89,7 @@ public sealed partial class ProviderFixture(DashboardFixture dashboard) : IAsync
     }
 
     internal Task<User> FindAsync((string Type, string Value)[] person) =>
-        dashboard.QueryAsync(db => db.Users.AsNoTracking().Include(user => user.Groups).SingleAsync(user => user.Email == Email(person)));
+        Dashboard.QueryAsync(db => db.Users.AsNoTracking().Include(user => user.Groups).SingleAsync(user => user.Email == Email(person)));
 
     /// <summary>Signs in with the provider.</summary>
     /// <returns>The path of the last page, or the message on the sign-in page.</returns>

@@ -1,18 +1,16 @@
 using ProductPlatform.Testing;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
-using static ProductPlatform.Tests.SignIn.ProviderFixture;
+using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
-namespace ProductPlatform.Tests.SignIn;
+namespace ProductPlatform.SystemTests.SignIn;
 
-public sealed class SecondFactorProviderTests(DashboardFixture dashboard, ProviderFixture contoso)
-    : IClassFixture<ProviderFixture>,
-        IClassFixture<DashboardFixture>
+public sealed class SecondFactorProviderTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {
     [Fact]
     public async Task Connecting_an_account_needs_its_code_and_then_the_provider_is_enough()
     {
         var claims = NewPerson("everybody");
-        using var person = await dashboard.AddProtectedUserAsync(user => user.Email = Email(claims));
+        using var person = await contoso.Dashboard.AddProtectedUserAsync(user => user.Email = Email(claims));
         using var browser = contoso.App.NewVisitor();
         using var other = contoso.App.NewVisitor();
         Assert.StartsWith("There is already an account", await contoso.SignInAsync(browser, claims), StringComparison.Ordinal);
@@ -37,7 +35,7 @@ public sealed class SecondFactorProviderTests(DashboardFixture dashboard, Provid
     {
         await using var strict = contoso.Start(("SignIn:RequireSecondFactor", "true"));
         var claims = NewPerson();
-        var user = await dashboard.AddUserAsync(added => added.Email = Email(claims));
+        var user = await contoso.Dashboard.AddUserAsync(added => added.Email = Email(claims));
         using var withProvider = strict.NewVisitor();
         using var withPassword = strict.NewVisitor();
 

@@ -3,14 +3,12 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Testing;
-using static ProductPlatform.Tests.SignIn.ProviderFixture;
+using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
-namespace ProductPlatform.Tests.SignIn;
+namespace ProductPlatform.SystemTests.SignIn;
 
 /// <summary>Tests the sign-in with an OpenID Connect provider.</summary>
-public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture contoso)
-    : IClassFixture<ProviderFixture>,
-        IClassFixture<DashboardFixture>
+public sealed class ProviderTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {
     [Fact]
     public async Task The_first_sign_in_adds_an_account_and_each_one_updates_the_role()
@@ -44,7 +42,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
         var message = await contoso.SignInAsync(visitor, person);
 
         Assert.StartsWith($"You signed in to Contoso as {Email(person)}, but this account has no role", message, StringComparison.Ordinal);
-        Assert.False(await dashboard.QueryAsync(db => db.Users.AnyAsync(user => user.Email == Email(person))));
+        Assert.False(await contoso.Dashboard.QueryAsync(db => db.Users.AnyAsync(user => user.Email == Email(person))));
         Assert.Equal([AuditKind.SignInRefused], await ReadAuditAsync(Email(person)));
     }
 
@@ -56,7 +54,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
         var person = NewPerson();
         await contoso.SignInAsync(visitor, person);
         Assert.Equal("Viewer", Assert.Single((await contoso.FindAsync(person)).Groups).Name);
-        await dashboard.QueryAsync(async db =>
+        await contoso.Dashboard.QueryAsync(async db =>
         {
             var user = await db.Users.Include(user => user.Groups).SingleAsync(user => user.Email == Email(person));
             user.Groups.Clear();
@@ -89,7 +87,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
         using var visitor = contoso.App.NewVisitor();
         var person = NewPerson("everybody");
         await contoso.SignInAsync(visitor, person);
-        await dashboard.QueryAsync(db =>
+        await contoso.Dashboard.QueryAsync(db =>
             db.Users.Where(user => user.Email == Email(person)).ExecuteUpdateAsync(set => set.SetProperty(user => user.IsActive, false))
         );
 
@@ -134,7 +132,7 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
         using var visitor = app.NewVisitor();
 
         Assert.Equal("Contoso is not responding. Try again later.", await contoso.SignInAsync(visitor, NewPerson("everybody")));
-        var user = await dashboard.AddUserAsync();
+        var user = await contoso.Dashboard.AddUserAsync();
         Assert.Equal("/admin", await visitor.SignInAsync(user.UserName!, TestPassword.Text));
     }
 
@@ -160,5 +158,5 @@ public sealed class ProviderTests(DashboardFixture dashboard, ProviderFixture co
         Assert.Throws<OptionsValidationException>(() => contoso.Start((key, value)));
 
     private Task<HashSet<AuditKind>> ReadAuditAsync(string label) =>
-        dashboard.QueryAsync(db => db.AuditLog.Where(entry => entry.Actor == label).Select(entry => entry.Kind).ToHashSetAsync());
+        contoso.Dashboard.QueryAsync(db => db.AuditLog.Where(entry => entry.Actor == label).Select(entry => entry.Kind).ToHashSetAsync());
 }

@@ -4,20 +4,18 @@ using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Testing;
-using static ProductPlatform.Tests.SignIn.ProviderFixture;
+using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
-namespace ProductPlatform.Tests.SignIn;
+namespace ProductPlatform.SystemTests.SignIn;
 
 /// <summary>Tests how existing accounts are connected with people at an OpenID Connect provider.</summary>
-public sealed class ProviderConnectionTests(DashboardFixture dashboard, ProviderFixture contoso)
-    : IClassFixture<ProviderFixture>,
-        IClassFixture<DashboardFixture>
+public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {
     [Fact]
     public async Task An_existing_account_is_connected_if_the_provider_has_verified_the_address()
     {
         var person = NewPerson("everybody");
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
         using var visitor = contoso.App.NewVisitor();
 
         Assert.Equal("/admin", await contoso.SignInAsync(visitor, person));
@@ -29,8 +27,8 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     public async Task An_imported_account_without_a_security_stamp_is_connected()
     {
         var person = NewPerson("everybody");
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
-        await dashboard.QueryAsync(db =>
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        await contoso.Dashboard.QueryAsync(db =>
             db.Users.Where(imported => imported.Id == user.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(imported => imported.SecurityStamp, (string?)null))
         );
@@ -62,7 +60,7 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     [Fact]
     public async Task A_user_name_is_not_a_verified_address()
     {
-        var user = await dashboard.AddUserAsync();
+        var user = await contoso.Dashboard.AddUserAsync();
         var person = NewPerson("everybody").Where(claim => claim.Type != "email").Append(("preferred_username", user.Email!));
         using var visitor = contoso.App.NewVisitor();
 
@@ -88,7 +86,7 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     public async Task Without_a_verified_address_the_user_chooses_to_connect_the_account_with_its_password()
     {
         var person = Unverified(NewPerson("everybody"));
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
         using var visitor = contoso.App.NewVisitor();
 
         var (address, page) = await contoso.FollowAsync(visitor, person, "/admin/products/add");
@@ -110,8 +108,8 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     public async Task The_next_user_of_the_browser_is_not_connected()
     {
         var person = Unverified(NewPerson("everybody"));
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
-        var other = await dashboard.AddUserAsync();
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var other = await contoso.Dashboard.AddUserAsync();
         using var visitor = contoso.App.NewVisitor();
         var message = await contoso.SignInAsync(visitor, person);
 
@@ -130,7 +128,7 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     [Fact]
     public void The_choice_to_connect_an_account_expires()
     {
-        var data = dashboard.App.Services.GetRequiredService<ITempDataDictionaryFactory>().GetTempData(new DefaultHttpContext());
+        var data = contoso.Dashboard.App.Services.GetRequiredService<ITempDataDictionaryFactory>().GetTempData(new DefaultHttpContext());
         var identity = new ProviderIdentity("https://contoso.example", "1", "Ann", "ann@contoso.example", false, []);
         var now = DateTimeOffset.UtcNow;
 
@@ -144,8 +142,8 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     public async Task Users_and_administrators_can_disconnect_an_account()
     {
         var person = NewPerson("everybody");
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
-        using var administrator = await dashboard.VisitAsSuperuserAsync();
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        using var administrator = await contoso.Dashboard.VisitAsSuperuserAsync();
         foreach (var isUser in new[] { true, false })
         {
             using var visitor = contoso.App.NewVisitor();
@@ -160,7 +158,7 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
             Assert.Equal(isUser ? 200 : 302, await visitor.StatusAsync("/admin/account"));
         }
 
-        var actors = await dashboard.QueryAsync(db =>
+        var actors = await contoso.Dashboard.QueryAsync(db =>
             db.AuditLog.Where(entry => entry.Subject == $"user {user.UserName}" && entry.Details.StartsWith("disconnected"))
                 .OrderBy(entry => entry.Id)
                 .Select(entry => entry.Actor)
@@ -173,8 +171,8 @@ public sealed class ProviderConnectionTests(DashboardFixture dashboard, Provider
     public async Task After_a_change_of_the_provider_users_without_a_password_need_an_administrator()
     {
         var person = Unverified(NewPerson("everybody"));
-        var user = await dashboard.AddUserAsync(existing => existing.Email = Email(person));
-        await dashboard.QueryAsync(db =>
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        await contoso.Dashboard.QueryAsync(db =>
             db.Users.Where(existing => existing.Id == user.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(existing => existing.PasswordHash, (string?)null))
         );

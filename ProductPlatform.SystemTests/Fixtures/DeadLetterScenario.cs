@@ -7,7 +7,7 @@ using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
 using RabbitMQ.Client;
 
-namespace ProductPlatform.Tests.Fixtures;
+namespace ProductPlatform.SystemTests.Fixtures;
 
 /// <summary>Runs Admin's worker with one product, and gives access to its dead letters.</summary>
 internal sealed class DeadLetterScenario : IAsyncDisposable

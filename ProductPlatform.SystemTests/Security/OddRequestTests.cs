@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ProductPlatform.Tests.Security;
+namespace ProductPlatform.SystemTests.Security;
 
 /// <summary>Tests requests that browsers don't send: unreadable or too large bodies, and unusual cookies and names.</summary>
 public sealed class OddRequestTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>

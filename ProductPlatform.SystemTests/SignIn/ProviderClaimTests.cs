@@ -2,14 +2,12 @@ using System.Security.Claims;
 using System.Web;
 using Admin.Api.Dashboard.SignIn;
 using ProductPlatform.Testing;
-using static ProductPlatform.Tests.SignIn.ProviderFixture;
+using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
-namespace ProductPlatform.Tests.SignIn;
+namespace ProductPlatform.SystemTests.SignIn;
 
 /// <summary>Tests the claims, sessions and errors of different OpenID Connect providers.</summary>
-public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixture contoso)
-    : IClassFixture<ProviderFixture>,
-        IClassFixture<DashboardFixture>
+public sealed class ProviderClaimTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {
     [Theory]
     [InlineData(true, "", "email=a@other.example")]
@@ -78,7 +76,7 @@ public sealed class ProviderClaimTests(DashboardFixture dashboard, ProviderFixtu
         var person = NewPerson("everybody");
         await contoso.AddEditorAsync(Email(person));
         var married = With(With(person, "name", "New Name"), "email", "new." + Email(person));
-        var taken = With(married, "email", (await dashboard.AddUserAsync()).Email!);
+        var taken = With(married, "email", (await contoso.Dashboard.AddUserAsync()).Email!);
         var unverified = Unverified(With(married, "email", "unverified@contoso.example"));
         using var visitor = contoso.App.NewVisitor();
 

@@ -2,7 +2,7 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Testing;
 
-namespace ProductPlatform.Tests.Audit;
+namespace ProductPlatform.SystemTests.Audit;
 
 /// <summary>Tests that each command that changes data adds an entry with the operator's name to the audit log.</summary>
 public sealed class CommandTrailTests : IAsyncLifetime

@@ -1,7 +1,7 @@
 using System.Text;
 using RabbitMQ.Client;
 
-namespace ProductPlatform.Tests.Fixtures;
+namespace ProductPlatform.Fixtures.Messages;
 
 /// <summary>Creates random invalid messages. The seed makes them repeatable.</summary>
 internal sealed class Malformed(int seed)

@@ -5,7 +5,7 @@ using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 
-namespace ProductPlatform.Tests.Likes;
+namespace ProductPlatform.SystemTests.Likes;
 
 public sealed class ReconcileTests : IAsyncLifetime
 {

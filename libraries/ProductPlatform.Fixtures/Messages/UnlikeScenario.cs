@@ -1,11 +1,12 @@
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Fixtures.Hosts;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Testing;
 
-namespace ProductPlatform.Tests.Likes;
+namespace ProductPlatform.Fixtures.Messages;
 
 /// <summary>A platform with one product that has 100 initial likes.</summary>
 public abstract class UnlikeScenario : IAsyncLifetime

@@ -1,7 +1,7 @@
 using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
 
-namespace ProductPlatform.Tests.Users;
+namespace ProductPlatform.SystemTests.Users;
 
 /// <summary>Tests the commands that create and reset accounts.</summary>
 public sealed class CommandTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>

@@ -8,7 +8,7 @@ using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using RabbitMQ.Client;
 
-namespace ProductPlatform.Tests.DeadLetters;
+namespace ProductPlatform.SystemTests.DeadLetters;
 
 /// <summary>Tests replaying dead letters.</summary>
 public sealed class ReplayTests : IAsyncLifetime

@@ -4,7 +4,7 @@ using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Testing;
 
-namespace ProductPlatform.Tests.DeadLetters;
+namespace ProductPlatform.SystemTests.DeadLetters;
 
 /// <summary>Tests listing and discarding dead letters.</summary>
 public sealed class DeadLetterTests : IAsyncLifetime
