@@ -65,20 +65,12 @@ public sealed class OneDatabaseTests : IAsyncLifetime
         await _platform.LikeAsync(_made, user: 2);
         await AssertLikesAsync(_edited, 2);
         await AssertLikesAsync(_made, 1);
-        await _platform.DisposeAsync();
+        await _platform.StopAsync();
 
         await BackupScript.EmptyAsync(database);
         var scenario = _platform.Scenario;
         await BackupScript.RestoreAsync(scenario, backup, name);
-        _platform = await BackupScript.StartAsync(
-            new Scenario
-            {
-                Servers = scenario.Servers,
-                AdminDatabase = scenario.AdminDatabase,
-                MainDatabase = scenario.MainDatabase,
-                Broker = scenario.Broker,
-            }
-        );
+        _platform = await BackupScript.StartAsync(scenario);
         await _platform.WaitUntilProductsMatchAsync();
         await BackupScript.ReconcileAsync(_platform);
     }

@@ -43,9 +43,11 @@ internal sealed class Scenario : IAsyncDisposable
 
     internal required string Broker { get; init; }
 
+    /// <param name="servers">Other servers than the shared ones. They get new databases.</param>
     /// <param name="route">Changes the connection strings, for example to use a proxy.</param>
     internal static async Task<Scenario> CreateAsync(ServerPair? servers = null, Func<string, string>? route = null)
     {
+        var reusesDatabases = servers is null;
         servers ??= await ServerPair.SharedAsync();
         route ??= database => database;
         var adminPool = servers.GetDatabasePool(OpenAdmin);
@@ -61,9 +63,11 @@ internal sealed class Scenario : IAsyncDisposable
             Broker = broker,
             _release = () =>
             {
+                servers.ReleaseVirtualHost(broker);
+                if (!reusesDatabases)
+                    return;
                 adminPool.Return(admin);
                 mainPool.Return(main);
-                servers.ReleaseVirtualHost(broker);
             },
         };
     }
@@ -188,8 +192,8 @@ internal sealed class Scenario : IAsyncDisposable
             return await db.Set<ProductPlatform.Messaging.Publishing.OutboxMessage>().CountAsync();
     }
 
-    /// <summary>Stops the hosts. Other tests then get the databases, so stop everything else that uses them first.</summary>
-    public async ValueTask DisposeAsync()
+    /// <summary>Stops the hosts and keeps the data.</summary>
+    internal async Task StopHostsAsync()
     {
         foreach (var host in _hosts)
         {
@@ -205,6 +209,13 @@ internal sealed class Scenario : IAsyncDisposable
             host.Dispose();
         }
 
+        _hosts.Clear();
+    }
+
+    /// <summary>Stops the hosts. Other tests then get the databases, so stop everything else that uses them first.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await StopHostsAsync();
         foreach (var connection in (IConnection?[])[_connection, _isolated])
         {
             if (connection is not null)

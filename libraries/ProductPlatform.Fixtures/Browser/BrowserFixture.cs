@@ -52,18 +52,24 @@ public sealed class BrowserFixture : IAsyncLifetime
             DefaultRequestHeaders = { { "Accept-Language", language }, { "Cookie", $"{TestSignIn.Cookie}={TestSignIn.Superuser}" } },
         };
 
+    /// <summary>Adds the account of the signed-in user if it is missing. Only the pages about that account need it.</summary>
+    internal Task AddOwnAccountAsync() =>
+        WithAsync<AdminDbContext, int>(async db =>
+        {
+            if (await db.Users.AnyAsync(user => user.Id == TestSignIn.UserId))
+                return 0;
+
+            var user = CreateUser(Word());
+            db.Users.Add(user).Property(added => added.Id).CurrentValue = TestSignIn.UserId;
+            return await db.SaveChangesAsync();
+        });
+
     /// <summary>Adds a user in a new group and returns both IDs.</summary>
     internal Task<(int User, int Group)> AddUserInGroupAsync() =>
         WithAsync<AdminDbContext, (int, int)>(async db =>
         {
             var name = Word();
-            var user = new User
-            {
-                Name = name,
-                UserName = name,
-                Email = $"{name}@example.org",
-                SecurityStamp = name,
-            };
+            var user = CreateUser(name);
             var group = new Group { Name = name };
             user.Groups.Add(group);
             db.Users.Add(user);
@@ -129,4 +135,13 @@ public sealed class BrowserFixture : IAsyncLifetime
         await using var scope = _lease.App.Services.CreateAsyncScope();
         return await use(scope.ServiceProvider.GetRequiredService<TService>());
     }
+
+    private static User CreateUser(string name) =>
+        new()
+        {
+            Name = name,
+            UserName = name,
+            Email = $"{name}@example.org",
+            SecurityStamp = name,
+        };
 }

@@ -69,6 +69,7 @@ internal static class DashboardPages
     /// <summary>Adds data for a page and returns its URL.</summary>
     internal static async Task<string> FillAsync(this BrowserFixture dashboard, string path)
     {
+        await dashboard.AddOwnAccountAsync();
         var product = await dashboard.AddAsync("A mug");
         await dashboard.LikeAsync(product, 3);
         if (path.Contains("{letter}", StringComparison.Ordinal))

@@ -13,6 +13,7 @@ namespace ProductPlatform.Fixtures.Browser;
 internal sealed class TestSignIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logs, UrlEncoder encoder)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logs, encoder)
 {
+    internal const int UserId = 1;
     internal const string Cookie = "as";
     internal const string Superuser = "grace|*";
 
@@ -30,7 +31,7 @@ internal sealed class TestSignIn(IOptionsMonitor<AuthenticationSchemeOptions> op
         if (Request.Cookies[Cookie]?.Split('|') is not [var name, var permissions])
             return Task.FromResult(AuthenticateResult.NoResult());
 
-        List<Claim> claims = [new(ClaimTypes.Name, name), new(ClaimTypes.NameIdentifier, "1")];
+        List<Claim> claims = [new(ClaimTypes.Name, name), new(ClaimTypes.NameIdentifier, $"{UserId}")];
         if (permissions == "*")
             claims.Add(new Claim(Permissions.SuperuserClaimType, "true"));
         claims.AddRange(permissions.Split('+').Select(permission => new Claim(Permissions.ClaimType, permission)));

@@ -146,10 +146,17 @@ internal sealed class FullPlatform : IAsyncDisposable
             "Main has the products that Admin has"
         );
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Stops the services and keeps the scenario, with which another platform can start.</summary>
+    internal async Task StopAsync()
     {
         await _mainWorker.StopAsync();
         await _mainWorker.DisposeAsync();
+        await Scenario.StopHostsAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
         await Scenario.DisposeAsync();
     }
 }
