@@ -24,6 +24,9 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
     /// </summary>
     public bool MigratesAtStart { get; init; }
 
+    /// <summary>Whether a drop-in can grant a capability, for example for a port below 1024.</summary>
+    public bool AllowsCapabilities { get; init; }
+
     /// <summary>The variables of all services. The settings file can replace them.</summary>
     public IReadOnlyDictionary<string, string> Defaults =>
         new Dictionary<string, string>
@@ -61,8 +64,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             Restart=always
             RestartSec=2
             TimeoutStopSec=30
-            CapabilityBoundingSet=
-            NoNewPrivileges=yes
+            {(AllowsCapabilities ? "" : "CapabilityBoundingSet=\n")}NoNewPrivileges=yes
             ProtectSystem=strict
             ReadWritePaths={WritableFolder}
             PrivateTmp=yes

@@ -27,7 +27,12 @@ internal static class Units
     /// <summary>Writes only the four services, for an operator who has their own servers, proxy and backups.</summary>
     public static void WriteServices(Release release, string folder, string settingsFile)
     {
-        var unit = new ServiceUnit(release, ServiceUnit.DefaultPorts) { SettingsFile = settingsFile, MigratesAtStart = true };
+        var unit = new ServiceUnit(release, ServiceUnit.DefaultPorts)
+        {
+            SettingsFile = settingsFile,
+            MigratesAtStart = true,
+            AllowsCapabilities = true,
+        };
         foreach (var service in Service.All)
             Write(folder, GetName(service), unit.Create(service));
     }

@@ -25,6 +25,8 @@ public sealed class UnitFileTests : IDisposable
         Assert.Contains($"ExecStartPre=\"/opt/my 100%% shop/programs/{worker}/{worker}\" migrate", lines);
         Assert.Contains($"ExecStart=\"/opt/my 100%% shop/programs/{program}/{program}\"", lines);
         Assert.Contains($"WorkingDirectory=/opt/my 100%% shop/programs/{program}", lines);
+        Assert.DoesNotContain("CapabilityBoundingSet=", lines);
+        Assert.Contains("NoNewPrivileges=yes", lines);
         Assert.Contains("EnvironmentFile=/etc/my 100%%.env", lines);
         Assert.Contains($"Environment=ASPNETCORE_URLS=http://127.0.0.1:{port}", lines);
         Assert.Contains(lines, line => line.StartsWith("Environment=\"DOTNET_ROOT=/opt/my 100%% shop/dotnet\" ", StringComparison.Ordinal));
@@ -43,6 +45,7 @@ public sealed class UnitFileTests : IDisposable
 
         Assert.DoesNotContain(lines, line => line.StartsWith("ExecStartPre", StringComparison.Ordinal));
         Assert.Contains("Environment=ASPNETCORE_URLS=http://127.0.0.1:5002", lines);
+        Assert.Contains("CapabilityBoundingSet=", lines);
         Assert.Contains("ReadWritePaths=\"/srv/my pictures\"", lines);
     }
 
