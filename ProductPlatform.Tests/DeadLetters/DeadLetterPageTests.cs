@@ -1,5 +1,4 @@
 using System.Net;
-using ProductPlatform.Messaging.Connection;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.DeadLetters;
@@ -12,7 +11,6 @@ public sealed class DeadLetterPageTests(DashboardFixture dashboard) : IClassFixt
         // The limit of 64 KiB is in the middle of a character.
         var body = System.Text.Encoding.UTF8.GetBytes("x" + string.Concat(Enumerable.Repeat("é", 50_000)));
         await using var connection = await new ConnectionFactory { Uri = new Uri(dashboard.Broker) }.CreateConnectionAsync();
-        await TopologyDeclaration.DeclareAsync(connection, new MessagingOptions(), CancellationToken.None);
         await using var channel = await connection.CreateChannelAsync(new CreateChannelOptions(true, true));
         await channel.BasicPublishAsync("", "main.dead", mandatory: true, new BasicProperties { MessageId = "large" }, body);
         using var visitor = await dashboard.VisitAsSuperuserAsync();

@@ -39,6 +39,8 @@ internal static class AppPool
             // A test that expects the ID 1 must fail in every order of the classes.
             await (await servers.GetTemplateAsync(open)).SkipFirstIdsAsync(database);
             var broker = await servers.CreateVirtualHostAsync();
+            // The API declares the queues in the background, and a test can use them at once.
+            await TopologyExtensions.DeclareAsync(broker);
             return new(await startAsync(database, broker), database, broker);
         }
     }

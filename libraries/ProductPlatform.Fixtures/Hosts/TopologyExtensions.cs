@@ -1,5 +1,6 @@
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Testing;
+using RabbitMQ.Client;
 
 namespace ProductPlatform.Fixtures.Hosts;
 
@@ -10,5 +11,12 @@ internal static class TopologyExtensions
     {
         await using var channel = await scenario.OpenChannelAsync();
         await TopologyDeclaration.DeclareAsync(scenario.Connection, new MessagingOptions(), CancellationToken.None);
+    }
+
+    /// <param name="broker">The URI of a virtual host.</param>
+    internal static async Task DeclareAsync(string broker)
+    {
+        await using var connection = await new ConnectionFactory { Uri = new Uri(broker) }.CreateConnectionAsync();
+        await TopologyDeclaration.DeclareAsync(connection, new MessagingOptions(), CancellationToken.None);
     }
 }
