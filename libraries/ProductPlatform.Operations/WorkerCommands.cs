@@ -2,9 +2,15 @@ using System.Text.Json;
 
 namespace ProductPlatform.Operations;
 
+/// <summary>The result of <c>reconcile</c>.</summary>
+/// <param name="OnTheWay">Greater than 0 while likes are in transit.</param>
+public sealed record LikeReport(int Products, long Likes, int OnTheWay);
+
 /// <summary>Runs the operator commands of the workers of a platform.</summary>
 public static class WorkerCommands
 {
+    private const int MaxReconciliations = 10;
+
     /// <summary>The number of rows in each table of a new installation.</summary>
     private static readonly Dictionary<string, int> InitialRows = new()
     {
@@ -37,6 +43,19 @@ public static class WorkerCommands
         }
 
         return false;
+    }
+
+    /// <summary>Repairs the counts until no like is in transit, because only then is each lost message known.</summary>
+    public static async Task<LikeReport> ReconcileAsync(this IPlatform platform, CancellationToken cancellationToken)
+    {
+        for (var attempt = 0; attempt < MaxReconciliations; attempt++)
+        {
+            var json = await platform.RunAsync(Service.AdminWorker, ["reconcile", "--repair", "--json", "--wait", "60"], cancellationToken);
+            if (JsonSerializer.Deserialize<LikeReport>(json, JsonSerializerOptions.Web) is { OnTheWay: 0 } report)
+                return report;
+        }
+
+        throw new OperationException("All other work is done, but likes are still in transit. Run 'admin-worker reconcile --repair' later.");
     }
 
     internal static async Task<Dictionary<string, long>> CountRowsAsync(

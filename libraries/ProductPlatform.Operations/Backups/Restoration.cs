@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Text.Json;
 
 namespace ProductPlatform.Operations.Backups;
 
@@ -7,8 +6,6 @@ namespace ProductPlatform.Operations.Backups;
 /// <param name="output">Receives the progress.</param>
 public sealed class Restoration(IPlatform platform, Backup backup, TextWriter output)
 {
-    private const int MaxReconciliations = 10;
-
     private bool _isLoaded;
 
     /// <summary>Has the checksums of a backup whose data is loaded, until the remaining steps of its restore are done.</summary>
@@ -51,7 +48,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
 
         await output.WriteLineAsync("Starting the services and comparing the likes");
         await platform.StartAsync(Service.All, cancellationToken);
-        var likes = await ReconcileAsync(cancellationToken);
+        var likes = await platform.ReconcileAsync(cancellationToken);
         await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.");
         await output.WriteLineAsync("Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.");
         if (platform.PictureFolder is null && backup.ListPictures() is [_, ..])
@@ -130,19 +127,4 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
             }
         }
     }
-
-    /// <summary>Repairs the counts until no like is in transit, because only then is each lost message known.</summary>
-    private async Task<LikeReport> ReconcileAsync(CancellationToken cancellationToken)
-    {
-        for (var attempt = 0; attempt < MaxReconciliations; attempt++)
-        {
-            var json = await platform.RunAsync(Service.AdminWorker, ["reconcile", "--repair", "--json", "--wait", "60"], cancellationToken);
-            if (JsonSerializer.Deserialize<LikeReport>(json, JsonSerializerOptions.Web) is { OnTheWay: 0 } report)
-                return report;
-        }
-
-        throw new OperationException("The data is restored, but likes are still in transit. Run 'admin-worker reconcile --repair' later.");
-    }
-
-    private sealed record LikeReport(int Products, long Likes, int OnTheWay);
 }
