@@ -77,7 +77,7 @@ public static class ManagementExtensions
         context.RequestServices.GetRequiredService<IOptions<ManagementOptions>>().Value;
 
     /// <summary>Returns the addresses that a process with this configuration listens on.</summary>
-    internal static string[] GetAddresses(IConfiguration configuration)
+    public static string[] GetAddresses(IConfiguration configuration)
     {
         string[] Split(string key) =>
             configuration[key]?.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

@@ -39,6 +39,7 @@ public static class HttpDefaults
         builder.Services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
         // It must precede the host's filter for AllowedHosts, which responds without calling the next middleware.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, CacheRules>());
+        builder.AddInheritedSocket();
         builder.AddProxies(isShop);
         builder.AddCrossOriginAccess();
     }
