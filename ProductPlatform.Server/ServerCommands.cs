@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
+using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 using Command = System.CommandLine.Command;
 
@@ -32,8 +33,16 @@ internal static class ServerCommands
         {
             new HelpOption(),
             new VersionOption(),
-            CreateInstall(),
+            InstallCommand.Create(),
             new Command("status", "Says whether all is well. The exit code is 1 if it isn't.").Reading(StatusReport.PrintAsync),
+            new Command("restart", "Applies the settings: restarts the services and checks their health.").Changing(
+                (_, token) => Restart.RunAsync(token)
+            ),
+            CreateLogs(),
+            new Command(
+                "repair",
+                "Rebuilds a broker that can't use its data, and brings the shop and the dashboard into agreement."
+            ).Changing((_, token) => Repair.RunAsync(token)),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
                 (_, token) => ServerBackup.RunAsync(InstalledPlatform.Open(), token)
             ),
@@ -41,6 +50,9 @@ internal static class ServerCommands
                 .CreateCommand("Restores a backup. On a new server, it also installs the shop.")
                 .Changing((parse, token) => ServerRestore.RunAsync(RestoreOptions.From(parse), token)),
             CreateUpgrade(),
+            new Command("rollback", "Returns to the version before the last upgrade, and keeps all data.").Changing(
+                (_, token) => Upgrade.RollBackAsync(token)
+            ),
             new Command("uninstall", "Removes the services and programs, and keeps the data.").Changing(
                 (_, token) => Uninstaller.RunAsync(token)
             ),
@@ -48,7 +60,7 @@ internal static class ServerCommands
                 Alerts.WatchAsync
             ),
             // An upgrade, which has the lock, calls this command of the other version.
-            new Command(Upgrade.ConfigureCommand, "Writes the units and Caddy's configuration for this version.")
+            new Command(Release.ConfigureCommand, "Writes the units and Caddy's configuration for this version.")
             {
                 Hidden = true,
             }.Reading(Upgrade.ConfigureAsync),
@@ -59,39 +71,31 @@ internal static class ServerCommands
         return root;
     }
 
-    private static Command CreateInstall()
+    private static Command CreateLogs()
     {
-        var host = new Argument<string>("host") { Description = "The host name of the shop, such as shop.example.com." };
-        var email = new Option<string>("--email") { Description = "Your address, for the administrator, certificates and alerts." };
-        email.Required = true;
-        var adminHost = new Option<string>("--admin-host") { Description = "The host name of the dashboard. The default is admin.<host>." };
-        var webServer = new Option<WebServer?>("--web-server")
+        var service = new Argument<string?>("service")
         {
-            Description = "With nginx or apache, installs no Caddy and prints the configuration for that server.",
-            HelpName = "caddy|nginx|apache",
+            Description = "Whose log to show. The default is that of the four services, the backup and the alerts.",
+            Arity = ArgumentArity.ZeroOrOne,
         };
-        var authority = new Option<string>("--acme-directory") { Description = "The URL of another certificate authority than Caddy's." };
-        var skipDns = new Option<bool>("--skip-dns-check") { Description = "Continues although the names lead to other addresses." };
-        return new Command("install", "Puts the shop on the internet. You can repeat it, also with other options.")
-        {
-            host,
-            email,
-            adminHost,
-            webServer,
-            authority,
-            skipDns,
-        }.Changing(
-            (parse, token) =>
+        service.AcceptOnlyFromAmong(Logs.Names);
+        var follow = new Option<bool>("--follow", "-f") { Description = "Also shows new lines, until Ctrl-C." };
+        var lines = new Option<int>("--lines", "-n") { Description = "The number of lines.", DefaultValueFactory = _ => 200 };
+        var command = new Command("logs", "Shows the end of the log.") { service, follow, lines };
+        command.SetAction(
+            async (parse, cancellationToken) =>
             {
-                var request = new SiteRequest(parse.GetRequiredValue(host), parse.GetRequiredValue(email))
-                {
-                    AdminHost = parse.GetValue(adminHost),
-                    WebServer = parse.GetValue(webServer),
-                    AcmeDirectory = parse.GetValue(authority),
-                };
-                return Installer.RunAsync(request.Apply(Site.Find()), parse.GetValue(skipDns), token);
+                RequireRoot();
+                var exitCode = await Logs.ShowAsync(
+                    parse.GetValue(service),
+                    parse.GetValue(lines),
+                    parse.GetValue(follow),
+                    cancellationToken
+                );
+                return cancellationToken.IsCancellationRequested ? 0 : exitCode;
             }
         );
+        return command;
     }
 
     private static Command CreateUpgrade()
@@ -129,14 +133,21 @@ internal static class ServerCommands
     }
 
     /// <summary>Sets an action that runs after other changing commands have ended, such as the nightly backup.</summary>
-    private static Command Changing(this Command command, Func<ParseResult, CancellationToken, Task> run)
+    internal static Command Changing(this Command command, Func<ParseResult, CancellationToken, Task> run)
     {
         command.SetAction(
             async (parse, cancellationToken) =>
             {
                 RequireRoot();
-                using var held = await OperationLock.AcquireAsync(cancellationToken);
-                await run(parse, cancellationToken);
+                using var held = await OperationLock.AcquireAsync(command.Name, cancellationToken);
+                try
+                {
+                    await run(parse, cancellationToken);
+                }
+                finally
+                {
+                    Progress.End();
+                }
             }
         );
         return command;

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace ProductPlatform.Server.Backups;
 
 /// <summary>The outcome of the backups, for <c>status</c>, the alerts and the dashboard's overview (<c>Backups:StatusFile</c>).</summary>
@@ -32,9 +30,7 @@ internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
         catch (IOException)
         {
             // On a full disk, only the block that the file already has is writable.
-            using var file = File.OpenWrite(Paths.BackupStatus);
-            file.Write(Encoding.UTF8.GetBytes(json));
-            file.SetLength(file.Position);
+            Files.Overwrite(Paths.BackupStatus, json);
         }
     }
 }

@@ -7,58 +7,19 @@ namespace ProductPlatform.Server.Installing;
 /// <summary>The command <c>install</c>. Each step does only what is missing, so that it can be interrupted and repeated.</summary>
 internal static class Installer
 {
-    private static readonly TimeSpan CertificateTimeout = TimeSpan.FromMinutes(3);
-
     public static async Task RunAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
     {
-        if (File.Exists(Paths.RestoreMarker))
-            throw new OperationException("A restore was interrupted, so the data is incomplete. Repeat the restore first.");
-
-        var platform = await PrepareAsync(site, skipsDns, cancellationToken);
-        var hasData = await platform.HasDataAsync(cancellationToken);
-        if (hasData && Release.Current is null)
-        {
-            var backup = await ServerBackup.CreateAsync(platform, cancellationToken);
-            Console.WriteLine($"Taking over the existing data. It is saved in {backup.Folder}");
-        }
-
-        Console.WriteLine("Preparing the databases");
-        var known = await platform.FindFailuresAsync(cancellationToken);
-        await platform.MigrateAsync(cancellationToken);
-
-        Console.WriteLine("Starting the services");
-        await Units.WriteAsync(platform, cancellationToken);
-        await platform.RestartAsync(known, cancellationToken);
-        if (hasData && site.PictureAddress != site.Shop)
-            await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
-        (platform.Site with { PictureAddress = site.Shop }).Save();
-
-        await RegisterAsync(platform);
-        await PublishAsync(platform, cancellationToken);
+        InstalledPlatform.RefuseUnfinishedRestore();
+        site = await Preflight.RunAsync(site, skipsDns, cancellationToken);
+        var platform = await SiteChange.FindPublishedAsync(cancellationToken) is { } published
+            ? await new SiteChange(published, site).RunAsync(() => ApplyAsync(site, cancellationToken), cancellationToken)
+            : await ApplyAsync(site, cancellationToken);
+        await CompleteAsync(platform, cancellationToken);
     }
 
     /// <summary>Checks the server, and provides the programs, the settings, the databases and the broker.</summary>
-    public static async Task<InstalledPlatform> PrepareAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
-    {
-        Console.WriteLine("Checking the system, memory, disk, ports and DNS");
-        Preflight.RequireSystem();
-        site = site with { Ports = await ServicePorts.ChooseAsync(site, cancellationToken) };
-        var settings = InitialSettings.Apply(SettingsFile.Read(), site);
-        await Preflight.RunAsync(site, settings, skipsDns, cancellationToken);
-
-        Console.WriteLine($"Copying the programs to {Paths.Programs}");
-        var release = await Release.AddAsync(Release.Own.Folder, cancellationToken);
-        var isInstalled = Release.Current is not null && Site.Find() is not null;
-        if (isInstalled && (release != Release.Current || File.Exists(Paths.UpgradeMarker)))
-            await Upgrade.SwitchAsync(release, cancellationToken);
-
-        site.Save();
-        settings.Save();
-        await PrepareServersAsync(site, settings, cancellationToken);
-        var platform = new InstalledPlatform(release, site, settings);
-        await platform.PrepareFoldersAsync(cancellationToken);
-        return platform;
-    }
+    public static async Task<InstalledPlatform> PrepareAsync(Site site, bool skipsDns, CancellationToken cancellationToken) =>
+        await ProvideAsync(await Preflight.RunAsync(site, skipsDns, cancellationToken), cancellationToken);
 
     /// <summary>Adds the command <c>productplatform</c>. From then on, the platform counts as installed.</summary>
     public static async Task RegisterAsync(InstalledPlatform platform)
@@ -70,47 +31,67 @@ internal static class Installer
     /// <summary>Makes the running services public, makes a backup, and says how to sign in.</summary>
     public static async Task PublishAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
-        var site = platform.Site;
-        await Systemd.RunAsync(["start", .. Units.Timers], cancellationToken);
-        if (site.WebServer == WebServer.Caddy)
-        {
-            Console.WriteLine($"Getting certificates for {site.Host} and {site.AdminHost}");
-            await Caddy.PublishAsync(site, cancellationToken);
-            await WaitForCertificatesAsync(site, cancellationToken);
-        }
-        else
-        {
-            await Caddy.WithdrawAsync(cancellationToken);
-            var file = $"{Paths.Configuration}/{site.WebServer.ToString().ToLowerInvariant()}.conf";
-            AtomicFile.Write(file, ProxyConfiguration.Create(site));
-            Console.WriteLine($"\n{Files.Read(file)}\n{ProxyConfiguration.DescribeSteps(site, file)}\n");
-        }
-
-        var link = await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", site.Email], cancellationToken);
-        Console.WriteLine("Making a backup");
-        await ServerBackup.CreateAsync(platform, cancellationToken);
-        if (ServerUnits.FindPublicPorts(site, platform.Settings) is [_, ..] open)
-            Console.WriteLine($"Servers that were in use keep their public ports {string.Join(", ", open)}. Close them in a firewall.");
-
-        Console.WriteLine(
-            $"""
-
-              Shop       {site.Shop}
-              Dashboard  {site.Dashboard}/admin
-              Settings   {Paths.Settings}; add a mail server for alerts, and a command that copies the backups
-              Status     sudo productplatform status
-
-            {(
-                link.Length > 0
-                    ? $"Open this link to choose the password of 'admin'. It works once, for 7 days:\n{link}"
-                    : $"Sign in at {site.Dashboard}/admin"
-            )}
-            """
-        );
+        await ConfigureWebServerAsync(platform.Site, cancellationToken);
+        await CompleteAsync(platform, cancellationToken);
     }
 
     public static async Task<bool> IsPublishedAsync(Site site, CancellationToken cancellationToken) =>
         await Certificates.FindAsync(site.Host, cancellationToken) is not null;
+
+    /// <summary>Writes the address of the shop into the addresses of its uploaded pictures, unless they have it.</summary>
+    public static async Task MovePicturesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        var site = platform.Site;
+        if (site.PictureAddress != site.Shop && await platform.HasDataAsync(cancellationToken))
+        {
+            Progress.Step($"Giving the pictures the address {site.Shop}");
+            // After an interruption, the pictures can have either address.
+            (site with { PictureAddress = null }).Save();
+            await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
+        }
+
+        (site with { PictureAddress = site.Shop }).Save();
+    }
+
+    private static async Task<InstalledPlatform> ApplyAsync(Site site, CancellationToken cancellationToken)
+    {
+        var platform = await ProvideAsync(site, cancellationToken);
+        if (Release.Current is null && await platform.HasDataAsync(cancellationToken))
+        {
+            var backup = await ServerBackup.CreateAsync(platform, cancellationToken);
+            Console.WriteLine($"  Taking over the existing data. It is saved in {backup.Folder}");
+        }
+
+        Progress.Step("Preparing the databases");
+        var known = await platform.FindFailuresAsync(cancellationToken);
+        await platform.MigrateAsync(cancellationToken);
+
+        Progress.Step("Starting the services");
+        await Units.WriteAsync(platform, cancellationToken);
+        await platform.RestartAsync(known, cancellationToken);
+        await RegisterAsync(platform);
+
+        await ConfigureWebServerAsync(site, cancellationToken);
+        await MovePicturesAsync(platform, cancellationToken);
+        return platform;
+    }
+
+    private static async Task<InstalledPlatform> ProvideAsync(Site site, CancellationToken cancellationToken)
+    {
+        Progress.Step($"Copying the programs to {Paths.Programs}");
+        var release = await Release.AddAsync(Release.Own.Folder, cancellationToken);
+        var earlier = Site.Find();
+        if (Release.Current is not null && earlier is not null && (release != Release.Current || File.Exists(Paths.UpgradeMarker)))
+            await Upgrade.SwitchAsync(release, cancellationToken);
+
+        var settings = InitialSettings.Apply(SettingsFile.Read(), site, earlier);
+        site.Save();
+        settings.Save();
+        await PrepareServersAsync(site, settings, cancellationToken);
+        var platform = new InstalledPlatform(release, site, settings);
+        await platform.PrepareFoldersAsync(cancellationToken);
+        return platform;
+    }
 
     private static async Task PrepareServersAsync(Site site, SettingsFile settings, CancellationToken cancellationToken)
     {
@@ -129,27 +110,56 @@ internal static class Installer
 
         await Packages.InstallAsync(packages, cancellationToken);
 
-        Console.WriteLine("Creating the accounts of the services");
+        Progress.Step("Creating the accounts of the services");
         if (hasDatabase)
             await LocalDatabase.PrepareAsync(settings, cancellationToken);
         if (hasBroker)
             await LocalBroker.PrepareAsync(settings, cancellationToken);
     }
 
-    private static async Task WaitForCertificatesAsync(Site site, CancellationToken cancellationToken)
+    private static async Task ConfigureWebServerAsync(Site site, CancellationToken cancellationToken)
     {
-        if (await Waiting.UntilSolvedAsync(FindHostWithoutCertificateAsync, CertificateTimeout, cancellationToken) is { } host)
+        await Systemd.RunAsync(["start", .. Units.Timers], cancellationToken);
+        if (site.WebServer == WebServer.Caddy)
         {
-            throw new OperationException(
-                $"The services run, but Caddy has no certificate for {host} yet. Check its DNS records, and that the firewalls of this "
-                    + "server and of your provider allow the ports 80 and 443. Then repeat the command. The end of 'journalctl --unit caddy':\n"
-                    + await Systemd.ReadLogAsync(Caddy.Unit, cancellationToken)
-            );
+            Progress.Step($"Publishing {site.Host} and {site.AdminHost} with certificates");
+            await Caddy.PublishAsync(site, cancellationToken);
+            await CaddyCertificates.WaitAsync(site.Hosts, cancellationToken);
+            return;
         }
 
-        async Task<string?> FindHostWithoutCertificateAsync() =>
-            await Certificates.FindAsync(site.Host, cancellationToken) is null ? site.Host
-            : await Certificates.FindAsync(site.AdminHost, cancellationToken) is null ? site.AdminHost
-            : null;
+        await Caddy.WithdrawAsync(cancellationToken);
+        var file = $"{Paths.Configuration}/{site.WebServer.ToString().ToLowerInvariant()}.conf";
+        AtomicFile.Write(file, ProxyConfiguration.Create(site));
+        Console.WriteLine($"\n{Files.Read(file)}\n{ProxyConfiguration.DescribeSteps(site, file)}\n");
+    }
+
+    private static async Task CompleteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        var site = platform.Site;
+        Progress.Step("Making a backup");
+        var link = await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", site.Email], cancellationToken);
+        await ServerBackup.CreateAsync(platform, cancellationToken);
+        Progress.End();
+        if (ServerUnits.FindPublicPorts(site, platform.Settings) is [_, ..] open)
+            Console.WriteLine($"Servers that were in use keep their public ports {string.Join(", ", open)}. Close them in a firewall.");
+
+        Console.WriteLine(
+            $"""
+
+              Shop       {site.Shop}{DescribeAliases(site.ShopAliases)}
+              Dashboard  {site.Dashboard}/admin{DescribeAliases(site.AdminAliases)}
+              Settings   {Paths.Settings}; add a mail server for alerts, and a command that copies the backups
+              Status     sudo productplatform status
+
+            {(
+                link.Length > 0
+                    ? $"Open this link to choose the password of 'admin'. It works once, for 7 days:\n{link}"
+                    : $"Sign in at {site.Dashboard}/admin"
+            )}
+            """
+        );
+
+        static string DescribeAliases(IReadOnlyList<string> names) => names is [] ? "" : $" (redirected to it: {string.Join(", ", names)})";
     }
 }

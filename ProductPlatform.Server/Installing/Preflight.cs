@@ -13,16 +13,17 @@ internal static class Preflight
 
     private static readonly string[] Systems = ["debian 12", "debian 13", "ubuntu 24.04"];
 
-    /// <summary>This check is first, because the others need systemd.</summary>
-    public static void RequireSystem()
-    {
-        if ((FindSystemProblem(Files.Read("/etc/os-release")) ?? FindSupervisorProblem()) is { } problem)
-            throw new OperationException($"Nothing was changed. {problem}");
-    }
-
+    /// <summary>Returns the site with its ports and its further names.</summary>
     /// <exception cref="OperationException">The message lists what to correct.</exception>
-    public static async Task RunAsync(Site site, SettingsFile settings, bool skipsDns, CancellationToken cancellationToken)
+    public static async Task<Site> RunAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
     {
+        Progress.Step("Checking the system, memory, disk, ports and DNS");
+        // This check is first, because the others need systemd.
+        if ((FindSystemProblem(Files.Read("/etc/os-release"), RuntimeInformation.OSArchitecture) ?? FindSupervisorProblem()) is { } problem)
+            throw new OperationException($"Nothing was changed. {problem}");
+
+        site = site with { Ports = await ServicePorts.ChooseAsync(site, cancellationToken) };
+        var settings = InitialSettings.Apply(SettingsFile.Read(), site);
         var hasCaddy = site.WebServer == WebServer.Caddy;
         List<string?> problems =
         [
@@ -34,8 +35,8 @@ internal static class Preflight
             LocalDatabase.IsManaged(settings) ? await LocalDatabase.FindProblemAsync(cancellationToken) : null,
             LocalBroker.IsManaged(settings) ? await LocalBroker.FindProblemAsync(cancellationToken) : null,
         ];
-        foreach (var host in skipsDns ? [] : (string[])[site.Host, site.AdminHost])
-            problems.Add(await DnsCheck.FindProblemAsync(host, cancellationToken));
+        if (!skipsDns)
+            problems.AddRange(await FindDnsProblemsAsync(site, cancellationToken));
 
         if (problems.OfType<string>().ToList() is [_, ..] found)
         {
@@ -43,16 +44,18 @@ internal static class Preflight
                 $"Nothing was changed. Correct this, and repeat the command:{string.Concat(found.Select(line => $"\n- {line}"))}"
             );
         }
+
+        return await Aliases.ChooseAsync(site, Site.Find(), skipsDns, cancellationToken);
     }
 
     /// <param name="release">The content of /etc/os-release.</param>
-    internal static string? FindSystemProblem(string release)
+    internal static string? FindSystemProblem(string release, Architecture architecture)
     {
         var system = new SettingsFile(release);
-        return Systems.Contains($"{system["ID"]} {system["VERSION_ID"]}") && RuntimeInformation.OSArchitecture == Architecture.X64
+        return Systems.Contains($"{system["ID"]} {system["VERSION_ID"]}") && architecture is Architecture.X64 or Architecture.Arm64
             ? null
-            : $"This is {system["PRETTY_NAME"] ?? "an unknown system"} on {RuntimeInformation.OSArchitecture}. "
-                + "Use Debian 12, Debian 13 or Ubuntu 24.04 on X64, or the containers of docs/deployment.md.";
+            : $"This is {system["PRETTY_NAME"] ?? "an unknown system"} on {architecture}. "
+                + "Use Debian 12, Debian 13 or Ubuntu 24.04 on X64 or Arm64, or the containers of docs/deployment.md.";
     }
 
     /// <param name="information">The content of /proc/meminfo, which begins with the total in KiB.</param>
@@ -61,6 +64,25 @@ internal static class Preflight
         && total < RequiredMemory
             ? $"This server has {total / Disk.Mebibyte} MiB of memory. Use one with 2 GB or more."
             : null;
+
+    private static async Task<List<string>> FindDnsProblemsAsync(Site site, CancellationToken cancellationToken)
+    {
+        var published = await SiteChange.FindPublishedAsync(cancellationToken);
+        List<string> problems = [];
+        foreach (var host in site.Hosts)
+        {
+            if (await DnsCheck.FindProblemAsync(host, site, cancellationToken) is not { } problem)
+                continue;
+
+            // A name that the shop already has can be behind a CDN. A refusal wouldn't change it, and would prevent the upgrade.
+            if (published?.Hosts.Contains(host) == true)
+                Console.WriteLine($"  Warning: {problem}");
+            else
+                problems.Add(problem);
+        }
+
+        return problems;
+    }
 
     private static string? FindSupervisorProblem() =>
         Directory.Exists("/run/systemd/system")

@@ -5,18 +5,15 @@ using ProductPlatform.Server.Servers;
 namespace ProductPlatform.Server.Installing;
 
 /// <summary>
-/// The command <c>upgrade</c>. Migrations only add to the schema, so a return to the previous version restores no backup, and loses no
-/// like that arrived meanwhile.
+/// The commands <c>upgrade</c> and <c>rollback</c>. Migrations only add to the schema, so a return to the previous version restores no
+/// backup, and loses no like that arrived meanwhile.
 /// </summary>
 internal static class Upgrade
 {
-    /// <summary>Each version writes its own units. All later versions must keep this command, because earlier ones call it.</summary>
-    public const string ConfigureCommand = "configure";
-
     public static async Task RunAsync(string archive, CancellationToken cancellationToken)
     {
         var installed = InstalledPlatform.Open().Release;
-        Console.WriteLine($"Copying the programs to {Paths.Programs}");
+        Progress.Step($"Copying the programs to {Paths.Programs}");
         var next = await Release.AddAsync(archive, cancellationToken);
         if (next == installed && !File.Exists(Paths.UpgradeMarker))
             Console.WriteLine($"Version {next.Version} is installed already.");
@@ -26,48 +23,62 @@ internal static class Upgrade
 
     public static async Task SwitchAsync(Release next, CancellationToken cancellationToken)
     {
-        var previous = InstalledPlatform.Open();
-        var platform = previous with { Release = next };
-        var known = await previous.FindFailuresAsync(cancellationToken);
+        var installed = InstalledPlatform.Open();
+        var known = await installed.FindFailuresAsync(cancellationToken);
         try
         {
-            Console.WriteLine($"The data is saved in {(await ServerBackup.CreateAsync(previous, cancellationToken)).Folder}");
-            Console.WriteLine($"Migrating the databases, while version {previous.Release.Version} runs");
-            await platform.MigrateAsync(cancellationToken);
+            Progress.Step("Making a backup");
+            Console.WriteLine($"  The data is saved in {(await ServerBackup.CreateAsync(installed, cancellationToken)).Folder}");
+            Progress.Step($"Migrating the databases, while version {installed.Release.Version} runs");
+            await (installed with { Release = next }).MigrateAsync(cancellationToken);
         }
         catch (OperationException exception)
         {
             throw new OperationException(
-                $"{exception.Message}\nThe upgrade has failed. Version {previous.Release.Version} still runs.",
+                $"{exception.Message}\nThe upgrade has failed. Version {installed.Release.Version} still runs.",
                 exception
             );
         }
 
-        try
-        {
-            Console.WriteLine($"Switching to version {next.Version}");
-            AtomicFile.Write(Paths.UpgradeMarker, "");
-            await ActivateAsync(platform, known, cancellationToken);
-        }
-        catch (Exception exception)
-        {
-            // Catch everything, also Ctrl-C: a version that hasn't passed its check must not stay.
-            var reason = cancellationToken.IsCancellationRequested ? "The upgrade was interrupted." : exception.Message;
-            await Console.Error.WriteLineAsync($"{reason}\nReturning to version {previous.Release.Version}");
-            await ActivateAsync(previous, known, CancellationToken.None);
-            throw new OperationException(
-                $"The upgrade has failed. Version {previous.Release.Version} runs again, with all data.",
-                exception
-            );
-        }
-
+        await ReplaceAsync(installed, next, known, "upgrade", cancellationToken);
         Console.WriteLine($"Version {next.Version} runs.");
+    }
+
+    /// <summary>It makes no backup, because it changes no data, and the installed version may be too broken for one.</summary>
+    public static async Task RollBackAsync(CancellationToken cancellationToken)
+    {
+        InstalledPlatform.RefuseUnfinishedRestore();
+        var installed = InstalledPlatform.Open();
+        // After an interrupted upgrade, the installed version is the one that ran before it.
+        var isInterrupted = File.Exists(Paths.UpgradeMarker) && Files.Read(Paths.UpgradeMarker) != "rollback";
+        var previous =
+            (isInterrupted ? installed.Release : installed.Release.Previous)
+            ?? throw new OperationException(
+                $"This server has no version before {installed.Release.Version}. To use another one, run: sudo productplatform upgrade <archive>"
+            );
+
+        await ReplaceAsync(installed, previous, await installed.FindFailuresAsync(cancellationToken), "rollback", cancellationToken);
+        Console.WriteLine($"Version {previous.Version} runs, with all data.");
+        if (isInterrupted)
+            return;
+
+        // Otherwise, a second rollback would return to the version that was just left.
+        previous.ForgetPrevious();
+        Console.WriteLine(
+            $"To use version {installed.Release.Version} again, run: sudo productplatform upgrade {installed.Release.Folder}"
+        );
     }
 
     /// <summary>Writes the configuration of the version to which this program belongs.</summary>
     public static async Task<int> ConfigureAsync(CancellationToken cancellationToken)
     {
-        var platform = InstalledPlatform.Open() with { Release = Release.Own };
+        var installed = InstalledPlatform.Open();
+        if (installed.Release != Release.Own)
+            await Release.Own.SetPreviousAsync(installed.Release);
+
+        var platform = installed with { Release = Release.Own };
+        if (InitialSettings.CorrectComments(platform.Settings) is var corrected && corrected.Text != platform.Settings.Text)
+            corrected.Save();
         await Units.WriteAsync(platform, cancellationToken);
         if (platform.Site.WebServer == WebServer.Caddy)
             await Caddy.UpdateAsync(platform.Site, cancellationToken);
@@ -75,10 +86,43 @@ internal static class Upgrade
         return 0;
     }
 
+    /// <param name="command">The name of the command, for its messages.</param>
+    private static async Task ReplaceAsync(
+        InstalledPlatform installed,
+        Release next,
+        List<HealthFailure> known,
+        string command,
+        CancellationToken cancellationToken
+    )
+    {
+        var version = installed.Release.Version;
+        try
+        {
+            Progress.Step($"Switching to version {next.Version}");
+            if (next != installed.Release)
+                AtomicFile.Write(Paths.UpgradeMarker, command);
+            await ActivateAsync(installed with { Release = next }, known, cancellationToken);
+        }
+        catch (Exception exception)
+        {
+            // Catch everything, also Ctrl-C: a version that hasn't passed its check must not stay.
+            await Console.Error.WriteLineAsync(
+                cancellationToken.IsCancellationRequested ? $"The {command} was interrupted." : exception.Message
+            );
+            Progress.Step($"Returning to version {version}");
+            await ActivateAsync(installed, known, CancellationToken.None);
+            throw new OperationException($"The {command} has failed. Version {version} runs again, with all data.", exception);
+        }
+        finally
+        {
+            Progress.End();
+        }
+    }
+
     /// <summary>The command <c>productplatform</c> stays that of the previous version until the check has passed.</summary>
     private static async Task ActivateAsync(InstalledPlatform platform, List<HealthFailure> known, CancellationToken cancellationToken)
     {
-        await Tool.Create(platform.Release.Launcher, ConfigureCommand).RunAsync(cancellationToken);
+        await platform.Release.ConfigureAsync(cancellationToken);
         await platform.RestartAsync(known, cancellationToken);
         await Files.LinkAsync(Paths.Current, platform.Release.Folder);
         File.Delete(Paths.UpgradeMarker);

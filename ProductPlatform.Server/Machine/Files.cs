@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -34,20 +35,20 @@ internal static class Files
     public static string ToJson<T>(T value) => JsonSerializer.Serialize(value, Json) + '\n';
 
     /// <summary>Changes a file of another program in place, which keeps its owner and permissions.</summary>
-    public static void AppendLine(string path, string line)
+    public static void Overwrite(string path, string text)
     {
-        var text = Read(path);
-        if (!text.Split('\n').Contains(line))
-            File.AppendAllText(path, text is "" or [.., '\n'] ? $"{line}\n" : $"\n{line}\n");
+        if (Read(path) == text)
+            return;
+
+        // The file isn't emptied first, so it keeps its content on a full disk.
+        using var file = File.OpenWrite(path);
+        file.Write(Encoding.UTF8.GetBytes(text));
+        file.SetLength(file.Position);
+        file.Flush(flushToDisk: true);
     }
 
-    /// <inheritdoc cref="AppendLine"/>
-    public static void RemoveLine(string path, string line)
-    {
-        var lines = Read(path).Split('\n');
-        if (lines.Contains(line))
-            File.WriteAllText(path, string.Join('\n', lines.Where(other => other != line)));
-    }
+    /// <inheritdoc cref="Overwrite"/>
+    public static void AppendLine(string path, string line) => Overwrite(path, Lines.Append(Read(path), line));
 
     public static Task LinkAsync(string path, string target) =>
         Tool.Create("ln", "--symbolic", "--force", "--no-target-directory", target, path).RunAsync(CancellationToken.None);

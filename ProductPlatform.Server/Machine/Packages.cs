@@ -1,12 +1,11 @@
 namespace ProductPlatform.Server.Machine;
 
-/// <summary>Installs packages of the distribution.</summary>
+/// <summary>Installs packages of the distribution. No step of dpkg is canceled, because that would leave packages half installed.</summary>
 internal static class Packages
 {
-    /// <summary>
-    /// A new server often installs updates at its first start, so apt waits for their lock. It never removes a package, such as the MySQL
-    /// of another site, and keeps existing configuration files.
-    /// </summary>
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(10);
+
+    /// <summary>It never removes a package, such as the MySQL of another site, and keeps existing configuration files.</summary>
     private static readonly string[] Install =
     [
         "install",
@@ -14,7 +13,6 @@ internal static class Packages
         "--quiet",
         "--no-remove",
         "--no-install-recommends",
-        "--option=DPkg::Lock::Timeout=600",
         "--option=DPkg::Options::=--force-confold",
     ];
 
@@ -31,50 +29,53 @@ internal static class Packages
         if (missing.Count == 0)
             return;
 
-        Console.WriteLine($"Installing the packages {string.Join(", ", missing)}");
-        var updateFailure = await UpdateAsync(cancellationToken);
-
-        // These steps aren't canceled, because a killed dpkg leaves packages half installed. The first two repair that.
-        await Tool.Create("dpkg", "--configure", "--pending", "--force-confold").TryRunAsync(CancellationToken.None);
-        if (await Tool.Create("dpkg", "--audit").TryRunAsync(cancellationToken) is not "")
-            await Tool.Create("apt-get", [.. Install, "--fix-broken"]).TryRunAsync(CancellationToken.None);
-        try
-        {
-            await Tool.Create("apt-get", [.. Install, .. missing]).RunAsync(CancellationToken.None);
-        }
-        catch (OperationException exception) when (updateFailure is not null)
-        {
-            throw new OperationException($"{updateFailure}\n{exception.Message}", exception);
-        }
-        finally
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-        }
+        Progress.Step($"Installing the packages {string.Join(", ", missing)}");
+        // This failure only matters if the installation fails too, because it can belong to another repository.
+        var updateFailure = await RunAsync(Tool.Create("apt-get", "update", "--quiet"), cancellationToken, isCancelable: true);
+        await CompleteAsync(cancellationToken);
+        if (await RunAsync(Tool.Create("apt-get", [.. Install, .. missing]), cancellationToken) is { } failure)
+            throw new OperationException($"{updateFailure}\n{failure}".TrimStart());
     }
 
-    /// <summary>Updates the lists of packages. apt itself doesn't wait for their lock.</summary>
-    /// <returns>The failure. It only matters if the installation fails too, because it can belong to another repository.</returns>
-    private static async Task<string?> UpdateAsync(CancellationToken cancellationToken)
+    public static async Task<bool> AreCompleteAsync(CancellationToken cancellationToken) =>
+        await Tool.Create("dpkg", "--audit").TryRunAsync(cancellationToken) == "";
+
+    /// <summary>Tries to complete the packages that an interruption or a failed start has left half installed.</summary>
+    public static async Task CompleteAsync(CancellationToken cancellationToken)
+    {
+        await RunAsync(Tool.Create("dpkg", "--configure", "--pending", "--force-confold"), cancellationToken);
+        if (!await AreCompleteAsync(cancellationToken))
+            await RunAsync(Tool.Create("apt-get", [.. Install, "--fix-broken"]), cancellationToken);
+    }
+
+    /// <summary>Runs apt or dpkg as soon as it gets its lock. A new server often installs updates at its first start.</summary>
+    /// <returns>The failure; null if there is none.</returns>
+    private static async Task<string?> RunAsync(Command command, CancellationToken cancellationToken, bool isCancelable = false)
     {
         string? failure = null;
         var attempts = 0;
-        await Waiting.UntilSolvedAsync(FindLockAsync, TimeSpan.FromMinutes(10), cancellationToken);
+        await Waiting.UntilSolvedAsync(FindLockAsync, LockTimeout, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
         return failure;
 
         async Task<string?> FindLockAsync()
         {
             if (attempts++ == 1)
-                Console.WriteLine("Waiting for another apt, such as the automatic updates of a new server");
+                Console.WriteLine("  Waiting for another apt or dpkg, such as the automatic updates of a new server");
             try
             {
-                await Tool.Create("apt-get", "update", "--quiet").RunAsync(cancellationToken);
+                await command.RunAsync(isCancelable ? cancellationToken : CancellationToken.None);
                 return failure = null;
             }
             catch (OperationException exception)
             {
                 failure = exception.Message;
-                return failure.Contains("Could not get lock", StringComparison.Ordinal) ? failure : null;
+                return IsLock(failure) ? failure : null;
             }
         }
     }
+
+    private static bool IsLock(string failure) =>
+        failure.Contains("Could not get lock", StringComparison.Ordinal)
+        || failure.Contains("locked by another process", StringComparison.Ordinal);
 }

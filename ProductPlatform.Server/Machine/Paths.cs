@@ -25,8 +25,11 @@ internal static class Paths
     public const string BackupStatus = $"{State}/backup.json";
     public const string RestoreMarker = $"{State}/restore-unfinished";
 
-    /// <summary>Exists while the units may run another version than <see cref="Current"/>.</summary>
+    /// <summary>Exists while the units may run another version than <see cref="Current"/>. It can have the name of the command.</summary>
     public const string UpgradeMarker = $"{State}/upgrade-unfinished";
+
+    /// <summary>Exists until a repair has brought both services into agreement. It has the notes on what was lost.</summary>
+    public const string RepairMarker = $"{State}/repair-unfinished";
 
     public const string Backups = "/var/backups/productplatform";
 

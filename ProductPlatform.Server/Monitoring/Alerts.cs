@@ -13,7 +13,7 @@ internal static class Alerts
     public static async Task<int> WatchAsync(CancellationToken cancellationToken)
     {
         var platform = InstalledPlatform.Open();
-        await BrokerRepair.RunAsync(platform, cancellationToken);
+        await BrokerWatch.RunAsync(platform, cancellationToken);
         var smtp = platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName);
         if (!smtp.IsConfigured())
             return 0;

@@ -7,10 +7,9 @@ namespace ProductPlatform.Server.Monitoring;
 /// Restarts a broker whose queues are down. After a write to a full disk, RabbitMQ stops its quorum queues for good, but its process
 /// continues, so systemd doesn't restart it. The events wait in the outboxes meanwhile.
 /// </summary>
-internal static class BrokerRepair
+internal static class BrokerWatch
 {
     private const string Stamp = $"{Paths.Runtime}/broker-restarted";
-    private const long RequiredBytes = 200 * Disk.Mebibyte;
 
     /// <summary>If a restart doesn't help, the next one waits this long.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(15);
@@ -19,7 +18,8 @@ internal static class BrokerRepair
     {
         var isAllowed =
             LocalBroker.IsOwn(platform.Settings)
-            && Disk.Find(LocalBroker.Data).AvailableFreeSpace > RequiredBytes
+            && !OperationLock.IsHeld()
+            && LocalBroker.HasRoom()
             && TimeProvider.System.GetUtcNow() - File.GetLastWriteTimeUtc(Stamp) > Pause;
         // The health checks are first, because rabbitmqctl takes seconds.
         if (

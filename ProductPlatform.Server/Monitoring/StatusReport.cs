@@ -17,9 +17,7 @@ internal static class StatusReport
         var findings = await CollectAsync(InstalledPlatform.Open(), cancellationToken);
         var problems = findings.Count(finding => finding.Alert is not null);
         findings.ForEach(Console.WriteLine);
-        Console.WriteLine(
-            problems == 0 ? "All is well." : "Something needs your attention. Logs: sudo journalctl --unit 'productplatform-*'"
-        );
+        Console.WriteLine(problems == 0 ? "All is well." : "Something needs your attention. Logs: sudo productplatform logs");
         return problems == 0 ? 0 : 1;
     }
 
@@ -35,17 +33,18 @@ internal static class StatusReport
             .ToList();
         var backup = BackupStatus.Read();
         var hasTimer = await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken);
+        var failures = await platform.FindFailuresAsync(cancellationToken);
         return
         [
             DescribeVersion(platform.Release),
             new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
-            DescribeServices(await platform.FindFailuresAsync(cancellationToken)),
-            await DescribeServersAsync(platform, cancellationToken),
+            DescribeServices(failures),
+            await ServerStatus.DescribeAsync(platform, hasFailures: failures.Count > 0, cancellationToken),
             await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
             DescribePorts(platform),
             hasTimer
                 ? DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
-                : new("Backup", $"Start the timer: sudo systemctl enable --now {Units.BackupTimer}", Alert.Backup),
+                : new("Backup", "Its timer is stopped. Run: sudo productplatform restart", Alert.Backup),
             disks.Find(disk => disk.Alert is not null) ?? disks[0],
             DescribeAlerts(platform),
         ];
@@ -101,7 +100,10 @@ internal static class StatusReport
     {
         var unfinished =
             File.Exists(Paths.RestoreMarker) ? "restore"
-            : File.Exists(Paths.UpgradeMarker) ? "upgrade"
+            : File.Exists(Paths.UpgradeMarker)
+                ? Files.Read(Paths.UpgradeMarker) is [_, ..] command ? command
+                    : "upgrade"
+            : File.Exists(Paths.RepairMarker) ? "repair"
             : null;
         return unfinished is null ? new("Version", release.Version)
             : OperationLock.IsHeld() ? new("Version", $"{release.Version}; '{unfinished}' is running")
@@ -117,36 +119,18 @@ internal static class StatusReport
                 failures.Exists(failure => failure.IsOutage) ? Alert.Outage : Alert.Degraded
             );
 
-    private static async Task<Finding> DescribeServersAsync(InstalledPlatform platform, CancellationToken cancellationToken)
-    {
-        var units = await ServerUnits.ListAsync(platform.Site, platform.Settings, cancellationToken);
-        var stopped = await units
-            .ToAsyncEnumerable()
-            .Where(async (unit, token) => !await Systemd.IsActiveAsync(unit, token))
-            .ToListAsync(cancellationToken);
-        return stopped.Count > 0
-            ? new("Servers", $"Not running. See: sudo systemctl status {string.Join(' ', stopped)}", Alert.Outage)
-            : new(
-                "Servers",
-                units.Count > 0 ? $"running: {string.Join(", ", units.Select(Path.GetFileNameWithoutExtension))}" : "on other machines"
-            );
-    }
-
     private static async Task<Finding> DescribeCertificatesAsync(Site site, DateTimeOffset now, CancellationToken cancellationToken)
     {
         const string subject = "Certificates";
+        var advice = site.WebServer == WebServer.Caddy ? "See: sudo productplatform logs caddy" : "See the log of the web server.";
         List<DateTimeOffset> ends = [];
-        foreach (var host in (string[])[site.Host, site.AdminHost])
+        foreach (var host in site.Hosts)
         {
             if (await Certificates.FindAsync(host, cancellationToken) is not { } validity)
-                return new(subject, $"The web server of this machine has none for {host}. See its log.", Alert.Certificate);
+                return new(subject, $"The web server of this machine has none for {host}. {advice}", Alert.Certificate);
             if (validity.IsOverdue(now))
             {
-                return new(
-                    subject,
-                    $"That of {host} isn't renewed, and ends on {validity.End:yyyy-MM-dd}. See the web server's log.",
-                    Alert.Certificate
-                );
+                return new(subject, $"That of {host} isn't renewed, and ends on {validity.End:yyyy-MM-dd}. {advice}", Alert.Certificate);
             }
 
             ends.Add(validity.End);
@@ -159,7 +143,7 @@ internal static class StatusReport
     private static Finding DescribePorts(InstalledPlatform platform) =>
         ServerUnits.FindPublicPorts(platform.Site, platform.Settings) is [_, ..] open
             ? new("Ports", $"{string.Join(", ", open)} listen on public addresses; close them in a firewall")
-            : new("Ports", "only the web server is public");
+            : new("Ports", "the services and their servers listen only on this machine");
 
     private static Finding DescribeAlerts(InstalledPlatform platform) =>
         !platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName).IsConfigured()

@@ -31,10 +31,15 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
         [.. (await Task.WhenAll(services.Select(service => AskAsync(service, cancellationToken)))).SelectMany(failures => failures)];
 
     /// <exception cref="OperationException">A failure that counts has remained.</exception>
-    public async Task WaitAsync(IReadOnlyList<Service> services, Func<HealthFailure, bool> counts, CancellationToken cancellationToken)
+    public async Task WaitAsync(
+        IReadOnlyList<Service> services,
+        Func<HealthFailure, bool> counts,
+        CancellationToken cancellationToken,
+        TimeSpan? timeout = null
+    )
     {
         List<HealthFailure> failures = [];
-        if (await Waiting.UntilSolvedAsync(FindProblemAsync, StartTimeout, cancellationToken) is not null)
+        if (await Waiting.UntilSolvedAsync(FindProblemAsync, timeout ?? StartTimeout, cancellationToken) is not null)
             throw await ExplainAsync(failures.MaxBy(failure => failure.IsOutage)!, cancellationToken);
 
         async Task<string?> FindProblemAsync()
@@ -56,7 +61,9 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
     private static async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
     {
         var unit = Units.GetName(failure.Service);
-        return new($"{failure}. The end of 'journalctl --unit {unit}':\n{await Systemd.ReadLogAsync(unit, cancellationToken)}");
+        return new(
+            $"{failure}. The end of 'sudo productplatform logs {failure.Service.Name}':\n{await Systemd.ReadLogAsync(unit, cancellationToken)}"
+        );
     }
 
     private async Task<List<HealthFailure>> AskAsync(Service service, CancellationToken cancellationToken)

@@ -11,7 +11,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 
-    public ServiceUnit Unit => new(Release, Site.Ports) { PictureFolder = PictureFolder };
+    public ServiceUnit Unit => new(Release, Site.Ports) { PictureFolder = PictureFolder, WithSocket = SocketUnit.ListServices(Site) };
 
     /// <exception cref="OperationException">The platform isn't installed.</exception>
     public static InstalledPlatform Open() =>
@@ -20,6 +20,12 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
             : throw new OperationException(
                 "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>"
             );
+
+    public static void RefuseUnfinishedRestore()
+    {
+        if (File.Exists(Paths.RestoreMarker))
+            throw new OperationException("A restore was interrupted, so the data is incomplete. Repeat the restore first.");
+    }
 
     /// <summary>Returns the program with the user and the variables of its unit, and without the variables of the operator's shell.</summary>
     public Command GetProgram(Service service) =>
@@ -68,7 +74,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
             if (new FileInfo(path).LinkTarget is not null)
             {
                 throw new OperationException(
-                    $"{path} is a link. To keep the pictures elsewhere, set Pictures__Folder and repeat 'install'."
+                    $"{path} is a link. To keep the pictures elsewhere, set Pictures__Folder and run: sudo productplatform restart"
                 );
             }
         }
@@ -105,6 +111,15 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
         bool IsNew(HealthFailure failure) =>
             failure.IsOutage
             || (failure.Check != "mail" && !known.Any(old => (old.Service, old.Check) == (failure.Service, failure.Check)));
+    }
+
+    /// <summary>Restarts one service, and waits until it does its work.</summary>
+    /// <exception cref="OperationException">It doesn't. The message has the end of its log.</exception>
+    public async Task RestartAsync(Service service, CancellationToken cancellationToken)
+    {
+        await RunUnitsAsync("restart", [service], cancellationToken);
+        using var health = new Health(Site, Settings);
+        await health.WaitAsync([service], failure => failure.IsOutage, cancellationToken);
     }
 
     public async Task<List<HealthFailure>> FindFailuresAsync(CancellationToken cancellationToken)

@@ -5,6 +5,9 @@ namespace ProductPlatform.Server.Platform;
 /// <summary>The programs of one version with their .NET runtime: an extracted archive, or its copy in <see cref="Paths.Versions"/>.</summary>
 internal sealed record Release(string Folder)
 {
+    /// <summary>Each version writes its own units. All later versions must keep this command, because earlier ones call it.</summary>
+    public const string ConfigureCommand = "configure";
+
     private const string ServerProgram = "ProductPlatform.Server";
     private const string VersionFile = "version";
     private const long RequiredBytes = 700 * Disk.Mebibyte;
@@ -34,6 +37,11 @@ internal sealed record Release(string Folder)
     public string Launcher => Path.Combine(Folder, "server");
 
     public string Runtime => Path.Combine(Folder, "dotnet");
+
+    /// <summary>The release that this one has replaced; null if its programs are gone.</summary>
+    public Release? Previous => Disk.FindLinkTarget(PreviousLink) is { } folder && Directory.Exists(folder) ? new Release(folder) : null;
+
+    private string PreviousLink => Path.Combine(Folder, "previous");
 
     /// <summary>Copies an archive or its extracted folder to <see cref="Paths.Versions"/>, unless that has the same programs.</summary>
     public static async Task<Release> AddAsync(string archive, CancellationToken cancellationToken)
@@ -67,10 +75,17 @@ internal sealed record Release(string Folder)
         }
     }
 
-    /// <summary>Deletes the programs of other versions, except those of this process, which can still load libraries.</summary>
+    /// <summary>Lets this release write its units and Caddy's configuration. It restarts no service.</summary>
+    public Task ConfigureAsync(CancellationToken cancellationToken) => Tool.Create(Launcher, ConfigureCommand).RunAsync(cancellationToken);
+
+    public Task SetPreviousAsync(Release previous) => Files.LinkAsync(PreviousLink, previous.Folder);
+
+    public void ForgetPrevious() => File.Delete(PreviousLink);
+
+    /// <summary>Deletes the other versions, except the previous one, and that of this process, which can still load libraries.</summary>
     public void DeleteOthers()
     {
-        foreach (var folder in Directory.GetDirectories(Paths.Versions).Where(folder => folder != Folder && folder != Own.Folder))
+        foreach (var folder in Directory.GetDirectories(Paths.Versions).Except([Folder, Own.Folder, Previous?.Folder ?? Folder]))
             Disk.DeleteFolder(folder);
     }
 

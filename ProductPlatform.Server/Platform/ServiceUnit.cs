@@ -27,6 +27,9 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
     /// <summary>Whether a drop-in can grant a capability, for example for a port below 1024.</summary>
     public bool AllowsCapabilities { get; init; }
 
+    /// <summary>The services that also listen on a <see cref="SocketUnit"/>.</summary>
+    public IReadOnlyList<Service> WithSocket { get; init; } = [];
+
     /// <summary>The variables of all services. The settings file can replace them.</summary>
     public IReadOnlyDictionary<string, string> Defaults =>
         new Dictionary<string, string>
@@ -60,7 +63,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             Environment=DOTNET_GCgen0size=0x1000000 DOTNET_GCConserveMemory=5 MALLOC_ARENA_MAX=2
             WorkingDirectory={Escape(Path.GetDirectoryName(Release.GetProgram(service))!)}
             {CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
-            StateDirectory=productplatform
+            {(WithSocket.Contains(service) ? $"Sockets={SocketUnit.GetName(service)}\n" : "")}StateDirectory=productplatform
             Restart=always
             RestartSec=2
             TimeoutStopSec=30

@@ -2,9 +2,11 @@ using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Platform;
 
-/// <summary>The systemd units of the platform: four services, the nightly backup, and the check that sends alerts.</summary>
+/// <summary>The systemd units of the platform: four services, their sockets, the nightly backup, and the check that sends alerts.</summary>
 internal static class Units
 {
+    public const string BackupService = "productplatform-backup.service";
+    public const string WatchService = "productplatform-watch.service";
     public const string BackupTimer = "productplatform-backup.timer";
 
     public static readonly IReadOnlyList<string> Timers = [BackupTimer, "productplatform-watch.timer"];
@@ -22,6 +24,9 @@ internal static class Units
         await ServerUnits.KeepRunningAsync(platform.Site, platform.Settings, cancellationToken);
         await Systemd.ReloadAsync(cancellationToken);
         await Systemd.RunAsync(["enable", .. Service.All.Select(GetName), .. Timers], cancellationToken);
+        // A running service gets its socket with the next restart. Requests can already wait in it.
+        foreach (var service in SocketUnit.ListServices(platform.Site))
+            await Systemd.RunAsync(["start", SocketUnit.GetName(service)], cancellationToken);
     }
 
     /// <summary>Writes only the four services, for an operator who has their own servers, proxy and backups.</summary>
@@ -39,7 +44,11 @@ internal static class Units
 
     public static async Task DeleteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
-        var names = Create(platform).Keys.Where(name => File.Exists($"{Paths.Units}/{name}")).ToList();
+        // The sockets stay after a change to another web server.
+        var names = Create(platform)
+            .Keys.Union([SocketUnit.OwnerName, .. Service.All.Select(SocketUnit.GetName)])
+            .Where(name => File.Exists($"{Paths.Units}/{name}"))
+            .ToList();
         if (names.Count > 0)
             await Systemd.RunAsync(["disable", "--now", .. names], cancellationToken);
         foreach (var name in names)
@@ -55,7 +64,13 @@ internal static class Units
     private static Dictionary<string, string> Create(InstalledPlatform platform)
     {
         var units = Service.All.ToDictionary(GetName, platform.Unit.Create);
-        units["productplatform-backup.service"] = $"""
+        foreach (var service in SocketUnit.ListServices(platform.Site))
+        {
+            units[SocketUnit.GetName(service)] = SocketUnit.Create(service);
+            units[SocketUnit.OwnerName] = SocketUnit.Owner;
+        }
+
+        units[BackupService] = $"""
             [Unit]
             Description=ProductPlatform backup
             After={GetName(Service.AdminWorker)} {GetName(Service.MainWorker)}
@@ -69,7 +84,7 @@ internal static class Units
             IOSchedulingPriority=7
             """;
         units[BackupTimer] = CreateTimer("nightly backup", "OnCalendar=03:00\nRandomizedDelaySec=30min\nPersistent=yes");
-        units["productplatform-watch.service"] = $"""
+        units[WatchService] = $"""
             [Unit]
             Description=ProductPlatform alerts
 

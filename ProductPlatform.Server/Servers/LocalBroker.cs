@@ -37,6 +37,25 @@ internal static class LocalBroker
     /// <summary>Whether <c>install</c> has found the broker new or unused, and has configured it.</summary>
     public static bool IsOwn(SettingsFile settings) => IsManaged(settings) && File.Exists(OwnConfiguration);
 
+    /// <summary>Whether the disk of the broker has room for a start.</summary>
+    public static bool HasRoom() => Disk.Find(Data).AvailableFreeSpace > 200 * Disk.Mebibyte;
+
+    /// <summary>Reads the names from the data, so the broker doesn't have to run.</summary>
+    public static List<string> ListVirtualHosts() =>
+        [
+            .. from node in Directory.Exists(Data) ? Directory.GetDirectories(Data) : []
+            let stores = Path.Combine(node, "msg_stores", "vhosts")
+            from store in Directory.Exists(stores) ? Directory.GetDirectories(stores) : []
+            let file = new FileInfo(Path.Combine(store, ".vhost"))
+            where file is { Exists: true, LinkTarget: null }
+            select File.ReadAllText(file.FullName),
+        ];
+
+    /// <summary>Whether the broker runs, but has lost the virtual host of the platform.</summary>
+    public static async Task<bool> LacksDefinitionsAsync(CancellationToken cancellationToken) =>
+        await Tool.Create("rabbitmqctl", "list_vhosts", "--silent").TryRunAsync(cancellationToken) is { } names
+        && !names.Split('\n').Contains(Name);
+
     public static async Task<bool> HasDownQueuesAsync(CancellationToken cancellationToken) =>
         await Tool.Create("rabbitmqctl", "list_queues", "state", "--vhost", Name, "--silent").TryRunAsync(cancellationToken) is { } states
         && states.Split('\n').Any(state => state is "down" or "noproc" or "crashed");

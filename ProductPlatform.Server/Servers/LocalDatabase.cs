@@ -11,6 +11,9 @@ internal static class LocalDatabase
     /// <summary>With four processes, this stays below the server's default of 151 connections.</summary>
     private const int PoolSize = 30;
 
+    /// <summary>The password doesn't meet the server's policy.</summary>
+    private const string PolicyError = "ERROR 1819 ";
+
     /// <summary>Each setting, and the name of its database and account.</summary>
     private static readonly (string Setting, string Name)[] Databases =
     [
@@ -95,21 +98,40 @@ internal static class LocalDatabase
         settings.Save();
         foreach (var (setting, name) in Databases)
         {
-            var password = Read(settings[setting], "Password")
-                ?.Replace("\\", "\\\\", StringComparison.Ordinal)
-                .Replace("'", "''", StringComparison.Ordinal);
-            var account = $"'{name}'@'127.0.0.1'";
-            // In GRANT, an underscore would match any character.
-            await QueryAsync(
-                $"""
-                CREATE DATABASE IF NOT EXISTS {name} CHARACTER SET utf8mb4;
-                CREATE USER IF NOT EXISTS {account} IDENTIFIED BY '{password}';
-                ALTER USER {account} IDENTIFIED BY '{password}';
-                GRANT ALL PRIVILEGES ON `{name.Replace("_", "\\_", StringComparison.Ordinal)}`.* TO {account};
-                """,
-                cancellationToken
-            );
+            var password = Read(settings[setting], "Password") ?? "";
+            try
+            {
+                await CreateAsync(name, password, cancellationToken);
+            }
+            catch (OperationException exception)
+                when (exception.Message.Contains(PolicyError, StringComparison.Ordinal)
+                    && password.Length == 48
+                    && password.All(char.IsAsciiHexDigitLower)
+                )
+            {
+                // The saved password is a generated one with only two kinds of characters.
+                var secret = InitialSettings.CreateSecret();
+                await CreateAsync(name, secret, cancellationToken);
+                settings.Set(setting, settings[setting]!.Replace(password, secret, StringComparison.Ordinal));
+                settings.Save();
+            }
         }
+    }
+
+    private static Task<string> CreateAsync(string name, string password, CancellationToken cancellationToken)
+    {
+        var literal = password.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal);
+        var account = $"'{name}'@'127.0.0.1'";
+        // In GRANT, an underscore would match any character.
+        return QueryAsync(
+            $"""
+            CREATE DATABASE IF NOT EXISTS {name} CHARACTER SET utf8mb4;
+            CREATE USER IF NOT EXISTS {account} IDENTIFIED BY '{literal}';
+            ALTER USER {account} IDENTIFIED BY '{literal}';
+            GRANT ALL PRIVILEGES ON `{name.Replace("_", "\\_", StringComparison.Ordinal)}`.* TO {account};
+            """,
+            cancellationToken
+        );
     }
 
     private static string GetStart(string name) => $"Server=127.0.0.1;Database={name};";

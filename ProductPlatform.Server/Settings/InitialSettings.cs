@@ -5,9 +5,14 @@ namespace ProductPlatform.Server.Settings;
 /// <summary>The settings that <c>install</c> writes, apart from those of the database and the broker.</summary>
 internal static class InitialSettings
 {
-    private const string Template = """
+    private const string RestartCommand = "sudo productplatform restart";
+
+    /// <summary>Existing files name this command, whose patterns match no unit.</summary>
+    private const string WrongRestartCommand = "sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'";
+
+    private const string Template = $"""
         # The settings of ProductPlatform. See docs/settings.md and docs/production.md.
-        # After a change, run: sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'
+        # After a change, run: {RestartCommand}
 
         # A mail server, for alerts and forgotten passwords:
         #Smtp__Host=smtp.example.com
@@ -27,17 +32,17 @@ internal static class InitialSettings
         """;
 
     /// <summary>Returns the existing settings with the public addresses. Existing secrets and access rules are kept.</summary>
-    public static SettingsFile Apply(SettingsFile existing, Site site)
+    /// <param name="earlier">The site that the settings have now.</param>
+    public static SettingsFile Apply(SettingsFile existing, Site site, Site? earlier = null)
     {
         // The owner can have written connection strings to a new file, and later lines take precedence.
-        var settings = new SettingsFile(IsInUse(existing) ? existing.Text : Template + existing.Text);
+        var settings = IsInUse(existing) ? CorrectComments(existing) : new SettingsFile(Template + existing.Text);
         settings.CorrectServiceNames();
         settings.SetDefault("ASPNETCORE_ENVIRONMENT", "Production");
         settings.SetDefault("Internal__Secret", CreateSecret());
         settings.Set("Storefront__Address", site.Shop);
         settings.Set("Proxy__PublicAddress", site.Dashboard);
-        var proxies = settings["Proxy__KnownProxies"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
-        settings.Set("Proxy__KnownProxies", string.Join(',', proxies.Union(["127.0.0.1"])));
+        TrustProxies(settings, site.TrustedProxies, earlier?.TrustedProxies ?? []);
         settings.Set("Backups__StatusFile", Paths.BackupStatus);
         if (settings["Pictures__Bucket"] is null)
         {
@@ -54,6 +59,24 @@ internal static class InitialSettings
     /// <summary>Whether an installation has written the file.</summary>
     public static bool IsInUse(SettingsFile settings) => settings["Internal__Secret"] is not null;
 
-    /// <summary>Returns a secret without characters that connection strings, URLs or SQL would have to escape.</summary>
-    public static string CreateSecret() => RandomNumberGenerator.GetHexString(48, lowercase: true);
+    public static SettingsFile CorrectComments(SettingsFile settings) =>
+        new(settings.Text.Replace(WrongRestartCommand, RestartCommand, StringComparison.Ordinal));
+
+    /// <summary>
+    /// Returns a secret without characters that connection strings, URLs or SQL would have to escape. Its beginning has the kinds of
+    /// characters that the password policy of a database server can require.
+    /// </summary>
+    public static string CreateSecret() => $"Pp1-{RandomNumberGenerator.GetHexString(48, lowercase: true)}";
+
+    /// <summary>Trusts the web server and the proxies in front of it. Entries of the owner are kept.</summary>
+    private static void TrustProxies(SettingsFile settings, IReadOnlyList<string> networks, IReadOnlyList<string> earlier)
+    {
+        settings.Set("Proxy__KnownProxies", string.Join(',', ReadList("Proxy__KnownProxies").Union(["127.0.0.1"])));
+        if (networks.Count + earlier.Count > 0)
+            settings.Set("Proxy__KnownNetworks", string.Join(',', ReadList("Proxy__KnownNetworks").Except(earlier).Union(networks)));
+        if (networks.Count > 0 && settings["Proxy__Hops"] is null or "1")
+            settings.Set("Proxy__Hops", "2");
+
+        string[] ReadList(string name) => settings[name]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
+    }
 }

@@ -21,6 +21,18 @@ internal sealed record Site(string Host, string AdminHost, string Email, WebServ
     /// <summary>The address of the shop that the products have in the addresses of their pictures.</summary>
     public string? PictureAddress { get; init; }
 
+    /// <summary>The networks of the proxies in front of the web server, such as those of a CDN.</summary>
+    public IReadOnlyList<string> TrustedProxies { get; init; } = [];
+
+    /// <summary>The further names that redirect to the shop.</summary>
+    public IReadOnlyList<string> ShopAliases { get; init; } = [];
+
+    /// <summary>The further names that redirect to the dashboard.</summary>
+    public IReadOnlyList<string> AdminAliases { get; init; } = [];
+
+    [JsonIgnore]
+    public IReadOnlyList<string> Hosts => [Host, AdminHost];
+
     [JsonIgnore]
     public string Shop => $"https://{Host}";
 
@@ -31,6 +43,10 @@ internal sealed record Site(string Host, string AdminHost, string Email, WebServ
     public static Site? Find() => Files.ReadJson<Site>(Paths.Site);
 
     public void Save() => AtomicFile.Write(Paths.Site, Files.ToJson(this));
+
+    /// <summary>Returns the name without <c>www</c>; null if it doesn't begin with that.</summary>
+    public static string? FindBareName(string host) =>
+        host.Split('.', 2) is ["www", var bare] && bare.Contains('.', StringComparison.Ordinal) ? bare : null;
 
     public static string GetLocalAddress(int port) => $"http://127.0.0.1:{port}";
 

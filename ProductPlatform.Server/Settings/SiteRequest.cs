@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Server.Settings;
@@ -10,6 +11,9 @@ internal sealed partial record SiteRequest(string Host, string Email)
     public WebServer? WebServer { get; init; }
 
     public string? AcmeDirectory { get; init; }
+
+    /// <summary>Addresses and networks, separated by commas or white space; <c>none</c> or an empty text for none.</summary>
+    public string? TrustedProxies { get; init; }
 
     /// <summary>Returns the site. An option that isn't given keeps its value of the earlier installation.</summary>
     /// <exception cref="OperationException">An argument is invalid.</exception>
@@ -29,7 +33,30 @@ internal sealed partial record SiteRequest(string Host, string Email)
             AcmeDirectory = (AcmeDirectory ?? earlier?.AcmeDirectory) is { Length: > 0 } directory ? directory : null,
             Ports = earlier?.Ports ?? new Dictionary<string, int>(),
             PictureAddress = earlier?.PictureAddress,
+            TrustedProxies = TrustedProxies is null ? earlier?.TrustedProxies ?? [] : ReadNetworks(TrustedProxies),
         };
+    }
+
+    private static List<string> ReadNetworks(string text) =>
+        text is "none"
+            ? []
+            : [.. text.Split([',', ' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).Select(ReadNetwork).Distinct()];
+
+    private static string ReadNetwork(string text)
+    {
+        var isVersion6 = text.Contains(':', StringComparison.Ordinal);
+        var withLength = text.Contains('/', StringComparison.Ordinal) ? text : $"{text}/{(isVersion6 ? 128 : 32)}";
+        // .NET also reads "10" and "10.1" as addresses.
+        if (!Network().IsMatch(withLength) || !IPNetwork.TryParse(withLength, out var network))
+            throw new OperationException(
+                $"'{text}' is not a network. Set --trusted-proxies to a list such as 198.51.100.0/24,2001:db8::/32."
+            );
+
+        return network.PrefixLength > 0
+            ? network.ToString()
+            : throw new OperationException(
+                $"With {text}, each visitor could choose their address. Name only the networks of your proxies."
+            );
     }
 
     /// <summary>Also accepts an address that was copied from a browser, and names with letters outside ASCII.</summary>
@@ -61,4 +88,7 @@ internal sealed partial record SiteRequest(string Host, string Email)
 
     [GeneratedRegex(@"\Ahttps://[A-Za-z0-9._:/~-]+\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex HttpsUrl();
+
+    [GeneratedRegex(@"\A([0-9]+(\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:]*)/[0-9]+\z", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Network();
 }

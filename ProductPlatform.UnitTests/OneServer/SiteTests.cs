@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ProductPlatform.Operations;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Servers;
@@ -50,10 +51,10 @@ public sealed class SiteTests
     }
 
     [Theory]
-    [InlineData("Caddy")]
-    [InlineData("Nginx")]
-    [InlineData("Apache")]
-    public void The_configuration_of_a_web_server_has_only_the_names_and_ports_of_the_site(string server)
+    [InlineData("Caddy", "unix//run/productplatform-main-api.sock", "unix//run/productplatform-admin-api.sock")]
+    [InlineData("Nginx", ":5002", ":8002")]
+    [InlineData("Apache", ":5002", ":8002")]
+    public void The_configuration_of_a_web_server_has_only_the_names_and_ports_of_the_site(string server, string shop, string dashboard)
     {
         var site = new Site("example.org", "staff.example.org", Email, Enum.Parse<WebServer>(server))
         {
@@ -62,10 +63,7 @@ public sealed class SiteTests
 
         var text = ProxyConfiguration.Create(site);
 
-        Assert.All(
-            (string[])["staff.example.org", ":5002", ":8002"],
-            expected => Assert.Contains(expected, text, StringComparison.Ordinal)
-        );
+        Assert.All((string[])["staff.example.org", shop, dashboard], expected => Assert.Contains(expected, text, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"example\.com|:[58]000", text);
     }
 
@@ -73,7 +71,14 @@ public sealed class SiteTests
     [InlineData("ID=debian\nVERSION_ID=\"11\"\nPRETTY_NAME=\"Debian 11\"", "This is Debian 11")]
     [InlineData("ID=fedora\nVERSION_ID=12", "Use Debian 12, Debian 13 or Ubuntu 24.04")]
     public void Another_system_is_refused(string release, string expected) =>
-        Assert.Contains(expected, Preflight.FindSystemProblem(release), StringComparison.Ordinal);
+        Assert.Contains(expected, Preflight.FindSystemProblem(release, Architecture.X64), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(Architecture.X64, true)]
+    [InlineData(Architecture.Arm64, true)]
+    [InlineData(Architecture.Arm, false)]
+    public void Only_processors_with_an_archive_are_accepted(Architecture architecture, bool isAccepted) =>
+        Assert.Equal(isAccepted, Preflight.FindSystemProblem("ID=debian\nVERSION_ID=13", architecture) is null);
 
     [Theory]
     [InlineData("active", "80,443/tcp (WWW Full)", false)]

@@ -57,8 +57,9 @@ public static class Programs
     }
 
     /// <summary>Runs a program with the input and the output of this process, and returns its exit code.</summary>
+    /// <param name="cancellationToken">Kills the program.</param>
     /// <exception cref="OperationException">The program can't be started.</exception>
-    public static async Task<int> RunOnConsoleAsync(this Command command)
+    public static async Task<int> RunOnConsoleAsync(this Command command, CancellationToken cancellationToken = default)
     {
         // CliWrap always redirects the streams, and a program needs the terminal to ask for a password.
         var start = new ProcessStartInfo(command.TargetFilePath, command.Arguments)
@@ -77,7 +78,8 @@ public static class Programs
         try
         {
             using var process = Process.Start(start)!;
-            await process.WaitForExitAsync();
+            await using (cancellationToken.Register(process.Kill))
+                await process.WaitForExitAsync(CancellationToken.None);
             return process.ExitCode;
         }
         catch (Win32Exception exception)

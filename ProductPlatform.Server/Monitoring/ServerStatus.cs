@@ -1,0 +1,38 @@
+using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Servers;
+
+namespace ProductPlatform.Server.Monitoring;
+
+/// <summary>The line of <c>status</c> about the database server, the broker and the web server.</summary>
+internal static class ServerStatus
+{
+    private const string Subject = "Servers";
+    private const string Remedy = "Run: sudo productplatform repair";
+
+    /// <param name="hasFailures">Whether a service is unwell. Only then is the broker asked, which takes seconds.</param>
+    public static async Task<Finding> DescribeAsync(InstalledPlatform platform, bool hasFailures, CancellationToken cancellationToken)
+    {
+        var units = await ServerUnits.ListAsync(platform.Site, platform.Settings, cancellationToken);
+        var stopped = await units
+            .ToAsyncEnumerable()
+            .Where(async (unit, token) => !await Systemd.IsActiveAsync(unit, token))
+            .ToListAsync(cancellationToken);
+        if (stopped.Count > 0)
+        {
+            var cause = stopped.Contains(LocalBroker.Unit) && BrokerLog.FindCause() is { } found ? $"{found} " : "";
+            return new(Subject, $"Not running: {Join(stopped)}. {cause}{Remedy}", Alert.Outage);
+        }
+
+        if (hasFailures && LocalBroker.IsManaged(platform.Settings))
+        {
+            if (await LocalBroker.LacksDefinitionsAsync(cancellationToken))
+                return new(Subject, $"RabbitMQ has lost its data, with the account of the shop. {Remedy}", Alert.Outage);
+            if (await LocalBroker.HasDownQueuesAsync(cancellationToken))
+                return new(Subject, $"RabbitMQ runs, but its queues don't. {Remedy}", Alert.Outage);
+        }
+
+        return new(Subject, units.Count > 0 ? $"running: {Join(units)}" : "on other machines");
+    }
+
+    private static string Join(IEnumerable<string> units) => string.Join(", ", units.Select(Path.GetFileNameWithoutExtension));
+}

@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+using ProductPlatform.Server;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.UnitTests.OneServer;
+
+/// <summary>Tests that the manual and the messages name only commands and options that exist. <c>./test install</c> checks their effects.</summary>
+public sealed partial class PrintedCommandTests
+{
+    [Theory]
+    [InlineData("docs", "*.md")]
+    [InlineData("ProductPlatform.Server", "*.cs")]
+    public void Each_printed_command_exists_with_its_options(string folder, string pattern)
+    {
+        var commands = ServerCommands.Create().Subcommands.ToDictionary(command => command.Name);
+        var printed = Directory
+            .GetFiles(Path.Combine(Repository.Root, folder), pattern, SearchOption.AllDirectories)
+            .SelectMany(file => Command().Matches(File.ReadAllText(file)))
+            .Select(match => (Name: match.Groups["name"].Value, Words: match.Groups["rest"].Value.Split(' ')))
+            .Where(command => !command.Name.EndsWith("-worker", StringComparison.Ordinal))
+            .ToList();
+
+        Assert.NotEmpty(printed);
+        foreach (var (name, words) in printed)
+        {
+            Assert.Contains(name, commands);
+            var options = commands[name].Options.Select(option => option.Name).ToHashSet();
+            Assert.All(words.Where(word => word.StartsWith("--", StringComparison.Ordinal)), word => Assert.Contains(word, options));
+        }
+    }
+
+    [GeneratedRegex("""sudo (\./)?productplatform (?<name>[a-z][a-z-]*)(?<rest>[^`'"|\n]*)""")]
+    private static partial Regex Command();
+}
