@@ -13,8 +13,8 @@ internal static class CaddyCertificates
     /// <exception cref="OperationException">A host has no certificate.</exception>
     public static async Task WaitAsync(IReadOnlyList<string> hosts, CancellationToken cancellationToken)
     {
-        // The first attempt can have failed while Caddy was reloaded.
-        var since = $"--since=@{TimeProvider.System.GetUtcNow().AddSeconds(-10).ToUnixTimeSeconds()}";
+        // The log can also have the failures of a command just before this one.
+        var since = $"--since=@{TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}";
         string? missing = null;
         Failure? failure = null;
         await Waiting.UntilAsync(HasEndedAsync, Timeout, cancellationToken);
@@ -23,7 +23,7 @@ internal static class CaddyCertificates
             throw new OperationException(
                 $"Caddy has got no certificate for {missing}. Check its DNS records, and that the firewalls of this server and of your "
                     + "provider allow the ports 80 and 443. Then repeat the command.\n"
-                    + (failure is null ? "See also: sudo productplatform logs caddy" : $"Caddy says: {failure.Error}")
+                    + (failure is null ? "See also: sudo productplatform logs caddy" : $"Caddy says: {failure.Reason}")
             );
         }
 
@@ -42,11 +42,24 @@ internal static class CaddyCertificates
     }
 
     /// <summary>Returns the last failed attempt for a host. Each entry of the log is a line of JSON.</summary>
-    internal static Failure? FindFailure(string log, string host) =>
-        log.Split('\n')
-            .Where(line => line.Contains($"\"error\":\"[{host}] Obtain", StringComparison.Ordinal) && line is ['{', .., '}'])
-            .Select(line => JsonSerializer.Deserialize<Failure>(line, JsonSerializerOptions.Web))
-            .LastOrDefault();
+    internal static Failure? FindFailure(string log, string host)
+    {
+        var entries = log.Split('\n')
+            .Where(line => line.StartsWith("{\"level\":\"error\"", StringComparison.Ordinal) && line.EndsWith('}'))
+            .Select(line => JsonSerializer.Deserialize<Entry>(line, JsonSerializerOptions.Web)!)
+            .ToList();
+        if (
+            entries.FindLast(entry => entry.Msg == "will retry" && entry.Error?.StartsWith($"[{host}]", StringComparison.Ordinal) == true)
+            is not { } retry
+        )
+            return null;
 
-    internal sealed record Failure(string Error, int Attempt);
+        // The summary of an attempt can omit why the authority has refused the name.
+        var refusal = entries.FindLast(entry => entry.Msg == "validating authorization" && entry.Identifier == host);
+        return new Failure(refusal?.Error ?? retry.Error!, retry.Attempt);
+    }
+
+    internal sealed record Failure(string Reason, int Attempt);
+
+    private sealed record Entry(string? Msg, string? Identifier, string? Error, int Attempt);
 }

@@ -11,8 +11,8 @@ internal static class LocalDatabase
     /// <summary>With four processes, this stays below the server's default of 151 connections.</summary>
     private const int PoolSize = 30;
 
-    /// <summary>The password doesn't meet the server's policy.</summary>
-    private const string PolicyError = "ERROR 1819 ";
+    /// <summary>A password doesn't meet the server's policy. In <c>ALTER USER</c>, MariaDB reports that with the second number.</summary>
+    private static readonly string[] PolicyErrors = ["ERROR 1819 ", "ERROR 1396 "];
 
     /// <summary>Each setting, and the name of its database and account.</summary>
     private static readonly (string Setting, string Name)[] Databases =
@@ -104,7 +104,7 @@ internal static class LocalDatabase
                 await CreateAsync(name, password, cancellationToken);
             }
             catch (OperationException exception)
-                when (exception.Message.Contains(PolicyError, StringComparison.Ordinal)
+                when (PolicyErrors.Any(error => exception.Message.Contains(error, StringComparison.Ordinal))
                     && password.Length == 48
                     && password.All(char.IsAsciiHexDigitLower)
                 )
@@ -118,20 +118,27 @@ internal static class LocalDatabase
         }
     }
 
-    private static Task<string> CreateAsync(string name, string password, CancellationToken cancellationToken)
+    private static async Task CreateAsync(string name, string password, CancellationToken cancellationToken)
     {
         var literal = password.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal);
         var account = $"'{name}'@'127.0.0.1'";
         // In GRANT, an underscore would match any character.
-        return QueryAsync(
-            $"""
+        var sql = $"""
             CREATE DATABASE IF NOT EXISTS {name} CHARACTER SET utf8mb4;
             CREATE USER IF NOT EXISTS {account} IDENTIFIED BY '{literal}';
             ALTER USER {account} IDENTIFIED BY '{literal}';
             GRANT ALL PRIVILEGES ON `{name.Replace("_", "\\_", StringComparison.Ordinal)}`.* TO {account};
-            """,
-            cancellationToken
-        );
+            """;
+        try
+        {
+            await QueryAsync(sql, cancellationToken);
+        }
+        catch (OperationException exception)
+        {
+            // The client also prints the statement, which has the password.
+            var error = exception.Message.Split('\n')[^1].Trim();
+            throw new OperationException($"The database server refuses the database or the account {name}: {error}", exception);
+        }
     }
 
     private static string GetStart(string name) => $"Server=127.0.0.1;Database={name};";

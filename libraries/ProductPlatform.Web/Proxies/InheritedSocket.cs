@@ -30,7 +30,8 @@ internal static class InheritedSocket
         {
             foreach (var (index, address) in ManagementExtensions.GetAddresses(configuration).Index())
                 configuration[$"{Endpoints}:Address{index}:Url"] = address;
-            configuration[WebHostDefaults.ServerUrlsKey] = "";
+            // An empty list prevents Kestrel's warning about replaced addresses. With an empty text, the host would read the variable again.
+            configuration[WebHostDefaults.ServerUrlsKey] = ";";
         }
 
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.UseSystemd(socket => socket.Use(ServeAsync)));
