@@ -13,7 +13,6 @@ public sealed class NewServerTests(ITestOutputHelper output)
 {
     private const string Settings = "/etc/productplatform.env";
     private const string State = "/var/lib/productplatform-server";
-    private const string Restart = "systemctl restart 'productplatform-*-api' 'productplatform-*-worker'";
 
     /// <summary>Without the reset, systemd refuses a sixth start within ten seconds.</summary>
     private const string Watch = "systemctl reset-failed && systemctl start productplatform-watch";
@@ -134,7 +133,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
     private static async Task FillDiskAsync(TestHost host, PublicShop shop, Owner owner, MailServer mail)
     {
         var variables = mail.Settings.Select(setting => $"{setting.Key.Replace(":", "__", StringComparison.Ordinal)}={setting.Value}");
-        await host.RunAsync($"cat >>{Settings} <<'END'\n{string.Join('\n', variables)}\nEND\n{Restart}");
+        await host.RunAsync($"cat >>{Settings} <<'END'\n{string.Join('\n', variables)}\nEND\nproductplatform restart");
         await shop.AssertWholeAsync(host);
 
         await host.RunAsync("fallocate --length $(($(df --output=avail / | tail -n 1) - 500000))K /first");
@@ -154,7 +153,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         await shop.LikeAsync();
         await shop.AssertWholeAsync(host);
 
-        // The timer finds this without help.
+        // The timer finds this without help. Its requests don't start the service again.
         await host.RunAsync($"echo Server__AlertAfter=00:00:40 >>{Settings} && systemctl stop productplatform-admin-api");
         await Eventually.IsTrueAsync(() => Task.FromResult(mail.SentTo(TestNetwork.Email).Count > 2), "the third mail", TestHost.Timeout);
         await AssertMailsAsync("the disk is nearly full", "the backup has failed", "the shop is not healthy");
@@ -189,7 +188,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         await shop.LikeAsync();
         await shop.AssertWholeAsync(host);
 
-        var interrupted = await host.InterruptAsync("productplatform upgrade /shared/second.tar.gz", $"{State}/upgrade-unfinished");
+        var interrupted = await host.InterruptAsync("productplatform upgrade /shared/second.tar.gz", $"test -e {State}/upgrade-unfinished");
         Assert.Contains("Version first runs again", interrupted, StringComparison.Ordinal);
         await shop.AssertWholeAsync(host);
 
@@ -201,6 +200,11 @@ public sealed class NewServerTests(ITestOutputHelper output)
             "productplatform status | grep 'Version *second' && systemctl status productplatform-main-api | grep versions/second-"
         );
         await shop.LikeAsync();
+        await shop.AssertWholeAsync(host);
+
+        await host.RunWhilePostingAsync("productplatform rollback", shop);
+        await host.RunAsync("systemctl status productplatform-main-api | grep versions/first-");
+        Assert.Contains("has no version before first", await host.FailAsync("productplatform rollback"), StringComparison.Ordinal);
         await shop.AssertWholeAsync(host);
     }
 
@@ -234,7 +238,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
     {
         await host.RunAsync("cp --archive /shared/copy /root/backup && tar -xf /shared/second.tar.gz -C /root");
         const string restore = "/root/productplatform-second-linux-x64/productplatform restore /root/backup";
-        await host.InterruptAsync(restore, $"{State}/restore-loaded");
+        await host.InterruptAsync(restore, $"test -e {State}/restore-loaded");
         var restored = await host.RunAsync(restore);
         Assert.Contains("Continuing the interrupted restore", restored, StringComparison.Ordinal);
         Assert.Contains($"Products: {shop.Products}. Likes: {shop.Likes}.", restored, StringComparison.Ordinal);
@@ -266,7 +270,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
                 "find /usr/local /etc/systemd /etc/caddy -name '*productplatform*'; find /proc -maxdepth 1 -user productplatform"
             )
         );
-        Assert.Equal([80], await TestNetwork.ScanAsync(host.Address));
+        Assert.Empty(await TestNetwork.ScanAsync(host.Address));
 
         Assert.EndsWith("Sign in at https://admin.shop.test/admin", await host.RunAsync(TestNetwork.Install), StringComparison.Ordinal);
         await shop.LikeAsync();

@@ -98,9 +98,9 @@ internal sealed class TestHost : IAsyncDisposable
     public Task WaitUntilAsync(string script) =>
         Eventually.IsTrueAsync(async () => (await TryRunAsync(script)).ExitCode == 0, script, Timeout, pause: TimeSpan.FromSeconds(2));
 
-    /// <summary>Starts a command, interrupts it as soon as a file exists, and returns its output.</summary>
-    public Task<string> InterruptAsync(string command, string file) =>
-        RunAsync($"{command} & until test -e {file} || ! kill -0 $!; do sleep 0.1; done; kill -TERM $!; if wait $!; then exit 1; fi");
+    /// <summary>Starts a command, interrupts it as soon as a shell condition holds, and returns its output.</summary>
+    public Task<string> InterruptAsync(string command, string condition) =>
+        RunAsync($"{command} & until {condition} || ! kill -0 $!; do sleep 0.1; done; kill -TERM $!; if wait $!; then exit 1; fi");
 
     /// <summary>Installs packages, as the owner has done before.</summary>
     public Task InstallPackagesAsync(string packages) => RunAsync($"apt-get install --yes --no-install-recommends {packages} >/dev/null");

@@ -26,14 +26,23 @@ internal static class TestNetwork
 
     internal static string Folder => Requires.Preparation("INSTALL_WORK", "install");
 
+    /// <summary>The commit of the release in /shared/released.</summary>
+    internal static string Release => Requires.Preparation("INSTALL_RELEASE", "install");
+
     /// <summary>The folder that the hosts see as /shared.</summary>
     internal static string Shared => Path.Combine(Folder, "shared");
 
     /// <summary>Changes the DNS records. The file is overwritten in place, because it is mounted.</summary>
-    internal static void PointNamesTo(string address) =>
-        File.WriteAllText(
+    /// <param name="otherAddress">The address of the further names.</param>
+    internal static void PointNamesTo(string address, string? otherAddress = null, params string[] furtherNames) =>
+        File.WriteAllLines(
             Path.Combine(Folder, "hosts"),
-            $"127.0.0.1 localhost {Dns.GetHostName()}\n127.0.1.1 server\n{address} {ShopHost} {AdminHost} {OtherHost}\n"
+            [
+                $"127.0.0.1 localhost {Dns.GetHostName()}",
+                "127.0.1.1 server",
+                $"{address} {ShopHost} {AdminHost} {OtherHost}",
+                .. furtherNames.Select(name => $"{otherAddress} {name}"),
+            ]
         );
 
     /// <summary>Connects to every TCP port of a host.</summary>

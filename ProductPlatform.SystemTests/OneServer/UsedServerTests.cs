@@ -33,7 +33,15 @@ public sealed class UsedServerTests
             "cat /etc/rabbitmq/*.conf; ls /etc/rabbitmq; rabbitmqctl list_vhosts | grep blog; rabbitmqctl authenticate_user blog secret";
         var before = await host.RunAsync(others);
 
-        var interrupted = host.TryRunAsync(TestNetwork.Install);
+        // This apt keeps its lock while it waits for an answer.
+        var otherApt = host.TryRunAsync("until test -e /run/answer; do sleep 0.1; done | apt-get install apache2");
+        await host.WaitUntilAsync("! dpkg --configure --pending");
+        var interrupted = host.TryRunAsync($"{TestNetwork.Install} >/root/first.log");
+        await host.WaitUntilAsync("grep 'Waiting for another apt or dpkg' /root/first.log");
+        await host.InterruptAsync($"{TestNetwork.Install} >/root/second.log", "test -s /root/second.log");
+        await host.RunAsync("grep \"Waiting for 'productplatform install', which still runs\" /root/second.log");
+        await host.RunAsync("touch /run/answer");
+        await otherApt;
         await host.WaitUntilAsync("test -e /usr/bin/mariadb");
         await host.RebootAsync(isPowerCut: true);
         Assert.NotEqual(0, (await interrupted).ExitCode);
@@ -122,6 +130,7 @@ public sealed class UsedServerTests
             await host.RunAsync(step["  2. ".Length..].Replace("sudo ", "", StringComparison.Ordinal));
             await shop.AssertWholeAsync(host);
             await PublicShop.AssertPrivateRoutesAreClosedAsync();
+            await PublicShop.AssertRedirectAsync($"{TestNetwork.Shop}admin/products?q=a", $"{TestNetwork.Dashboard}admin/products?q=a");
             using var owner = new Visitor(TestNetwork.Dashboard);
             Assert.Equal("/admin", await owner.SignInAsync("owner", Owner.Password));
             await shop.LikeAsync();

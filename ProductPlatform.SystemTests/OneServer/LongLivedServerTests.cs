@@ -1,0 +1,260 @@
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.SystemTests.OneServer;
+
+/// <summary>Follows a shop that the archive of the last release has installed through the years after that.</summary>
+[Trait("Category", "Install")]
+[Collection(TestNetwork.Collection)]
+public sealed class LongLivedServerTests
+{
+    private const string Settings = "/etc/productplatform.env";
+    private const string NewHost = "pottery.test";
+    private const string Twin = $"www.{NewHost}";
+    private const string Rename = $"productplatform install {NewHost} --email {TestNetwork.Email}";
+
+    private static readonly string[] NewHosts = [NewHost, $"admin.{NewHost}", Twin];
+
+    [Fact]
+    public async Task A_shop_of_the_last_release_keeps_every_product_photo_like_and_account_through_the_years()
+    {
+        await using var host = await TestHost.StartAsync();
+        var shop = await InstallReleaseAsync(host);
+        Func<TestHost, PublicShop, Task>[] steps =
+        [
+            UpgradeAsync,
+            ChangeSettingsAsync,
+            GiveWrongNamesAsync,
+            GiveRightNameAsync,
+            RollBackAndUpgradeAgainAsync,
+            UpgradeSystemAsync,
+            DeleteDataOfBrokerAsync,
+            UninstallAndInstallAsync,
+        ];
+        foreach (var step in steps)
+        {
+            await step(host, shop);
+            await AssertAliveAsync(host, shop);
+        }
+    }
+
+    private static async Task<PublicShop> InstallReleaseAsync(TestHost host)
+    {
+        await using var owner = await Owner.SignInAsync(
+            await host.RunAsync(TestNetwork.Install.Replace("first", "released", StringComparison.Ordinal))
+        );
+        var shop = new PublicShop(await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200)));
+        await host.RunAsync(
+            $"Admin__Password={Owner.Password} productplatform admin-worker create-superuser --no-input --username partner --email partner@shop.test"
+        );
+        await AssertAliveAsync(host, shop);
+        return shop;
+    }
+
+    private static async Task AssertAliveAsync(TestHost host, PublicShop shop)
+    {
+        await shop.AssertWholeAsync(host);
+        using var partner = await shop.SignInAsync("partner");
+        await shop.AddProductAsync();
+        await shop.LikeAsync();
+        await shop.AssertWholeAsync(host);
+    }
+
+    private static async Task UpgradeAsync(TestHost host, PublicShop shop)
+    {
+        using var stranger = new Visitor(new Uri($"http://{host.Address}"));
+        Assert.Contains("Caddy works!", await stranger.ReadAsync("/"), StringComparison.Ordinal);
+
+        await host.RunWhilePostingAsync("productplatform upgrade /shared/second.tar.gz", shop);
+
+        await host.RunAsync("productplatform status | grep 'Version *second'");
+        Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{7}", await host.RunAsync("productplatform --version"));
+        Assert.Equal(308, await stranger.StatusAsync("/"));
+        await PublicShop.AssertRedirectAsync($"{shop.Address}admin/products", $"{shop.Dashboard}admin/products");
+        await PublicShop.AssertPrivateRoutesAreClosedAsync();
+    }
+
+    private static async Task ChangeSettingsAsync(TestHost host, PublicShop shop)
+    {
+        var restart = FindCommand(await host.RunAsync($"grep 'After a change' {Settings}"));
+        using var client = new Visitor(shop.Dashboard);
+        Assert.Equal(200, await client.StatusAsync("/openapi/v1.json"));
+
+        await host.RunAsync($"echo Management__Key=a-key-for-the-operator >>{Settings}");
+        await host.RunAsync("systemctl stop productplatform-backup.timer");
+        Assert.Equal(restart, FindCommand(await host.FailAsync("productplatform status"), "Backup"));
+        await host.RunWhilePostingAsync(restart, shop);
+        Assert.Equal(401, await client.StatusAsync("/openapi/v1.json"));
+        await host.RunAsync("productplatform status");
+
+        // Only the APIs read this setting. The first one fails, so the shop isn't restarted.
+        var failure = await host.FailAsync($"echo Proxy__Hops=many >>{Settings}; {restart}");
+        Assert.Contains("Proxy:Hops = 'many' is not a number", failure, StringComparison.Ordinal);
+        await shop.LikeAsync();
+        Assert.Contains("'many' is not a number", await host.RunAsync(FindCommand(failure)), StringComparison.Ordinal);
+        Assert.Contains(
+            "'many' is not a number",
+            await host.RunAsync(FindCommand(await host.FailAsync("productplatform status"), "Logs")),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain("'many'", await host.RunAsync("productplatform logs main-api"), StringComparison.Ordinal);
+
+        await host.RunAsync(
+            $"""
+            productplatform logs main-api --follow --lines 0 >/root/followed &
+            sed -i /^Proxy__Hops/d {Settings} && {restart}
+            until grep --quiet 'Started productplatform-main-api' /root/followed; do kill -0 $!; sleep 0.1; done
+            kill $! && wait $!
+            """
+        );
+    }
+
+    private static async Task GiveWrongNamesAsync(TestHost host, PublicShop shop)
+    {
+        const string state =
+            $"cat {Settings} /etc/caddy/Caddyfile /etc/productplatform/Caddyfile | sha256sum; grep -rho '[a-z.]*\\.test' /etc/productplatform | sort";
+        var before = await host.RunAsync(state);
+        TestNetwork.PointNamesTo(host.Address, TestNetwork.OwnAddress, NewHosts);
+        Assert.Contains($"{NewHost} leads to {TestNetwork.OwnAddress}", await host.FailAsync(Rename), StringComparison.Ordinal);
+
+        var failing = host.FailAsync($"{Rename} --skip-dns-check");
+        await shop.BrowseAsync(until: failing);
+        Assert.Matches($"Caddy says: .*{TestNetwork.OwnAddress}:80.*connection refused", await failing);
+        Assert.Contains("still working", await failing, StringComparison.Ordinal);
+        Assert.Contains(NewHost, await host.RunAsync("productplatform logs caddy"), StringComparison.Ordinal);
+        Assert.Equal(before, await host.RunAsync(state));
+
+        // This interruption comes after Caddy has got the new names, when the pictures are about to get them.
+        TestNetwork.PointNamesTo(host.Address, host.Address, NewHosts);
+        var interrupted = await host.InterruptAsync(Rename, "grep --quiet '\"pictureAddress\": null' /etc/productplatform/server.json");
+        Assert.Contains($"The shop is still at https://{TestNetwork.ShopHost}", interrupted, StringComparison.Ordinal);
+        Assert.Equal(before, await host.RunAsync(state));
+    }
+
+    private static async Task GiveRightNameAsync(TestHost host, PublicShop shop)
+    {
+        // The passwords of the release don't meet this policy.
+        await host.RunAsync("mariadb --execute \"INSTALL SONAME 'simple_password_check'\"");
+        // The names lead to an address that arrives at the server without being one of its interfaces.
+        const string translated = "192.0.2.200";
+        await host.RunAsync($"ip route add local {translated} dev lo");
+        TestNetwork.PointNamesTo(host.Address, translated, NewHosts);
+        Assert.Contains($"This server is ready for {NewHost}", await host.RunAsync($"{Rename} --check"), StringComparison.Ordinal);
+        Assert.Equal(TestNetwork.OwnAddress, await FindRecordedAddressAsync(host, shop));
+
+        TestNetwork.PointNamesTo(host.Address, host.Address, NewHosts);
+        await host.RunAsync($"{Rename} --trusted-proxies {TestNetwork.OwnAddress},2001:db8::/32");
+        shop.MoveTo(NewHost);
+
+        await AssertNamesRedirectAsync(shop);
+        Assert.Equal("203.0.113.7", await FindRecordedAddressAsync(host, shop));
+    }
+
+    private static async Task RollBackAndUpgradeAgainAsync(TestHost host, PublicShop shop)
+    {
+        var rolledBack = await host.RunAsync("productplatform rollback");
+        await host.RunAsync($"systemctl status productplatform-main-api | grep versions/{TestNetwork.Release}-");
+        await AssertAliveAsync(host, shop);
+        await AssertNamesRedirectAsync(shop);
+
+        await host.RunWhilePostingAsync(FindCommand(rolledBack), shop);
+        await host.RunAsync("systemctl status productplatform-main-api | grep versions/second-");
+        Assert.Equal("203.0.113.7", await FindRecordedAddressAsync(host, shop));
+    }
+
+    /// <summary>Follows "Upgrade the system" in docs/upgrade.md.</summary>
+    private static async Task UpgradeSystemAsync(TestHost host, PublicShop shop)
+    {
+        // A host with the newest system has no upgrade.
+        if (!Directory.Exists(Path.Combine(TestNetwork.Shared, "trixie")))
+            return;
+
+        await LeaveEventsInQueuesAsync(host, shop);
+        var (exitCode, _) = await host.TryRunAsync(
+            """
+            productplatform backup
+            sed -i s/bookworm/trixie/ /etc/apt/sources.list
+            cp --archive /shared/trixie/var /
+            apt-get full-upgrade --yes --no-install-recommends --option=DPkg::Options::=--force-confold >/shared/full-upgrade.log 2>&1
+            """
+        );
+        Assert.Equal(100, exitCode);
+        await host.RebootAsync(isPowerCut: false);
+        await host.RunAsync("grep trixie /etc/os-release");
+
+        await host.WaitUntilAsync("productplatform status | grep \"RabbitMQ can't read the data of its previous version\"");
+        Assert.Contains("feature_flags", await host.RunAsync("productplatform logs rabbitmq"), StringComparison.Ordinal);
+        var repaired = await host.RunAsync(FindCommand(await host.FailAsync("productplatform status"), "Servers"));
+
+        Assert.Contains($"Products: {shop.Products}. Likes: {shop.Likes}.", repaired, StringComparison.Ordinal);
+        Assert.Contains("Not brought back: dead letters", repaired, StringComparison.Ordinal);
+        Assert.Contains(
+            $"are in {await host.RunAsync("dirname /var/lib/rabbitmq/mnesia-*/rabbit@localhost")}.",
+            repaired,
+            StringComparison.Ordinal
+        );
+        Assert.Equal("", await host.RunAsync("dpkg --audit"));
+        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+        await AssertNamesRedirectAsync(shop);
+    }
+
+    /// <summary>Debian's release notes advise this.</summary>
+    private static async Task DeleteDataOfBrokerAsync(TestHost host, PublicShop shop)
+    {
+        await LeaveEventsInQueuesAsync(host, shop);
+        await host.RunAsync("systemctl stop rabbitmq-server && rm -r /var/lib/rabbitmq/mnesia && systemctl start rabbitmq-server");
+        var status = await host.FailAsync("productplatform status");
+        Assert.Contains("RabbitMQ has lost its data", status, StringComparison.Ordinal);
+
+        var repaired = await host.RunAsync(FindCommand(status, "Servers"));
+
+        Assert.EndsWith($"Products: {shop.Products}. Likes: {shop.Likes}.", repaired, StringComparison.Ordinal);
+    }
+
+    private static async Task UninstallAndInstallAsync(TestHost host, PublicShop shop)
+    {
+        await host.RunAsync("productplatform uninstall");
+        Assert.Equal("", await host.RunAsync("find /usr/local /etc/systemd /run/*.sock -name '*productplatform*' 2>/dev/null || true"));
+        Assert.Empty(await TestNetwork.ScanAsync(host.Address));
+
+        await host.RunAsync($"/shared/first/{Rename}");
+        await AssertNamesRedirectAsync(shop);
+        await host.RunWhilePostingAsync("productplatform upgrade /shared/second.tar.gz", shop);
+    }
+
+    private static async Task LeaveEventsInQueuesAsync(TestHost host, PublicShop shop)
+    {
+        await host.RunAsync("systemctl stop productplatform-main-worker productplatform-admin-worker");
+        await shop.AddProductAsync();
+        await shop.LikeAsync();
+        await host.WaitUntilAsync(
+            "test $(rabbitmqctl list_queues --vhost productplatform --silent | grep --extended-regexp --count '^(main|admin)\\s+1$') = 2"
+        );
+    }
+
+    private static async Task AssertNamesRedirectAsync(PublicShop shop)
+    {
+        await PublicShop.AssertRedirectAsync($"{TestNetwork.Shop}products/1?a=b", $"{shop.Address}products/1?a=b");
+        await PublicShop.AssertRedirectAsync($"{TestNetwork.Dashboard}api/products", $"{shop.Dashboard}api/products");
+        await PublicShop.AssertRedirectAsync($"https://{Twin}/likes", $"{shop.Address}likes");
+    }
+
+    /// <summary>Signs in as a CDN would pass it on, and returns the address in the audit log. The first address is the visitor's claim.</summary>
+    private static async Task<string> FindRecordedAddressAsync(TestHost host, PublicShop shop)
+    {
+        using var staff = new Visitor(shop.Dashboard);
+        staff.Http.DefaultRequestHeaders.Add("X-Forwarded-For", "198.51.100.1, 203.0.113.7");
+        Assert.Equal("/admin", await staff.SignInAsync("admin", Owner.Password));
+        return await host.RunAsync(
+            "mariadb productplatform_admin --skip-column-names --execute 'SELECT address FROM audit_log ORDER BY id DESC LIMIT 1'"
+        );
+    }
+
+    /// <summary>Returns the first command that an output tells the owner to run, at or after a word.</summary>
+    private static string FindCommand(string output, string after = "")
+    {
+        const string sudo = "sudo ";
+        var start = output.IndexOf(sudo, output.IndexOf(after, StringComparison.Ordinal), StringComparison.Ordinal);
+        Assert.True(start >= 0, output);
+        return output[(start + sudo.Length)..].Split('\n', '\'')[0];
+    }
+}
