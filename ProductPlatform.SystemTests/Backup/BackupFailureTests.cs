@@ -91,7 +91,7 @@ public sealed class BackupFailureTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_interrupted_restore_shows_instructions()
+    public async Task A_restore_that_fails_in_the_second_database_leaves_both_empty()
     {
         var backup = await BackupScript.CreateAsync(_scenario, _folder);
         var empty = await BackupScript.CreateEmptyScenarioAsync(await ServerPair.SharedAsync());
@@ -99,13 +99,14 @@ public sealed class BackupFailureTests : IAsyncLifetime
         // The server closes the connection, as with a full disk.
         var result = await BackupScript.RunAsync(
             empty,
-            Fake("gzip", "/usr/bin/gzip \"$@\" | sed '/^CREATE TABLE `outbox`/i KILL CONNECTION_ID();'"),
+            Fake("gzip", "/usr/bin/gzip \"$@\" | sed '/^CREATE TABLE `users`/i KILL CONNECTION_ID();'"),
             "restore",
             backup
         );
 
         Assert.NotEqual(0, result.ExitCode);
-        Assert.Contains("contains a part of the backup", result.StandardError, StringComparison.Ordinal);
+        Assert.Contains("The databases are empty again", result.StandardError, StringComparison.Ordinal);
+        await BackupScript.RestoreAsync(empty, backup);
     }
 
     [Fact]

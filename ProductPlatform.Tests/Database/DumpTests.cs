@@ -3,6 +3,7 @@ using MySqlConnector;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Database.Schema;
 using ProductPlatform.Testing;
+using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Database;
 
@@ -49,36 +50,40 @@ public sealed class DumpTests
     }
 
     [Theory]
-    [InlineData(DatabaseCollation.MySql)]
-    [InlineData(DatabaseCollation.MariaDb)]
-    public async Task A_dump_of_either_server_is_loaded(string collation)
+    [InlineData(DatabaseCollation.MySql, "('É')", "(utc_timestamp(6))")]
+    [InlineData(DatabaseCollation.MariaDb, "'É'", "utc_timestamp(6)")]
+    public async Task The_definitions_of_either_server_are_loaded(string collation, string text, string time)
     {
-        await using var scenario = await Scenario.CreateAsync();
-        await using var target = await OpenAsync(scenario.MainDatabase);
+        await using var target = await OpenAsync(await (await ServerPair.SharedAsync()).CreateDatabaseAsync());
 
         await LoadAsync(
             target,
-            $"CREATE TABLE t (\n a text COLLATE {collation}\n) COLLATE={collation};\nINSERT INTO t VALUES ('É');\n-- Dump completed\n"
+            $"""
+            /*!999999\- enable the sandbox mode */
+            CREATE TABLE t (
+              `a` text COLLATE {collation} NOT NULL DEFAULT {text},
+              `b` datetime(6) NOT NULL DEFAULT {time},
+              `c` varchar(40) DEFAULT 'a DEFAULT now()'
+            ) COLLATE={collation};
+            INSERT INTO t () VALUES ();
+            -- Dump completed
+            """
         );
 
-        Assert.Equal(1, await target.ExecuteScalarAsync<int>("SELECT COUNT(*) FROM t WHERE a = 'e'"));
+        Assert.Equal("a DEFAULT now()", await target.ExecuteScalarAsync<string>("SELECT c FROM t WHERE a = 'e' AND b > '2020-01-01'"));
     }
 
     [Fact]
-    public async Task The_dumps_of_all_releases_are_loaded_and_a_cut_one_is_refused()
+    public async Task The_dumps_of_all_releases_replace_each_other()
     {
-        await using var scenario = await Scenario.CreateAsync();
-        await using var target = await OpenAsync(scenario.MainDatabase);
-        foreach (var file in Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps"), "*main*.sql"))
+        await using var target = await OpenAsync(await (await ServerPair.SharedAsync()).CreateDatabaseAsync());
+        foreach (var file in Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps"), "*.sql"))
         {
-            await LoadAsync(target, await File.ReadAllTextAsync(file) + "\n-- Dump completed\n");
+            var dump = await File.ReadAllTextAsync(file);
+            await LoadAsync(target, $"SET foreign_key_checks = 0;\n{dump}\n-- Dump completed\n");
             Assert.NotEqual(0, (await DatabaseTables.CountRowsAsync(target, CancellationToken.None))["product"]);
+            Assert.Equal(dump.Split("CREATE TABLE ").Length - 1, (await target.QueryAsync<string>("SHOW TABLES")).Count());
         }
-
-        var dump = await DumpAsync(target);
-        await Assert.ThrowsAsync<InvalidDataException>(() =>
-            LoadAsync(target, dump[..dump.LastIndexOf("CREATE", StringComparison.Ordinal)])
-        );
     }
 
     private static async Task<MySqlConnection> OpenAsync(string database)

@@ -18,7 +18,13 @@ public static class DatabaseTables
         return rows;
     }
 
-    public static Task<List<string>> ListAsync(DbConnection connection, CancellationToken cancellationToken) =>
+    /// <summary>Returns the tables in use, without the <see cref="KeptTables"/>.</summary>
+    public static async Task<List<string>> ListAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        (await ListAllAsync(connection, cancellationToken)).FindAll(table =>
+            !table.StartsWith(KeptTables.Prefix, StringComparison.Ordinal)
+        );
+
+    internal static Task<List<string>> ListAllAsync(DbConnection connection, CancellationToken cancellationToken) =>
         connection.ReadTextsAsync(
             "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE' ORDER BY 1",
             cancellationToken

@@ -1,33 +1,84 @@
 using System.Text;
-using System.Text.RegularExpressions;
-using ProductPlatform.Database.Schema;
 
 namespace ProductPlatform.Database.Dumps;
 
 /// <summary>Loads a dump of <see cref="DumpWriter"/>, mysqldump or mariadb-dump into MySQL or MariaDB, whichever of them it came from.</summary>
-public sealed partial class DumpLoader(DbConnection connection)
+public sealed class DumpLoader(DbConnection connection)
 {
     private const string DelimiterCommand = "DELIMITER ";
 
-    /// <summary>The first line of mariadb-dump is a command for its client.</summary>
-    private const string ClientComment = "/*M!999999";
+    private readonly KeptTables _kept = new(connection);
 
-    /// <summary>Deletes all tables, and runs the statements of the dump. After an interruption, it can be repeated.</summary>
-    /// <exception cref="InvalidDataException">The end of the dump is missing.</exception>
+    /// <summary>Replaces all tables with those of the dump. After an interruption, it can be repeated.</summary>
+    /// <exception cref="InvalidDataException">The dump is incomplete or was refused. The tables are unchanged.</exception>
     public async Task ReplaceAsync(TextReader dump, CancellationToken cancellationToken)
     {
-        await connection.ExecuteAsync("SET SESSION foreign_key_checks = 0", cancellationToken);
-        foreach (var table in await DatabaseTables.ListAsync(connection, cancellationToken))
-            await connection.ExecuteAsync($"DROP TABLE {DatabaseCollation.Quote(table)}", cancellationToken);
+        await LoadAsync(dump, cancellationToken);
+        await _kept.CommitAsync(cancellationToken);
+    }
 
-        var version = (await connection.ReadTextsAsync("SELECT VERSION()", cancellationToken))[0];
-        var collation = version.Contains("MariaDB", StringComparison.OrdinalIgnoreCase)
-            ? DatabaseCollation.MariaDb
-            : DatabaseCollation.MySql;
-        foreach (var statement in ReadStatements(dump))
+    /// <summary>Like <see cref="ReplaceAsync"/>, but the caller commits or rolls back the <see cref="KeptTables"/>.</summary>
+    public async Task LoadAsync(TextReader dump, CancellationToken cancellationToken)
+    {
+        try
         {
-            var hasUserText = statement.StartsWith("INSERT ", StringComparison.Ordinal);
-            await connection.ExecuteAsync(hasUserText ? statement : ServerCollation().Replace(statement, collation), cancellationToken);
+            var dialect = await DumpDialect.ReadAsync(connection, cancellationToken);
+            await _kept.BeginAsync(cancellationToken);
+            foreach (var statement in ReadStatements(dump))
+                await ExecuteAsync(dialect.Translate(statement), cancellationToken);
+        }
+        catch (Exception exception) when (exception is DbException or InvalidDataException or IOException or DecoderFallbackException)
+        {
+            await RollBackAsync(exception, cancellationToken);
+            throw new InvalidDataException(
+                $"The dump was not loaded, and the tables of {connection.Database} are unchanged: {exception.Message}",
+                exception
+            );
+        }
+    }
+
+    private async Task ExecuteAsync(string statement, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await connection.ExecuteAsync(statement, cancellationToken);
+        }
+        catch (MySqlException exception) when (exception.ErrorCode == MySqlErrorCode.TriggerAlreadyExists)
+        {
+            await _kept.FreeTriggerNamesAsync(cancellationToken);
+            await connection.ExecuteAsync(statement, cancellationToken);
+        }
+    }
+
+    private async Task RollBackAsync(Exception cause, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ResetSessionAsync(cancellationToken);
+            await _kept.RollBackAsync(cancellationToken);
+        }
+        catch (DbException exception)
+        {
+            throw new InvalidOperationException(
+                $"The dump was not loaded: {cause.Message}\n{connection.Database} keeps its previous tables, but cannot return to them now: "
+                    + $"{exception.Message}\nRepeat the command, or run 'database rollback'.",
+                exception
+            );
+        }
+    }
+
+    /// <summary>The dumps of the client programs lock tables and change the session.</summary>
+    private async Task ResetSessionAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await connection.ExecuteAsync("ROLLBACK; UNLOCK TABLES; SET autocommit = 1; SET NAMES utf8mb4", cancellationToken);
+        }
+        catch (Exception exception) when (exception is DbException or InvalidOperationException)
+        {
+            // The server closes the connection after some errors, such as a statement that is too long.
+            await connection.CloseAsync();
+            await connection.OpenAsync(cancellationToken);
         }
     }
 
@@ -59,13 +110,12 @@ public sealed partial class DumpLoader(DbConnection connection)
         }
 
         if (!isComplete)
-            throw new InvalidDataException("The end of the dump is missing, so the database is incomplete. Load a complete dump.");
+            throw new InvalidDataException("The end of the dump is missing. Load a complete dump.");
     }
 
+    /// <summary>The first line of mariadb-dump is a command for its client. It has two forms, depending on the version.</summary>
     private static bool IsComment(string line) =>
-        line.Length == 0 || line.StartsWith("--", StringComparison.Ordinal) || line.StartsWith(ClientComment, StringComparison.Ordinal);
-
-    /// <summary>Finds the collations that only one of the two servers knows.</summary>
-    [GeneratedRegex(@"\butf8mb4_(0900|uca1400)(_nopad)?_ai_ci\b", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex ServerCollation();
+        line is "" or ['-', '-', ..]
+        || line.StartsWith("/*M!999999", StringComparison.Ordinal)
+        || line.StartsWith("/*!999999", StringComparison.Ordinal);
 }

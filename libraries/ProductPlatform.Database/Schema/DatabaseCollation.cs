@@ -13,6 +13,9 @@ public static class DatabaseCollation
     /// <summary>The collation of text on MariaDB 10.10 and later. Like that of MySQL, it compares trailing spaces (NO PAD).</summary>
     public const string MariaDb = "utf8mb4_uca1400_nopad_ai_ci";
 
+    /// <summary>Begins the names of the tables that a restore keeps. A migration must not change them.</summary>
+    internal const string KeptPrefix = "__kept__";
+
     private const string CharacterSet = "utf8mb4";
     private const string Binary = "ascii_bin";
 
@@ -41,6 +44,7 @@ public static class DatabaseCollation
                     c.CHARACTER_SET_NAME = 'ascii' AS IsExact, c.COLUMN_DEFAULT AS DefaultValue
                 FROM information_schema.COLUMNS c JOIN information_schema.TABLES t USING (TABLE_SCHEMA, TABLE_NAME)
                 WHERE c.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE = 'BASE TABLE' AND c.COLLATION_NAME NOT LIKE '%\_bin' AND c.COLLATION_NAME <> {text}
+                    AND LOCATE({KeptPrefix}, c.TABLE_NAME) <> 1
                 """
             )
             .ToListAsync(cancellationToken);

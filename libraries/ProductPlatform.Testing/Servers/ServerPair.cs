@@ -77,6 +77,10 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Starts a separate pair, which the caller disposes. Without a directory, the data is temporary.</summary>
     public static Task<ServerPair> StartAsync(string? directory = null) => StartAsync(directory, DisableFlushing, _ => { });
 
+    /// <summary>Starts a separate pair with other programs.</summary>
+    internal static Task<ServerPair> StartAsync(ServerPrograms programs) =>
+        StartNativeAsync(programs, directory: null, DisableFlushing, _ => { });
+
     /// <summary>Starts a separate pair with additional configuration.</summary>
     internal static Task<ServerPair> StartAsync(
         string? directory,
