@@ -37,6 +37,7 @@ internal sealed class AdminWorker : IWorker
             DatabaseCommand.Create<AdminWorker, AdminDbContext>(),
             DemoDataCommand.Create(),
             InviteCommand.Create(),
+            ClaimAdminCommand.Create(),
             AccountCommands.CreateSuperuser(),
             AccountCommands.ChangePassword(),
             RemoveSecondFactorCommand.Create(),

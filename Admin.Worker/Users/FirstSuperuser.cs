@@ -24,6 +24,8 @@ internal sealed partial class FirstSuperuser(
     ILogger<FirstSuperuser> logger
 )
 {
+    internal const string Email = "admin@localhost";
+
     private const string UserName = "admin";
 
     /// <summary>The key of the sign-in link. Only a running AppHost sets it; deployments have none.</summary>
@@ -61,7 +63,6 @@ internal sealed partial class FirstSuperuser(
             return;
         }
 
-        const string email = "admin@localhost";
         if (!await accounts.HasSuperuserAsync(cancellationToken))
         {
             await CheckRulesAsync(
@@ -69,11 +70,11 @@ internal sealed partial class FirstSuperuser(
                 {
                     Name = UserName,
                     UserName = UserName,
-                    Email = email,
+                    Email = Email,
                 },
                 password
             );
-            await AccountCommands.AddSuperuserAsync(services, UserName, email, password, checkPassword: false, cancellationToken);
+            await AccountCommands.AddSuperuserAsync(services, UserName, Email, password, checkPassword: false, cancellationToken);
         }
 
         if (await users.FindByNameAsync(UserName) is not { IsSuperuser: true, IsStaff: true, IsActive: true, PasswordHash: not null } admin)

@@ -39,10 +39,16 @@ internal static class InviteCommand
         var invited =
             await superusers.OrderBy(user => user.Id).FirstOrDefaultAsync(cancellationToken)
             ?? await AddAsync(services, parse.GetRequiredValue(Email), cancellationToken);
-        var key = await services.GetRequiredService<AccountLinks>().CreateAsync(invited, CommandTrail.Actor, null, cancellationToken);
-        var dashboard = services.GetRequiredService<IConfiguration>()["Proxy:PublicAddress"]?.TrimEnd('/');
-        await parse.InvocationConfiguration.Output.WriteLineAsync($"{dashboard}/admin/welcome?key={key}");
+        await parse.InvocationConfiguration.Output.WriteLineAsync(await CreateLinkAsync(services, invited, cancellationToken));
         return 0;
+    }
+
+    /// <summary>Returns the address at which the user chooses a password.</summary>
+    internal static async Task<string> CreateLinkAsync(IServiceProvider services, User user, CancellationToken cancellationToken)
+    {
+        var key = await services.GetRequiredService<AccountLinks>().CreateAsync(user, CommandTrail.Actor, null, cancellationToken);
+        var dashboard = services.GetRequiredService<IConfiguration>()["Proxy:PublicAddress"]?.TrimEnd('/');
+        return $"{dashboard}/admin/welcome?key={key}";
     }
 
     private static async Task<User> AddAsync(IServiceProvider services, string email, CancellationToken cancellationToken)
