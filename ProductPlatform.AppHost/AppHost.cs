@@ -107,7 +107,7 @@ var mainApi = builder
     .WithPictureStorage()
     .WaitForCompletion(mainMigrate);
 
-adminApi.WithReference(mainWorker).WithHiddenProductAccess().WithStorefront(mainApi);
+adminApi.WithReference(mainWorker).WithAccessRules().WithStorefront(mainApi);
 builder.AddWorkerCommands();
 builder.AddFastReadiness();
 builder.AddStartupReport(shop: mainApi, dashboard: adminApi);

@@ -62,13 +62,18 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
     private static string Resolve(string path) =>
         Path.GetFullPath(path, Environment.GetEnvironmentVariable(CallerVariable) ?? Environment.CurrentDirectory);
 
-    private static Task<Backup> CreateAsync(LocalPlatform platform, string? folder, CancellationToken cancellationToken) =>
+    private static Task<Backup> CreateAsync(
+        LocalPlatform platform,
+        DirectoryAccess access,
+        string? folder,
+        CancellationToken cancellationToken
+    ) =>
         new BackupWriter(
             platform,
             folder is null ? Path.Combine(platform.Folder, "backups") : Resolve(folder),
             Console.Error,
             TimeProvider.System
-        ).CreateAsync(secrets: new Dictionary<string, byte[]>(), cancellationToken);
+        ).CreateAsync(access.Collect(), cancellationToken);
 
     private async Task BackUpAsync(string? folder, CancellationToken cancellationToken)
     {
@@ -83,7 +88,7 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
 
         await using var platform =
             await LocalPlatform.FindRunningAsync(data) ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
-        var backup = await CreateAsync(platform, folder, cancellationToken);
+        var backup = await CreateAsync(platform, new DirectoryAccess(data, builder.Configuration), folder, cancellationToken);
         await Console.Out.WriteLineAsync(backup.Folder);
         await PictureLoss.CheckAsync(platform, backup, cancellationToken);
     }
@@ -98,7 +103,12 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
 
         await using var platform = await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
         var restoration = new Restoration(platform, backup, Console.Out);
-        await restoration.PrepareAsync(options, () => CreateAsync(platform, folder: null, cancellationToken), cancellationToken);
+        var access = new DirectoryAccess(data, builder.Configuration);
+        await restoration.PrepareAsync(options, () => CreateAsync(platform, access, folder: null, cancellationToken), cancellationToken);
+        var added = access.Restore(backup);
+        restoration.Undo = () => added.ForEach(File.Delete);
+        foreach (var file in added)
+            await Console.Out.WriteLineAsync($"The data of the backup needs this access rule outside Development: {file}");
         await restoration.RunAsync(cancellationToken);
         restoration.Complete();
     }

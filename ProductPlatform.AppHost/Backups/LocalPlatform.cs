@@ -20,7 +20,7 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
     private readonly Func<Service, IReadOnlyList<WorkerSetting>> _getSettings;
     private readonly TemporaryServers? _servers;
     private readonly Dictionary<Service, Task> _running = [];
-    private readonly CancellationTokenSource _stop = new();
+    private CancellationTokenSource _stop = new();
 
     private LocalPlatform(string folder, Func<Service, IReadOnlyList<WorkerSetting>> getSettings, TemporaryServers? servers)
     {
@@ -80,14 +80,19 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
         }
     }
 
-    /// <summary>A restore only uses a platform of <see cref="StartServersAsync"/>, whose services don't run yet.</summary>
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    /// <summary>Kills the services of <see cref="StartAsync"/>, which lose nothing by it. No others run during a restore.</summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await _stop.CancelAsync();
+        await Task.WhenAll(_running.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _running.Clear();
+        _stop.Dispose();
+        _stop = new CancellationTokenSource();
+    }
 
     public async ValueTask DisposeAsync()
     {
-        // This kills the services, which lose nothing by it.
-        await _stop.CancelAsync();
-        await Task.WhenAll(_running.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await StopAsync(CancellationToken.None);
         _stop.Dispose();
         if (_servers is not null)
             await _servers.DisposeAsync();

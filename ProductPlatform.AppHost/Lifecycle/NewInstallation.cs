@@ -1,18 +1,17 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using MySqlConnector;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Operations.Backups;
 
 namespace ProductPlatform.AppHost.Lifecycle;
 
 /// <summary>
-/// Makes hidden products need a token in a new installation, except in Development. An installation that an earlier version has created
+/// Makes hidden products need a token in a new installation, except in Development. An installation with data of an earlier version
 /// keeps its responses, because its clients may have no token.
 /// </summary>
 internal static class NewInstallation
 {
-    private const string Setting = "Api:HiddenProductsNeedToken";
-
-    /// <summary>Records in a file that the database was empty before its migration.</summary>
+    /// <summary>Records in a file that the database had no data before its migration.</summary>
     public static IResourceBuilder<ProjectResource> WithNewInstallationCheck(
         this IResourceBuilder<ProjectResource> migrate,
         IResourceWithConnectionString database
@@ -23,44 +22,32 @@ internal static class NewInstallation
                 await starting
                     .Services.GetRequiredService<ResourceNotificationService>()
                     .WaitForDependenciesAsync(resource, cancellationToken);
-                if (!await IsEmptyAsync(database, cancellationToken))
-                    return;
-
-                var marker = GetMarker(migrate.ApplicationBuilder);
-                Disk.CreatePrivateFolder(Path.GetDirectoryName(marker)!);
-                await File.WriteAllTextAsync(marker, $"Outside Development, {Setting} is true by default.\n", cancellationToken);
+                if (await IsNewAsync(database, cancellationToken))
+                    DirectoryAccess.From(migrate.ApplicationBuilder).TurnOn(AccessRule.HiddenProducts);
             }
         );
 
-    /// <summary>Passes the setting to Admin.Api, which must wait for the migration.</summary>
-    public static IResourceBuilder<ProjectResource> WithHiddenProductAccess(this IResourceBuilder<ProjectResource> api)
+    /// <summary>Passes the access rules of the data directory to Admin.Api, which must wait for the migration.</summary>
+    public static IResourceBuilder<ProjectResource> WithAccessRules(this IResourceBuilder<ProjectResource> api)
     {
         var builder = api.ApplicationBuilder;
-        const string variable = "Api__HiddenProductsNeedToken";
-        return builder.ExecutionContext.IsRunMode
-            ? api.WithEnvironment(variable, () => ChooseValue(builder))
-            : api.WithParameter(variable, "hidden-products-need-token", "true");
+        if (!builder.ExecutionContext.IsRunMode)
+            return api.WithParameter(AccessRule.HiddenProducts.Variable, "hidden-products-need-token", "true");
+
+        return api.WithEnvironment(context =>
+        {
+            foreach (var (name, value) in DirectoryAccess.From(builder).ChooseVariables(builder.Environment))
+                context.EnvironmentVariables[name] = value;
+        });
     }
 
-    private static string ChooseValue(IDistributedApplicationBuilder builder)
-    {
-        if (builder.Configuration[Setting] is { Length: > 0 } configured)
-            return configured;
-
-        return !builder.Environment.IsDevelopment() && File.Exists(GetMarker(builder)) ? "true" : "false";
-    }
-
-    private static string GetMarker(IDistributedApplicationBuilder builder) =>
-        Path.Combine(builder.GetDataFolder(), "hidden-products-need-token");
-
-    private static async Task<bool> IsEmptyAsync(IResourceWithConnectionString database, CancellationToken cancellationToken)
+    private static async Task<bool> IsNewAsync(IResourceWithConnectionString database, CancellationToken cancellationToken)
     {
         try
         {
             await using var connection = new MySqlConnection(await database.GetConnectionStringAsync(cancellationToken));
             await connection.OpenAsync(cancellationToken);
-            await using var command = new MySqlCommand("SHOW TABLES", connection);
-            return await command.ExecuteScalarAsync(cancellationToken) is null;
+            return !await InstallationData.ExistsAsync(connection, cancellationToken);
         }
         catch (Exception exception) when (exception is MySqlException or ArgumentException)
         {

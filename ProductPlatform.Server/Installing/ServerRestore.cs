@@ -16,9 +16,21 @@ internal static class ServerRestore
             ? InstalledPlatform.Open()
             : await Installer.PrepareAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
 
-        var restoration = new Restoration(platform, backup, Console.Out);
+        await RequireRollbackAsync(platform, cancellationToken);
+
+        var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
-        await BackupSecrets.RestoreAsync(backup, platform.Settings, InstalledPlatform.User, cancellationToken);
+        restoration.Undo = await BackupSecrets.RestoreAsync(
+            backup,
+            platform.Settings,
+            isNew: !isInstalled,
+            InstalledPlatform.User,
+            cancellationToken
+        );
+        // The password of a laptop must stop working before the dashboard starts.
+        var isFromServer = BackupSecrets.FindSite(backup) is not null;
+        if (!isFromServer)
+            restoration.AdaptAsync = token => ClaimAdminAsync(platform, token);
         if (!isInstalled)
         {
             await Units.WriteAsync(platform, cancellationToken);
@@ -46,7 +58,26 @@ internal static class ServerRestore
             await Installer.PublishAsync(platform, cancellationToken);
         }
 
+        // Only the latest link works, so it is created last.
+        if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
+            Console.WriteLine($"\n{instructions}");
         restoration.Complete();
+    }
+
+    private static Task<string> ClaimAdminAsync(InstalledPlatform platform, CancellationToken cancellationToken) =>
+        platform.RunAsync(Service.AdminWorker, ["claim-admin", "--email", platform.Site.Email], cancellationToken);
+
+    /// <summary>The command of an archive uses the installed workers, which can be older.</summary>
+    private static async Task RequireRollbackAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        var commands = await platform.RunAsync(Service.MainWorker, ["database", "--help"], cancellationToken);
+        if (!commands.Contains("rollback", StringComparison.Ordinal))
+        {
+            throw new OperationException(
+                "This server has an earlier version, so nothing was changed. Upgrade it first, or use its own command: "
+                    + "sudo productplatform restore <backup>"
+            );
+        }
     }
 
     private static Site ReadSite(Backup backup)

@@ -1,3 +1,5 @@
+using ProductPlatform.Testing;
+
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Tests <c>./run backup</c> and <c>./run restore</c>.</summary>
@@ -42,6 +44,8 @@ public sealed class RunBackupTests : IAsyncLifetime, IDisposable
         {
             await moved.AssertFoundAsync(_second.Admin, _second.Shop, likes: 2);
             await moved.LikeAsync(_second.Shop, visitors: 1);
+            using var stranger = new Visitor(_second.Admin);
+            Assert.Equal(401, await stranger.StatusAsync("/api/products?visible=false"));
         }
 
         var later = await _second.RunAsync("backup");

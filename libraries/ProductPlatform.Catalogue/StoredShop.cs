@@ -81,5 +81,5 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
 
     internal static string Serialize(ShopIdentity identity) => JsonSerializer.Serialize(identity, JsonSerializerOptions.Web);
 
-    private static ShopIdentity Parse(string json) => JsonSerializer.Deserialize<ShopIdentity>(json, JsonSerializerOptions.Web)!;
+    internal static ShopIdentity Parse(string json) => JsonSerializer.Deserialize<ShopIdentity>(json, JsonSerializerOptions.Web)!;
 }

@@ -28,5 +28,6 @@ public interface IPlatform
     /// <summary>Starts those of the services that don't run, and waits until they reach their databases.</summary>
     Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken);
 
+    /// <summary>Stops all services. They can be started again.</summary>
     Task StopAsync(CancellationToken cancellationToken);
 }

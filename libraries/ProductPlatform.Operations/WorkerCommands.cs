@@ -11,17 +11,6 @@ public static class WorkerCommands
 {
     private const int MaxReconciliations = 10;
 
-    /// <summary>The number of rows in each table of a new installation.</summary>
-    private static readonly Dictionary<string, int> InitialRows = new()
-    {
-        ["product"] = 0,
-        ["product_history"] = 0,
-        ["pictures"] = 0,
-        ["shop"] = 0,
-        ["api_tokens"] = 0,
-        ["users"] = 1,
-    };
-
     public static Task<string> RunAsync(this IPlatform platform, Service worker, string[] arguments, CancellationToken cancellationToken) =>
         platform.GetProgram(worker).WithArguments(arguments).RunAsync(cancellationToken);
 
@@ -37,8 +26,7 @@ public static class WorkerCommands
     {
         foreach (var worker in (Service[])[Service.AdminWorker, Service.MainWorker])
         {
-            var rows = await platform.CountRowsAsync(worker, cancellationToken);
-            if (InitialRows.Any(table => rows.GetValueOrDefault(table.Key) > table.Value))
+            if (JsonSerializer.Deserialize<bool>(await platform.RunAsync(worker, ["database", "has-data"], cancellationToken)))
                 return true;
         }
 
@@ -55,7 +43,9 @@ public static class WorkerCommands
                 return report;
         }
 
-        throw new OperationException("All other work is done, but likes are still in transit. Run 'admin-worker reconcile --repair' later.");
+        throw new OperationException(
+            "All other work is done, but likes are still in transit. Run 'admin-worker reconcile --repair' later."
+        );
     }
 
     internal static async Task<Dictionary<string, long>> CountRowsAsync(

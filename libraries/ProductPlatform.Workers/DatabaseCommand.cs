@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
@@ -19,11 +20,24 @@ public static class DatabaseCommand
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
+    private static readonly Option<bool> Replace = new("--replace")
+    {
+        Description = "Replaces the existing tables. They stay if the dump is refused. Stop all services first.",
+    };
+    private static readonly Option<bool> NoCommit = new("--no-commit")
+    {
+        Description = "Keeps the previous tables and the waiting messages until 'commit' or 'rollback'.",
+    };
+    private static readonly Option<bool> DropDamaged = new("--drop-damaged")
+    {
+        Description = "First deletes the tables that the server can't open.",
+    };
+
     public static Command Create<TWorker, TContext>()
         where TWorker : IWorker
         where TContext : DbContext
     {
-        var replace = new Option<bool>("--replace") { Description = "Deletes the existing tables. Stop all services first." };
+        var queues = Topology.WorkerQueues(TWorker.Queue);
         return new Command("database", "Reads or replaces the whole database. The commands 'backup' and 'restore' use it.")
         {
             CreateAction(
@@ -31,12 +45,34 @@ public static class DatabaseCommand
                 "Prints the number of rows of each table as JSON.",
                 (_, _, connection, token) => CountAsync(connection, token)
             ),
+            CreateAction(
+                "has-data",
+                "Prints true if the database has more than that of a new installation, otherwise false.",
+                (_, _, connection, token) => FindDataAsync(connection, token)
+            ),
             CreateAction("dump", "Prints a snapshot of all tables as SQL.", (_, _, connection, token) => DumpAsync(connection, token)),
             CreateAction(
                 "load",
                 "Reads a dump from standard input, and deletes the messages that wait for this worker.",
-                (services, parse, connection, token) => LoadAsync(services, connection, TWorker.Queue, parse.GetValue(replace), token),
-                replace
+                (services, parse, connection, token) => LoadAsync(services, connection, queues, parse, token),
+                Replace,
+                NoCommit,
+                DropDamaged
+            ),
+            CreateAction(
+                "commit",
+                "Completes 'load --no-commit': deletes the previous tables and the messages that wait for this worker.",
+                (services, _, connection, token) => CommitAsync(services, connection, queues, token)
+            ),
+            CreateAction(
+                "rollback",
+                "Returns to the previous tables after 'load --no-commit' or an interrupted 'load'.",
+                (_, _, connection, token) => new KeptTables(connection).RollBackAsync(token)
+            ),
+            CreateAction(
+                "purge",
+                "After 'load --no-commit', deletes the messages that wait for this worker, so that it can start.",
+                (services, _, connection, token) => PurgeIfReplacedAsync(services, connection, queues, token)
             ),
         };
 
@@ -44,10 +80,12 @@ public static class DatabaseCommand
             string name,
             string description,
             Func<IServiceProvider, ParseResult, DbConnection, CancellationToken, Task> run,
-            Option? option = null
+            params Option[] options
         )
         {
-            var command = option is null ? new Command(name, description) : new Command(name, description) { option };
+            var command = new Command(name, description);
+            foreach (var option in options)
+                command.Add(option);
             return command.WithAction<TWorker>(
                 (builder, _) => builder.AddDeadLetters(),
                 async (services, parse, cancellationToken) =>
@@ -64,8 +102,23 @@ public static class DatabaseCommand
     private static async Task CountAsync(DbConnection connection, CancellationToken cancellationToken) =>
         await Console.Out.WriteLineAsync(JsonSerializer.Serialize(await DatabaseTables.CountRowsAsync(connection, cancellationToken)));
 
+    private static async Task FindDataAsync(DbConnection connection, CancellationToken cancellationToken)
+    {
+        var hasData =
+            await new KeptTables(connection).ExistAsync(cancellationToken)
+            || await InstallationData.ExistsAsync(connection, cancellationToken);
+        await Console.Out.WriteLineAsync(JsonSerializer.Serialize(hasData));
+    }
+
     private static async Task DumpAsync(DbConnection connection, CancellationToken cancellationToken)
     {
+        if (await new KeptTables(connection).ExistAsync(cancellationToken))
+        {
+            throw new InvalidOperationException(
+                $"The loading of a dump into {connection.Database} is unfinished. Repeat it, or run 'database rollback'."
+            );
+        }
+
         if (await DatabaseTables.ListOtherObjectsAsync(connection, cancellationToken) is [_, ..] others)
         {
             await Console.Error.WriteLineAsync(
@@ -80,19 +133,66 @@ public static class DatabaseCommand
     private static async Task LoadAsync(
         IServiceProvider services,
         DbConnection connection,
-        string queue,
-        bool replace,
+        IEnumerable<string> queues,
+        ParseResult parse,
         CancellationToken cancellationToken
     )
     {
-        if (!replace && await DatabaseTables.ListAsync(connection, cancellationToken) is [_, ..])
+        var kept = new KeptTables(connection);
+        var hasTables =
+            await DatabaseTables.ListAsync(connection, cancellationToken) is [_, ..] || await kept.ExistAsync(cancellationToken);
+        if (hasTables && !parse.GetValue(Replace))
             throw new InvalidOperationException($"{connection.Database} has tables. To delete them, stop all services and add --replace.");
 
         using var input = new StreamReader(Console.OpenStandardInput(), Utf8);
         if (!Console.IsInputRedirected || input.Peek() < 0)
             throw new InvalidOperationException("The dump is missing. Pass it as standard input, for example with 'gzip -dc <file> |'.");
 
-        await ActivatorUtilities.CreateInstance<QueuePurge>(services).RunAsync(Topology.WorkerQueues(queue), cancellationToken);
-        await new DumpLoader(connection).ReplaceAsync(input, cancellationToken);
+        // Connects without deleting a message, so that an unavailable broker is found before anything changes.
+        await PurgeAsync(services, [], cancellationToken);
+        if (parse.GetValue(DropDamaged))
+            await kept.DropDamagedAsync(cancellationToken);
+        await new DumpLoader(connection).LoadAsync(input, cancellationToken);
+        if (parse.GetValue(NoCommit))
+            return;
+
+        try
+        {
+            await PurgeAsync(services, queues, cancellationToken);
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException)
+        {
+            // Catch everything: the waiting messages must not reach the new tables.
+            await kept.RollBackAsync(cancellationToken);
+            throw;
+        }
+
+        await kept.CommitAsync(cancellationToken);
     }
+
+    private static async Task CommitAsync(
+        IServiceProvider services,
+        DbConnection connection,
+        IEnumerable<string> queues,
+        CancellationToken cancellationToken
+    )
+    {
+        await PurgeIfReplacedAsync(services, connection, queues, cancellationToken);
+        await new KeptTables(connection).CommitAsync(cancellationToken);
+    }
+
+    /// <summary>Without an open replacement, the messages belong to the current tables.</summary>
+    private static async Task PurgeIfReplacedAsync(
+        IServiceProvider services,
+        DbConnection connection,
+        IEnumerable<string> queues,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await new KeptTables(connection).ExistAsync(cancellationToken))
+            await PurgeAsync(services, queues, cancellationToken);
+    }
+
+    private static Task PurgeAsync(IServiceProvider services, IEnumerable<string> queues, CancellationToken cancellationToken) =>
+        ActivatorUtilities.CreateInstance<QueuePurge>(services).RunAsync(queues, cancellationToken);
 }

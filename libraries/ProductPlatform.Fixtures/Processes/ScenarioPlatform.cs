@@ -21,6 +21,8 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IAsyncDis
 
     public string BackupFolder => Path.Combine(Files.Folder, "backups");
 
+    public IEnumerable<Service> Running => _running.Keys;
+
     public Command GetProgram(Service service) =>
         Cli.Wrap(Path.ChangeExtension(Repository.Program(service.Program), OperatingSystem.IsWindows() ? ".exe" : null))
             .WithEnvironmentVariables(variables =>

@@ -13,7 +13,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
     /// <summary>The space that a backup leaves to the database and the broker, which stop when the disk is full.</summary>
     private const long ReservedBytes = 200 * Disk.Mebibyte;
 
-    /// <param name="secrets">Further files, by their paths in the backup.</param>
+    /// <param name="secrets">Further files, such as settings, by their paths in the backup.</param>
     /// <exception cref="OperationException">There is no new backup. The earlier ones are unchanged.</exception>
     public async Task<Backup> CreateAsync(IReadOnlyDictionary<string, byte[]> secrets, CancellationToken cancellationToken)
     {

@@ -1,12 +1,23 @@
-using System.IO.Compression;
-
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>Replaces the data of a platform with a backup, and brings both services into agreement. It can be repeated after an interruption.</summary>
+/// <summary>
+/// Replaces the data of a platform with a backup, and brings both services into agreement. After a failure, it returns to the previous
+/// data. After an interruption, it can be repeated.
+/// </summary>
 /// <param name="output">Receives the progress.</param>
 public sealed class Restoration(IPlatform platform, Backup backup, TextWriter output)
 {
     private bool _isLoaded;
+    private bool _dropsDamaged;
+
+    /// <summary>Changes the restored and migrated data before any service can use it.</summary>
+    public Func<CancellationToken, Task>? AdaptAsync { get; set; }
+
+    /// <summary>Reverts what the caller has changed for the backup, if the platform returns to its previous data.</summary>
+    public Action? Undo { get; set; }
+
+    /// <summary>Whether the services start again after the return to the previous data.</summary>
+    public bool RestartsAfterFailure { get; init; }
 
     /// <summary>Has the checksums of a backup whose data is loaded, until the remaining steps of its restore are done.</summary>
     private string LoadedMarker => Path.Combine(Path.GetDirectoryName(platform.RestoreMarker)!, "restore-loaded");
@@ -17,7 +28,8 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
     /// <param name="saveAsync">Makes a backup of the current data.</param>
     public async Task PrepareAsync(RestoreOptions options, Func<Task<Backup>> saveAsync, CancellationToken cancellationToken)
     {
-        if (File.Exists(platform.RestoreMarker) || options is { MayReplace: true, SkipsBackup: true })
+        _dropsDamaged = options is { MayReplace: true, SkipsBackup: true };
+        if (File.Exists(platform.RestoreMarker) || _dropsDamaged)
             return;
 
         // Loading it again would delete the likes that have arrived since.
@@ -80,51 +92,54 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
 
     private async Task ReplaceDataAsync(CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("Restoring the pictures and the databases");
-        await Disk.WriteAsync(platform.RestoreMarker, _ => Task.CompletedTask);
-        await platform.StopAsync(cancellationToken);
-        await CopyPicturesAsync(cancellationToken);
-        foreach (var (file, worker) in Backup.Dumps)
-            await LoadAsync(backup.GetPath(file), worker, cancellationToken);
-        await platform.MigrateAsync(cancellationToken);
+        var replacement = new DataReplacement(platform, backup, output);
+        try
+        {
+            await replacement.LoadAsync(_dropsDamaged, cancellationToken);
+            if (AdaptAsync is not null)
+                await AdaptAsync(cancellationToken);
+            await replacement.ResyncAsync(cancellationToken);
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException && replacement.CanRollBack)
+        {
+            // Catch everything: no failure may cost the previous data.
+            throw new OperationException($"{exception.Message}\n{await RollBackAsync(replacement, cancellationToken)}", exception);
+        }
 
-        // This comes before Admin.Api starts, because it gives the products versions that are newer than those in Main.
-        await output.WriteLineAsync("Sending the products to the shop");
-        await platform.StartAsync([Service.MainWorker], cancellationToken);
-        await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
+        await replacement.CommitAsync(cancellationToken);
         await File.WriteAllTextAsync(LoadedMarker, Checksums, cancellationToken);
         File.Delete(platform.RestoreMarker);
     }
 
-    private async Task LoadAsync(string file, Service worker, CancellationToken cancellationToken)
+    /// <returns>The outcome, for the operator.</returns>
+    private async Task<string> RollBackAsync(DataReplacement replacement, CancellationToken cancellationToken)
     {
-        await using var dump = new GZipStream(File.OpenRead(file), CompressionMode.Decompress);
-        await platform
-            .GetProgram(worker)
-            .WithArguments(["database", "load", "--replace"])
-            .WithStandardInputPipe(PipeSource.FromStream(dump))
-            .RunAsync(cancellationToken);
-    }
-
-    /// <summary>Adds the pictures to those that exist. Their names are hashes, so no product of the current data loses its picture.</summary>
-    private async Task CopyPicturesAsync(CancellationToken cancellationToken)
-    {
-        if (platform.PictureFolder is not { } folder)
-            return;
-
-        Directory.CreateDirectory(folder);
-        foreach (var picture in backup.ListPictures())
+        await output.WriteLineAsync("Returning to the previous data");
+        try
         {
-            var unfinished = Path.Combine(folder, $".{Guid.NewGuid():n}");
-            try
-            {
-                await Disk.CopyAsync(picture.FullName, unfinished, cancellationToken);
-                File.Move(unfinished, Path.Combine(folder, picture.Name), overwrite: true);
-            }
-            finally
-            {
-                File.Delete(unfinished);
-            }
+            await replacement.RollBackAsync(cancellationToken);
+        }
+        catch (OperationException exception)
+        {
+            return $"The databases keep their previous tables, but cannot return to them now. {exception.Message}";
+        }
+
+        Undo?.Invoke();
+        File.Delete(platform.RestoreMarker);
+        var outcome = "The backup was not restored. The previous data is unchanged.";
+        if (replacement.MayHaveLostEvents)
+            outcome += " If the shop lacks the latest changes of products, run 'admin-worker resync'.";
+        if (!RestartsAfterFailure)
+            return outcome;
+
+        try
+        {
+            await platform.StartAsync(Service.All, cancellationToken);
+            return $"{outcome} The shop runs again.";
+        }
+        catch (OperationException exception)
+        {
+            return $"{outcome} The services don't work yet: {exception.Message}";
         }
     }
 }

@@ -1,0 +1,61 @@
+using Admin.Data.Shop;
+using Microsoft.EntityFrameworkCore;
+using MySqlConnector;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Operations;
+using ProductPlatform.Testing;
+using ProductPlatform.Testing.Servers;
+
+namespace ProductPlatform.Tests.Database;
+
+/// <summary>Tests the difference between a new installation and one whose data a restore would delete.</summary>
+public sealed class InstallationDataTests
+{
+    [Fact]
+    public async Task An_installation_that_was_only_started_has_no_data()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var platform = new ScenarioPlatform(scenario);
+        await platform.MigrateAsync(CancellationToken.None);
+        await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", "owner@example.com"], CancellationToken.None);
+        await using var admin = scenario.OpenAdmin();
+        await new ShopStore(admin, TimeProvider.System).ResyncAsync(mainVersion: 0, CancellationToken.None);
+        await platform.StartAsync([Service.AdminApi, Service.MainWorker], CancellationToken.None);
+        await using var main = scenario.OpenMain();
+        await Eventually.IsTrueAsync(async () => await main.Set<StoredPage>().CountAsync() == TextPage.MaxCount, "Main has the shop");
+
+        Assert.False(await platform.HasDataAsync(CancellationToken.None));
+
+        await admin.Database.ExecuteSqlAsync($"UPDATE shop SET hides_name = TRUE");
+        Assert.True(await platform.HasDataAsync(CancellationToken.None));
+    }
+
+    [Theory]
+    [InlineData("UPDATE shop SET identity = REPLACE(identity, 'USD', 'EUR')")]
+    [InlineData("UPDATE shop SET counts_visits = FALSE")]
+    [InlineData("UPDATE shop SET tile_shape = 'portrait'")]
+    [InlineData("INSERT INTO text_pages (id, version, slug, title, text) VALUES (1, 1, 'legal', 'Legal', 'Text')")]
+    [InlineData("INSERT INTO `groups` (name) VALUES ('Mine')")]
+    public async Task A_change_of_the_owner_is_data(string change)
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var db = scenario.OpenAdmin();
+        await new ShopStore(db, TimeProvider.System).CountVisitsIfNewAsync(CancellationToken.None);
+        Assert.False(await HasDataAsync(scenario.AdminDatabase));
+
+        await db.Database.ExecuteSqlRawAsync(change);
+
+        Assert.True(await HasDataAsync(scenario.AdminDatabase));
+    }
+
+    [Fact]
+    public async Task A_database_without_tables_has_no_data() =>
+        Assert.False(await HasDataAsync(await (await ServerPair.SharedAsync()).CreateDatabaseAsync()));
+
+    private static async Task<bool> HasDataAsync(string database)
+    {
+        await using var connection = new MySqlConnection(database);
+        await connection.OpenAsync();
+        return await InstallationData.ExistsAsync(connection, CancellationToken.None);
+    }
+}

@@ -1,0 +1,95 @@
+using System.IO.Compression;
+
+namespace ProductPlatform.Operations.Backups;
+
+/// <summary>Replaces both databases with a backup. They keep their previous tables until <see cref="CommitAsync"/>.</summary>
+internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWriter output)
+{
+    /// <summary>The content of the restore marker while both databases can return to their previous tables.</summary>
+    private const string Reversible = "The databases keep their previous tables.\n";
+
+    private readonly List<string> _addedPictures = [];
+    private bool _hasStartedWorker;
+
+    /// <summary>False after an interrupted commit, which can have deleted the previous tables of only one database.</summary>
+    public bool CanRollBack => File.Exists(platform.RestoreMarker) && File.ReadAllText(platform.RestoreMarker) == Reversible;
+
+    /// <summary>Whether events of the previous data can have been deleted before the shop has applied them.</summary>
+    public bool MayHaveLostEvents { get; private set; }
+
+    /// <summary>Stops the services, and loads and migrates both databases.</summary>
+    /// <param name="dropsDamaged">Whether tables that the server can't open are deleted instead of kept.</param>
+    public async Task LoadAsync(bool dropsDamaged, CancellationToken cancellationToken)
+    {
+        await output.WriteLineAsync("Restoring the pictures and the databases");
+        // After an interruption, Main.Worker can have run with the tables of the backup.
+        MayHaveLostEvents = File.Exists(platform.RestoreMarker);
+        if (!File.Exists(platform.RestoreMarker))
+            AtomicFile.Write(platform.RestoreMarker, Reversible);
+        await platform.StopAsync(cancellationToken);
+        foreach (var (file, worker) in Backup.Dumps)
+        {
+            await using var dump = new GZipStream(File.OpenRead(backup.GetPath(file)), CompressionMode.Decompress);
+            await platform
+                .GetProgram(worker)
+                .WithArguments(["database", "load", "--replace", "--no-commit", .. dropsDamaged ? ["--drop-damaged"] : (string[])[]])
+                .WithStandardInputPipe(PipeSource.FromStream(dump))
+                .RunAsync(cancellationToken);
+        }
+
+        await platform.MigrateAsync(cancellationToken);
+        await CopyPicturesAsync(cancellationToken);
+    }
+
+    /// <summary>This comes before Admin.Api starts, because it gives the products versions that are newer than those in Main.</summary>
+    public async Task ResyncAsync(CancellationToken cancellationToken)
+    {
+        await output.WriteLineAsync("Sending the products to the shop");
+        MayHaveLostEvents = true;
+        await platform.RunAsync(Service.MainWorker, ["database", "purge"], cancellationToken);
+        _hasStartedWorker = true;
+        await platform.StartAsync([Service.MainWorker], cancellationToken);
+        await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
+    }
+
+    public async Task CommitAsync(CancellationToken cancellationToken)
+    {
+        AtomicFile.Write(platform.RestoreMarker, "");
+        foreach (var (_, worker) in Backup.Dumps)
+            await platform.RunAsync(worker, ["database", "commit"], cancellationToken);
+    }
+
+    public async Task RollBackAsync(CancellationToken cancellationToken)
+    {
+        if (_hasStartedWorker)
+            await platform.StopAsync(cancellationToken);
+        foreach (var (_, worker) in Backup.Dumps)
+            await platform.RunAsync(worker, ["database", "rollback"], cancellationToken);
+        _addedPictures.ForEach(File.Delete);
+    }
+
+    /// <summary>Adds the pictures to those that exist. Their names are hashes, so no product of the current data loses its picture.</summary>
+    private async Task CopyPicturesAsync(CancellationToken cancellationToken)
+    {
+        if (platform.PictureFolder is not { } folder)
+            return;
+
+        Directory.CreateDirectory(folder);
+        foreach (var picture in backup.ListPictures())
+        {
+            var unfinished = Path.Combine(folder, $".{Guid.NewGuid():n}");
+            var target = Path.Combine(folder, picture.Name);
+            try
+            {
+                await Disk.CopyAsync(picture.FullName, unfinished, cancellationToken);
+                if (!Path.Exists(target))
+                    _addedPictures.Add(target);
+                File.Move(unfinished, target, overwrite: true);
+            }
+            finally
+            {
+                File.Delete(unfinished);
+            }
+        }
+    }
+}
