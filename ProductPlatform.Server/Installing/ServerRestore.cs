@@ -8,7 +8,7 @@ internal static class ServerRestore
 {
     public static async Task RunAsync(RestoreOptions options, CancellationToken cancellationToken)
     {
-        Console.WriteLine("Verifying the backup");
+        Progress.Step("Verifying the backup");
         var backup = await Backup.OpenAsync(options.Folder, cancellationToken);
         var isInstalled = Release.Current is not null;
         // The data can be restored while the names still lead to the old server.
@@ -16,8 +16,7 @@ internal static class ServerRestore
             ? InstalledPlatform.Open()
             : await Installer.PrepareAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
 
-        await RequireRollbackAsync(platform, cancellationToken);
-
+        Progress.Step("Restoring the backup");
         var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
         restoration.Undo = await BackupSecrets.RestoreAsync(
@@ -58,6 +57,7 @@ internal static class ServerRestore
             await Installer.PublishAsync(platform, cancellationToken);
         }
 
+        Progress.End();
         // Only the latest link works, so it is created last.
         if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
             Console.WriteLine($"\n{instructions}");
@@ -67,19 +67,6 @@ internal static class ServerRestore
     private static Task<string> ClaimAdminAsync(InstalledPlatform platform, CancellationToken cancellationToken) =>
         platform.RunAsync(Service.AdminWorker, ["claim-admin", "--email", platform.Site.Email], cancellationToken);
 
-    /// <summary>The command of an archive uses the installed workers, which can be older.</summary>
-    private static async Task RequireRollbackAsync(InstalledPlatform platform, CancellationToken cancellationToken)
-    {
-        var commands = await platform.RunAsync(Service.MainWorker, ["database", "--help"], cancellationToken);
-        if (!commands.Contains("rollback", StringComparison.Ordinal))
-        {
-            throw new OperationException(
-                "This server has an earlier version, so nothing was changed. Upgrade it first, or use its own command: "
-                    + "sudo productplatform restore <backup>"
-            );
-        }
-    }
-
     private static Site ReadSite(Backup backup)
     {
         const string advice = "First run: sudo ./productplatform install <host> --email <address>";
@@ -88,9 +75,17 @@ internal static class ServerRestore
 
         var saved =
             BackupSecrets.FindSite(backup) ?? throw new OperationException($"This backup doesn't name the hosts of a server. {advice}");
-        var site = new SiteRequest(saved.Host, saved.Email) { AdminHost = saved.AdminHost, AcmeDirectory = saved.AcmeDirectory }.Apply(
-            earlier: null
-        );
+        var request = new SiteRequest(saved.Host, saved.Email)
+        {
+            AdminHost = saved.AdminHost,
+            AcmeDirectory = saved.AcmeDirectory,
+            TrustedProxies = string.Join(',', saved.TrustedProxies),
+        };
+        var site = request.Apply(earlier: null) with
+        {
+            ShopAliases = [.. saved.ShopAliases.Select(SiteRequest.ReadHost)],
+            AdminAliases = [.. saved.AdminAliases.Select(SiteRequest.ReadHost)],
+        };
         // A new server may not have the web server of the old one.
         return Listeners.IsUsed(80) ? site with { WebServer = saved.WebServer } : site;
     }

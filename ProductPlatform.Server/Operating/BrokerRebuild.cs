@@ -20,7 +20,7 @@ internal static class BrokerRebuild
         var isRunning = await Systemd.IsActiveAsync(LocalBroker.Unit, cancellationToken);
         if ((isRunning && !await LocalBroker.HasDownQueuesAsync(cancellationToken)) || await TryRestartAsync(cancellationToken))
         {
-            Console.WriteLine("  It works, and keeps its messages.");
+            Console.WriteLine("  It runs, so its data stays as it is.");
             return;
         }
 

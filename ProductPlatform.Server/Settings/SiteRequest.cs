@@ -60,7 +60,7 @@ internal sealed partial record SiteRequest(string Host, string Email)
     }
 
     /// <summary>Also accepts an address that was copied from a browser, and names with letters outside ASCII.</summary>
-    private static string ReadHost(string text)
+    public static string ReadHost(string text)
     {
         var isAddress = Uri.TryCreate(
             text.Contains("://", StringComparison.Ordinal) ? text : $"https://{text}",

@@ -145,6 +145,7 @@ public sealed class LongLivedServerTests
         await host.RunAsync($"{Rename} --trusted-proxies {TestNetwork.OwnAddress},2001:db8::/32");
         shop.MoveTo(NewHost);
 
+        Assert.Equal("2", await host.RunAsync($"grep --count ';Password=Pp1-' {Settings}"));
         await AssertNamesRedirectAsync(shop);
         Assert.Equal("203.0.113.7", await FindRecordedAddressAsync(host, shop));
     }
@@ -171,6 +172,7 @@ public sealed class LongLivedServerTests
         await LeaveEventsInQueuesAsync(host, shop);
         var (exitCode, _) = await host.TryRunAsync(
             """
+            rabbitmqctl add_vhost blog
             productplatform backup
             sed -i s/bookworm/trixie/ /etc/apt/sources.list
             cp --archive /shared/trixie/var /
@@ -187,6 +189,7 @@ public sealed class LongLivedServerTests
 
         Assert.Contains($"Products: {shop.Products}. Likes: {shop.Likes}.", repaired, StringComparison.Ordinal);
         Assert.Contains("Not brought back: dead letters", repaired, StringComparison.Ordinal);
+        Assert.Contains("the virtual hosts blog of other programs", repaired, StringComparison.Ordinal);
         Assert.Contains(
             $"are in {await host.RunAsync("dirname /var/lib/rabbitmq/mnesia-*/rabbit@localhost")}.",
             repaired,

@@ -247,6 +247,20 @@ public sealed class NewServerTests(ITestOutputHelper output)
         using var staff = new Visitor(TestNetwork.Dashboard);
         Assert.Equal("/admin", await staff.SignInAsync("admin", Owner.Password));
 
+        // The database server refuses the second dump of this backup, after it has loaded the first.
+        await shop.LikeAsync();
+        var refused = await host.FailAsync(
+            """
+            cp --archive /root/backup /root/refused && cd /root/refused
+            zcat /root/backup/admin.sql.gz | sed '$i CREATE NONSENSE;' | gzip >admin.sql.gz
+            sed -i "s/.* admin.sql.gz$/$(sha256sum admin.sql.gz)/" SHA256SUMS
+            productplatform restore /root/refused --replace
+            """
+        );
+        Assert.Contains("The previous data is unchanged. The shop runs again.", refused, StringComparison.Ordinal);
+        await shop.AssertWholeAsync(host);
+        shop.Likes--;
+
         await host.RunAsync("mariadb productplatform_admin --execute 'DELETE FROM product WHERE id > 100'");
         Assert.Contains("add --replace", await host.FailAsync("productplatform restore /root/backup"), StringComparison.Ordinal);
 

@@ -56,7 +56,13 @@ public sealed class UsedServerTests
         await host.RunAsync("ls '/srv/shop pictures'/*.webp");
 
         var (product, backup) = await CreateOnLaptopAsync();
-        await host.RunAsync($"productplatform restore /shared/laptop/{Path.GetFileName(backup)} --replace");
+        var restored = await host.RunAsync($"productplatform restore /shared/laptop/{Path.GetFileName(backup)} --replace");
+        Assert.Contains($"The user 'admin' now has the address {TestNetwork.Email}.", restored, StringComparison.Ordinal);
+        await using var movedOwner = await Owner.SignInAsync(restored);
+        Assert.Equal(
+            TestNetwork.Email,
+            await host.RunAsync("mariadb productplatform_admin --skip-column-names --execute 'SELECT email FROM users WHERE is_superuser'")
+        );
         var shop = new PublicShop(
             product with
             {

@@ -75,6 +75,20 @@ public sealed class SettingsFileTests
     }
 
     [Fact]
+    public void The_restart_command_in_an_existing_file_is_corrected()
+    {
+        const string line = "# After a change, run: sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'\n";
+
+        var settings = InitialSettings.Apply(new SettingsFile($"{line}Internal__Secret=mine"), Site);
+
+        Assert.StartsWith("# After a change, run: sudo productplatform restart\n", settings.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_generated_secret_has_every_kind_of_character_that_a_password_policy_requires() =>
+        Assert.Matches("^(?=.*[A-Z])(?=.*[a-z])(?=.*[0-9])(?=.*-)[A-Za-z0-9-]{48,}$", InitialSettings.CreateSecret());
+
+    [Fact]
     public void A_restore_adds_missing_settings_but_none_that_select_the_data_of_the_other_server()
     {
         var saved = new SettingsFile("Smtp__Host=old\nSmtp__Password=old\nSQL_HOST=db\nPictures__Folder=/b\nconnectionstrings__maindb=x");
