@@ -73,7 +73,7 @@ jobs:
       - run: dotnet test ProductPlatform.UnitTests --no-build
 
   archive:
-    name: Build the archive
+    name: Build the archives
     if: github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -84,10 +84,8 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
-        env:
-          # The archive gets the runtime of the SDK. An empty folder ensures that this is Microsoft's portable build, not Ubuntu's.
-          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: VERSION=$GITHUB_REF_NAME deploy/archive/build
+      - run: VERSION=$GITHUB_REF_NAME deploy/archive/build --server-only --arch arm64
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: archive
@@ -96,7 +94,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs no code of the repository or of its packages.
   release:
-    name: Attach the archive to the release
+    name: Attach the archives to the release
     if: github.ref_type == 'tag'
     needs: [linux, unit-tests, archive]
     runs-on: ubuntu-24.04
@@ -107,7 +105,7 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: archive
-      - name: Create the release if it is missing, and upload the archive
+      - name: Create the release if it is missing, and upload the archives
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
