@@ -100,14 +100,7 @@ public sealed class ScriptTests : IDisposable
     [Fact]
     public async Task Only_a_new_Compose_installation_requires_a_token_for_hidden_products()
     {
-        Requires.Program("openssl");
-        Directory.CreateDirectory(Path.Combine(_directory, "messaging"));
-        foreach (var file in (string[])["make-secrets", "messaging/definitions.json"])
-        {
-            File.Copy(Path.Combine(Deployments.Folder, file), Path.Combine(_directory, file));
-        }
-
-        var makeSecrets = Cli.Wrap(Requires.Program("bash")).WithArguments([Path.Combine(_directory, "make-secrets")]);
+        var makeSecrets = CopyMakeSecrets();
         var settings = Path.Combine(_directory, ".env");
         await File.WriteAllTextAsync(settings, "VERSION=1");
 
@@ -122,6 +115,18 @@ public sealed class ScriptTests : IDisposable
         Assert.Equal("${HIDDEN_PRODUCTS_NEED_TOKEN:-false}", $"{admin["environment"]!["Api__HiddenProductsNeedToken"]}");
     }
 
+    [Theory]
+    [InlineData("maindb")]
+    [InlineData("admindb")]
+    [InlineData("mysql-root-password")]
+    public async Task A_database_password_satisfies_the_default_policy_of_MySQL(string secret)
+    {
+        await CopyMakeSecrets().ExecuteBufferedAsync();
+
+        var password = (await File.ReadAllTextAsync(Path.Combine(_directory, "secrets", secret))).Split("Password=")[^1].Trim();
+        Assert.All(["[a-z]", "[A-Z]", "[0-9]", "[^a-zA-Z0-9]", "[0-9a-f]{48}"], pattern => Assert.Matches(pattern, password));
+    }
+
     [Fact]
     public async Task A_published_program_has_the_notices_of_its_picture_libraries()
     {
@@ -133,6 +138,18 @@ public sealed class ScriptTests : IDisposable
         Assert.Matches("netvips.native.*THIRD-PARTY-NOTICES.md", files);
         Assert.Matches("magick.net.*Notice.txt", files);
         Assert.Contains("LGPL-3.txt", files, StringComparison.Ordinal);
+    }
+
+    private Command CopyMakeSecrets()
+    {
+        Requires.Program("openssl");
+        Directory.CreateDirectory(Path.Combine(_directory, "messaging"));
+        foreach (var file in (string[])["make-secrets", "messaging/definitions.json"])
+        {
+            File.Copy(Path.Combine(Deployments.Folder, file), Path.Combine(_directory, file));
+        }
+
+        return Cli.Wrap(Requires.Program("bash")).WithArguments([Path.Combine(_directory, "make-secrets")]);
     }
 
     private Task<BufferedCommandResult> RunAsync(string script, string[] arguments, params (string Name, string? Value)[] environment) =>
