@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, CfnResource, Stack, Validations } from 'aws-cdk-lib';
 import { CfnInclude } from 'aws-cdk-lib/cloudformation-include';
-import yaml from 'js-yaml';
+import * as yaml from 'js-yaml';
 
 const unknown = [];
 CfnResource.prototype.addPropertyOverride = function (property) {
@@ -45,15 +45,17 @@ function expand(node, names) {
 function schema() {
   const names = ['Ref', 'Condition', 'Sub', 'GetAtt', 'If', 'Not', 'Equals', 'FindInMap', 'Or', 'Select', 'Join'];
   const long = (name) => (['Ref', 'Condition'].includes(name) ? name : `Fn::${name}`);
-  return yaml.DEFAULT_SCHEMA.extend(
-    names.flatMap((name) =>
-      ['scalar', 'sequence'].map(
-        (kind) =>
-          new yaml.Type(`!${name}`, {
-            kind,
-            construct: (value) => ({ [long(name)]: name === 'GetAtt' && kind === 'scalar' ? value.split('.') : value }),
-          }),
-      ),
-    ),
+  return yaml.CORE_SCHEMA.withTags(
+    yaml.mergeTag,
+    names.flatMap((name) => [
+      yaml.defineScalarTag(`!${name}`, {
+        resolve: (value) => ({ [long(name)]: name === 'GetAtt' ? value.split('.') : value }),
+      }),
+      yaml.defineSequenceTag(`!${name}`, {
+        create: () => [],
+        addItem: (items, item) => void items.push(item),
+        finalize: (items) => ({ [long(name)]: items }),
+      }),
+    ]),
   );
 }

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Ajv from 'ajv';
-import yaml from 'js-yaml';
+import * as yaml from 'js-yaml';
 
 const packages = {
   'external-secrets.io': '@kubernetes-models/external-secrets/',
@@ -14,7 +14,7 @@ const packages = {
 };
 const crds = process.argv[2] === '--crds' ? readCrds(process.argv[3]) : new Map();
 const files = process.argv.slice(crds.size > 0 ? 4 : 2).filter((file) => file !== '--crds');
-const documents = files.flatMap((file) => yaml.loadAll(readFileSync(file, 'utf8'), null, { schema: yaml.JSON_SCHEMA }).filter(Boolean));
+const documents = files.flatMap((file) => yaml.loadAll(readFileSync(file, 'utf8'), { schema: yaml.JSON_SCHEMA }).filter(Boolean));
 const errors = [];
 const unknown = [];
 const typed = [];
