@@ -48,10 +48,10 @@ internal static class CaddyCertificates
             .Where(line => line.StartsWith("{\"level\":\"error\"", StringComparison.Ordinal) && line.EndsWith('}'))
             .Select(line => JsonSerializer.Deserialize<Entry>(line, JsonSerializerOptions.Web)!)
             .ToList();
-        if (
-            entries.FindLast(entry => entry.Msg == "will retry" && entry.Error?.StartsWith($"[{host}]", StringComparison.Ordinal) == true)
-            is not { } retry
-        )
+        var retry = entries.FindLast(entry =>
+            entry.Msg == "will retry" && $"{entry.Error}".StartsWith($"[{host}]", StringComparison.Ordinal)
+        );
+        if (retry is null)
             return null;
 
         // The summary of an attempt can omit why the authority has refused the name.

@@ -48,9 +48,11 @@ internal sealed partial record SiteRequest(string Host, string Email)
         var withLength = text.Contains('/', StringComparison.Ordinal) ? text : $"{text}/{(isVersion6 ? 128 : 32)}";
         // .NET also reads "10" and "10.1" as addresses.
         if (!Network().IsMatch(withLength) || !IPNetwork.TryParse(withLength, out var network))
+        {
             throw new OperationException(
                 $"'{text}' is not a network. Set --trusted-proxies to a list such as 198.51.100.0/24,2001:db8::/32."
             );
+        }
 
         return network.PrefixLength > 0
             ? network.ToString()
