@@ -34,8 +34,8 @@ public sealed class UsedServerTests
         var before = await host.RunAsync(others);
 
         // This apt keeps its lock while it waits for an answer.
-        var otherApt = host.TryRunAsync("until test -e /run/answer; do sleep 0.1; done | apt-get install apache2");
-        await host.WaitUntilAsync("! dpkg --configure --pending");
+        var otherApt = host.TryRunAsync("until test -e /run/answer; do sleep 0.1; done | apt-get install apache2 >/root/apt.log");
+        await host.WaitUntilAsync("grep 'Do you want to continue' /root/apt.log");
         var interrupted = host.TryRunAsync($"{TestNetwork.Install} >/root/first.log");
         await host.WaitUntilAsync("grep 'Waiting for another apt or dpkg' /root/first.log");
         await host.InterruptAsync($"{TestNetwork.Install} >/root/second.log", "test -s /root/second.log");
