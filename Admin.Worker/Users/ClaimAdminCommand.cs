@@ -71,7 +71,7 @@ internal static class ClaimAdminCommand
         {
             audit.Add(AuditKind.UserChanged, CommandTrail.Actor, null, AuditText.FromUser(admin.Label), AuditPhrase.Was.With(admin.Email!));
             admin.Email = email;
-            // A repetition must find the account without its placeholder address. Nobody knows the password of this hash.
+            // This hash of a random password marks the account, so that a repeated command finds it under its new address.
             admin.InitialPasswordHash ??= services
                 .GetRequiredService<IPasswordHasher<User>>()
                 .HashPassword(admin, RandomNumberGenerator.GetHexString(32));
