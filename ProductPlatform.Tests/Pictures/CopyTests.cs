@@ -1,5 +1,6 @@
 using System.Net;
 using Admin.Api.Pictures.Copying;
+using Admin.Data;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
@@ -7,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Pictures;
 using ProductPlatform.Testing;
 
@@ -118,15 +120,33 @@ public sealed class CopyTests : IAsyncLifetime
     public async Task The_order_of_a_killed_process_is_finished_after_its_lease()
     {
         var id = await AddAsync("Plate", _host.GetAddress("8.png"));
-        var service = _dashboard.App.Services.GetRequiredService<CopyService>();
-        await service.StopAsync(default);
         await _dashboard.WithAsync(async services =>
         {
+            // The running service sees the order only after the commit, when it is already taken.
+            var db = services.GetRequiredService<AdminDbContext>();
             var past = new FakeTimeProvider(DateTimeOffset.UtcNow - PictureCopies.Lease);
-            var killed = ActivatorUtilities.CreateInstance<PictureCopies>(services, past);
-            await killed.AddAsync([id], _ => true, "ann", default);
-            Assert.Single(await killed.TakeAsync(3, default));
-            Assert.Empty(await killed.TakeAsync(3, default));
+            var killed = new PictureCopies(db, past);
+            await db.InTransactionAsync(
+                async token =>
+                {
+                    var now = past.GetUtcNow().UtcDateTime;
+                    db.PictureCopies.Add(
+                        new()
+                        {
+                            ProductId = id,
+                            Address = _host.GetAddress("8.png"),
+                            Actor = "ann",
+                            CreatedAt = now,
+                            DueAt = now,
+                        }
+                    );
+                    await db.SaveChangesAsync(token);
+                    Assert.Single(await killed.TakeAsync(3, token));
+                    Assert.Empty(await killed.TakeAsync(3, token));
+                    return true;
+                },
+                default
+            );
         });
 
         await using var restarted = _dashboard.Start(("PictureCopies:AllowedHosts", "localhost"));
