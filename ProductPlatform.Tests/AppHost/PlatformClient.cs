@@ -33,6 +33,18 @@ internal sealed class PlatformClient(PlatformFixture platform) : IDisposable
         return id;
     }
 
+    /// <summary>Deletes all products, and waits until Main lists none.</summary>
+    internal async Task DeleteAllAsync()
+    {
+        foreach (var product in (await Admin.GetFromJsonAsync<AdminProduct[]>("/api/products"))!)
+        {
+            using var answer = await Admin.DeleteAsync($"/api/products/{product.Id}");
+            Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
+        }
+
+        await Eventually.GetAsync(() => Main.GetFromJsonAsync<MainProduct[]>("/flask/api/products"), products => products is []);
+    }
+
     internal async Task LikeAsync(int id)
     {
         using var answer = await Main.PostAsync($"/flask/api/products/{id}/like", content: null);

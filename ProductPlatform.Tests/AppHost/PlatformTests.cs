@@ -1,11 +1,11 @@
 namespace ProductPlatform.Tests.AppHost;
 
 /// <summary>
-/// The tests of the whole application, which starts once for all of them. They run one after another, because some stop a process. Each test
-/// creates the products that it checks.
+/// The tests of the whole application, which starts once for all of them. They run one after another, because some stop a process. The platform
+/// is reset before each class.
 /// </summary>
 [CollectionDefinition(Name)]
-public sealed class PlatformTests : ICollectionFixture<PlatformFixture>
+public sealed class PlatformTests : ICollectionFixture<PlatformFixture>, IClassFixture<PlatformReset>
 {
     public const string Name = "Platform";
 }

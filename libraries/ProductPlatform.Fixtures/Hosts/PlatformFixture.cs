@@ -71,8 +71,10 @@ public sealed class PlatformFixture : IAsyncLifetime
         builder.Services.AddSingleton(TextWriter.Null);
         _app = await builder.BuildAsync();
         await _app.StartAsync().WaitAsync(ReadyWithin);
-        await Task.WhenAll(Services.Select(service => WaitUntilHealthyAsync(service)));
+        await WaitUntilHealthyAsync();
     }
+
+    internal Task WaitUntilHealthyAsync() => Task.WhenAll(Services.Select(WaitUntilHealthyAsync));
 
     public async Task DisposeAsync()
     {
