@@ -3,17 +3,17 @@ using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Installing;
 
-/// <summary>Chooses the further names that Caddy redirects: the former ones, and the shop's name with or without <c>www</c>.</summary>
+/// <summary>Chooses the further names that the web server redirects: the former ones, and the shop's name with or without <c>www</c>.</summary>
 internal static class Aliases
 {
-    /// <summary>Returns the site with the names that lead here, and that no other site of Caddy has.</summary>
+    /// <summary>Returns the site with the names that lead here, and that no other site of the web server has.</summary>
     /// <param name="earlier">The site that the last <c>install</c> has saved.</param>
     public static async Task<Site> ChooseAsync(Site site, Site? earlier, bool skipsDns, CancellationToken cancellationToken)
     {
-        if (site.WebServer != WebServer.Caddy)
-            return site with { ShopAliases = [], AdminAliases = [] };
-
-        var others = await Caddy.ReadOtherSitesAsync(cancellationToken);
+        var others =
+            site.WebServer == WebServer.Caddy
+                ? await Caddy.ReadOtherSitesAsync(cancellationToken)
+                : OwnersWebServer.ReadOtherSites(site.WebServer);
         var shopAddresses = await DnsCheck.ResolveAsync(site.Host, cancellationToken);
         var shop = await KeepAsync(earlier is null ? site.ShopAliases : [.. earlier.ShopAliases, earlier.Host]);
         var admin = await KeepAsync(earlier is null ? site.AdminAliases : [.. earlier.AdminAliases, earlier.AdminHost]);
@@ -56,10 +56,10 @@ internal static class Aliases
 
     internal static string GetTwin(string host) => Site.FindBareName(host) ?? $"www.{host}";
 
-    /// <summary>Whether a configuration of Caddy has the name, or a wildcard for it.</summary>
+    /// <summary>Whether the configuration of a web server has the name, or a wildcard for it.</summary>
     internal static bool IsIn(string configuration, string name) =>
         configuration
-            .Split([' ', '\t', '\r', '\n', ',', '"', '/', ':', '{'])
+            .Split([' ', '\t', '\r', '\n', ',', '"', '/', ':', ';', '{'])
             .Intersect([name, $"*{name[name.IndexOf('.', StringComparison.Ordinal)..]}"], StringComparer.OrdinalIgnoreCase)
             .Any();
 }

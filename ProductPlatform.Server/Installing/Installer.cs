@@ -42,6 +42,9 @@ internal static class Installer
     public static async Task MovePicturesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         var site = platform.Site;
+        if (await KeepsPicturesAsync(site, cancellationToken))
+            return;
+
         if (site.PictureAddress != site.Shop && await platform.HasDataAsync(cancellationToken))
         {
             Progress.Step($"Giving the pictures the address {site.Shop}");
@@ -52,6 +55,12 @@ internal static class Installer
 
         (site with { PictureAddress = site.Shop }).Save();
     }
+
+    /// <summary>Whether the owner's web server doesn't have the new name yet, while the pictures have a former one that keeps working.</summary>
+    private static async Task<bool> KeepsPicturesAsync(Site site, CancellationToken cancellationToken) =>
+        site.WebServer != WebServer.Caddy
+        && site.ShopAliases.Any(name => site.PictureAddress == $"https://{name}")
+        && !await IsPublishedAsync(site, cancellationToken);
 
     private static async Task<InstalledPlatform> ApplyAsync(Site site, CancellationToken cancellationToken)
     {
@@ -129,9 +138,7 @@ internal static class Installer
         }
 
         await Caddy.WithdrawAsync(cancellationToken);
-        var file = $"{Paths.Configuration}/{site.WebServer.ToString().ToLowerInvariant()}.conf";
-        AtomicFile.Write(file, ProxyConfiguration.Create(site));
-        Console.WriteLine($"\n{Files.Read(file)}\n{ProxyConfiguration.DescribeSteps(site, file)}\n");
+        OwnersWebServer.Publish(site, await KeepsPicturesAsync(site, cancellationToken));
     }
 
     private static async Task CompleteAsync(InstalledPlatform platform, CancellationToken cancellationToken)

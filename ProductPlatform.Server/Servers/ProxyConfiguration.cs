@@ -39,25 +39,6 @@ internal static partial class ProxyConfiguration
                     + $"\tredir {target}{{uri}} {(isPermanent ? 308 : 307)}\n}}\n";
     }
 
-    /// <summary>Returns the steps that the owner of another web server must do.</summary>
-    /// <param name="file">The file with the configuration.</param>
-    public static string DescribeSteps(Site site, string file)
-    {
-        var (plugin, activation) =
-            site.WebServer == WebServer.Nginx
-                ? ("nginx", $"sudo cp {file} /etc/nginx/conf.d/productplatform.conf && sudo nginx -t && sudo systemctl reload nginx")
-                : (
-                    "apache",
-                    $"sudo cp {file} /etc/apache2/sites-available/productplatform.conf && sudo a2enmod ssl proxy_http headers rewrite "
-                        + "&& sudo a2ensite productplatform && sudo apachectl configtest && sudo systemctl restart apache2"
-                );
-        return $"""
-            The configuration above is also in {file}. The shop is public after these steps:
-              1. Get a certificate for each host, for example with: sudo certbot certonly --{plugin} -d {site.Host} (and -d {site.AdminHost} in a second call)
-              2. {activation}
-            """;
-    }
-
     private static string CreateTls(Site site) =>
         site.AcmeDirectory is { } directory ? $"tls {site.Email} {{\n\t\tca {directory}\n\t}}" : $"tls {site.Email}";
 

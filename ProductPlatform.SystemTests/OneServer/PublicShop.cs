@@ -127,6 +127,11 @@ internal sealed class PublicShop(ShownProduct product, int likes = 0)
     public async Task AssertWholeAsync(TestHost host)
     {
         await host.WaitUntilAsync("productplatform status");
+        await AssertFoundAsync();
+    }
+
+    public async Task AssertFoundAsync()
+    {
         await product.AssertFoundAsync(Dashboard, Address, Likes);
         Assert.Equal(Products, await CountAsync(Dashboard, "/api/products"));
         Assert.Equal(Products, await Eventually.GetAsync(() => CountAsync(Address, "/flask/api/products"), count => count == Products));

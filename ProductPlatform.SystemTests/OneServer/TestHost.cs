@@ -10,6 +10,9 @@ internal sealed class TestHost : IAsyncDisposable
 {
     internal static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
+    /// <summary>The longest command builds the services on one processor.</summary>
+    private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(45);
+
     private static int _count;
 
     private readonly string _name;
@@ -133,7 +136,7 @@ internal sealed class TestHost : IAsyncDisposable
                 File.AppendAllText(LogFile, $"{DateTime.UtcNow:HH:mm:ss}   {line}\n");
             }
         });
-        using var timeout = new CancellationTokenSource(3 * Timeout);
+        using var timeout = new CancellationTokenSource(CommandTimeout);
         var result = await (command | (lines, lines)).WithValidation(CommandResultValidation.None).ExecuteAsync(timeout.Token);
         return (result.ExitCode, output.ToString().Trim());
     }
@@ -156,6 +159,8 @@ internal sealed class TestHost : IAsyncDisposable
             $"--network-namespace-path=/run/netns/{_name}",
             $"--bind={TestNetwork.Shared}:/shared",
             $"--bind-ro={TestNetwork.Folder}/hosts:/etc/hosts",
+            $"--bind-ro={TestNetwork.Folder}/sdk:/downloads/sdk",
+            $"--bind-ro={TestNetwork.Folder}/packages:/downloads/packages",
         ];
         _container = Limit(nspawn)
             // The systemd of Debian 13 needs version 2 of control groups.

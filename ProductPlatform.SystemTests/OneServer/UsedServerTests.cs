@@ -8,12 +8,7 @@ namespace ProductPlatform.SystemTests.OneServer;
 [Collection(TestNetwork.Collection)]
 public sealed class UsedServerTests
 {
-    /// <summary>Gets the certificates from the authority of the network, as the first printed step does.</summary>
-    private const string GetCertificates = $"""
-        for name in {TestNetwork.ShopHost} {TestNetwork.AdminHost}; do
-            certbot certonly --nginx -d $name --server https://{TestNetwork.OwnAddress}:14000/dir --non-interactive --agree-tos --email {TestNetwork.Email}
-        done
-        """;
+    private const string NewHost = "store.test";
 
     [Fact]
     public async Task An_interrupted_installation_beside_other_sites_is_completed_and_takes_the_catalogue_of_a_laptop()
@@ -104,7 +99,7 @@ public sealed class UsedServerTests
             await host.FailAsync(TestNetwork.Install),
             StringComparison.Ordinal
         );
-        await host.RunAsync(GetCertificates);
+        await GetCertificatesAsync(host, TestNetwork.ShopHost, TestNetwork.AdminHost);
         var installed = await host.RunAsync($"{TestNetwork.Install} --web-server nginx");
         Assert.Contains("Taking over the existing data. It is saved in", installed, StringComparison.Ordinal);
         Assert.Contains($"server_name {TestNetwork.AdminHost};", installed, StringComparison.Ordinal);
@@ -118,9 +113,17 @@ public sealed class UsedServerTests
         );
         await FollowStepsAsync(installed);
 
+        await ChangeNamesAsync(host, shop);
+
+        // The owner returns to the first names, with another web server.
         await host.RunAsync("systemctl disable --now nginx");
         await host.InstallPackagesAsync("apache2");
-        await FollowStepsAsync(await host.RunAsync($"{TestNetwork.Install} --web-server apache"));
+        var returned = await host.RunAsync($"{TestNetwork.Install} --web-server apache");
+        await RunStepAsync(host, returned, 2);
+        await RunStepAsync(host, returned, 3);
+        shop.MoveTo(TestNetwork.ShopHost);
+        await FollowStepsAsync(returned);
+        await PublicShop.AssertRedirectAsync($"https://{NewHost}/products/1?a=b", $"{TestNetwork.Shop}products/1?a=b");
 
         // The commands of the earlier installation keep working.
         await host.RunAsync("/shared/first/productplatform --production admin-worker reconcile");
@@ -132,8 +135,7 @@ public sealed class UsedServerTests
 
         async Task FollowStepsAsync(string printed)
         {
-            var step = printed.Split('\n').Single(line => line.StartsWith("  2. ", StringComparison.Ordinal));
-            await host.RunAsync(step["  2. ".Length..].Replace("sudo ", "", StringComparison.Ordinal));
+            await RunStepAsync(host, printed, 2);
             await shop.AssertWholeAsync(host);
             await PublicShop.AssertPrivateRoutesAreClosedAsync();
             await PublicShop.AssertRedirectAsync($"{TestNetwork.Shop}admin/products?q=a", $"{TestNetwork.Dashboard}admin/products?q=a");
@@ -141,6 +143,41 @@ public sealed class UsedServerTests
             Assert.Equal("/admin", await owner.SignInAsync("owner", Owner.Password));
             await shop.LikeAsync();
         }
+    }
+
+    /// <summary>Gets the certificates from the authority of the network, as the first printed step does.</summary>
+    private static Task<string> GetCertificatesAsync(TestHost host, params string[] names) =>
+        host.RunAsync(
+            $"""
+            for name in {string.Join(' ', names)}; do
+                certbot certonly --nginx -d $name --server https://{TestNetwork.OwnAddress}:14000/dir --non-interactive --agree-tos --email {TestNetwork.Email}
+            done
+            """
+        );
+
+    private static Task<string> RunStepAsync(TestHost host, string printed, int number)
+    {
+        var prefix = $"  {number}. ";
+        var step = printed.Split('\n').Single(line => line.StartsWith(prefix, StringComparison.Ordinal));
+        return host.RunAsync(step[prefix.Length..].Replace("sudo ", "", StringComparison.Ordinal));
+    }
+
+    private static async Task ChangeNamesAsync(TestHost host, PublicShop shop)
+    {
+        TestNetwork.PointNamesTo(host.Address, host.Address, NewHost, $"admin.{NewHost}", $"www.{NewHost}");
+        var renamed = await host.RunAsync($"productplatform install {NewHost} --email {TestNetwork.Email}");
+        await shop.LikeAsync();
+        await shop.AssertFoundAsync();
+
+        await GetCertificatesAsync(host, NewHost, $"admin.{NewHost}");
+        await RunStepAsync(host, renamed, 2);
+        await RunStepAsync(host, renamed, 3);
+
+        shop.MoveTo(NewHost);
+        await shop.AssertWholeAsync(host);
+        await PublicShop.AssertRedirectAsync($"{TestNetwork.Shop}products/1?a=b", $"{shop.Address}products/1?a=b");
+        await PublicShop.AssertRedirectAsync($"{TestNetwork.Dashboard}admin", $"{shop.Dashboard}admin");
+        await PublicShop.AssertRedirectAsync($"http://www.{NewHost}/", $"{shop.Address}");
     }
 
     /// <summary>Follows "The archive" in docs/production.md. The APIs are public for the test, which has no proxy yet.</summary>

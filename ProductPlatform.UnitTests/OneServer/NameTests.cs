@@ -20,6 +20,7 @@ public sealed class NameTests
     [Theory]
     [InlineData("""{"match":[{"host":["blog.test","www.example.org"]}]}""", true)]
     [InlineData("""{"match":[{"host":["*.example.org"]}]}""", true)]
+    [InlineData("server_name blog.test www.example.org;", true)]
     [InlineData("http://WWW.example.org:80 {\n}", true)]
     [InlineData("""{"match":[{"host":["old.www.example.org","example.org"]}]}""", false)]
     public void A_name_of_another_site_is_recognized(string configuration, bool isTaken) =>
@@ -86,6 +87,23 @@ public sealed class NameTests
         var error = Assert.Throws<OperationException>(() => (Request with { TrustedProxies = text }).Apply(earlier: null));
 
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Nginx", "return 308 https://example.org$request_uri;")]
+    [InlineData("Apache", "Redirect 308 / https://example.org/")]
+    public void The_owners_web_server_gets_no_path_of_a_missing_certificate(string server, string redirect)
+    {
+        var site = (Request with { WebServer = Enum.Parse<WebServer>(server) }).Apply(earlier: null) with
+        {
+            ShopAliases = ["old.example.org", "www.example.org"],
+        };
+
+        var text = OwnersWebServer.CreateRedirects(site, hasCertificate: name => name == "old.example.org");
+
+        Assert.Equal(3, text.Split('\n').Count(line => line.Trim() == redirect));
+        Assert.Contains("/live/old.example.org/fullchain.pem", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("/live/www.example.org/", text, StringComparison.Ordinal);
     }
 
     private static List<IPAddress> Parse(string addresses) => [.. addresses.Split(' ').Select(IPAddress.Parse)];

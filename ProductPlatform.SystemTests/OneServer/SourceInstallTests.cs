@@ -1,0 +1,54 @@
+using Xunit.Abstractions;
+
+namespace ProductPlatform.SystemTests.OneServer;
+
+/// <summary>Follows the manual's commands for a clone, on a server with a firewall where the shop already runs.</summary>
+[Trait("Category", "Install")]
+[Collection(TestNetwork.Collection)]
+public sealed class SourceInstallTests(ITestOutputHelper output)
+{
+    private const string Install = $"cd ~/productplatform && deploy/install {TestNetwork.ShopHost} --email {TestNetwork.Email}";
+
+    [Fact]
+    public async Task A_clone_is_built_and_installed_beside_the_running_shop()
+    {
+        await using var host = await TestHost.StartAsync();
+        await OpenFirewallAsync(host);
+        await using var owner = await Owner.SignInAsync(await host.RunAsync(TestNetwork.Install));
+        var shop = new PublicShop(await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200)));
+        await shop.LikeAsync();
+
+        await host.RunAsync("apt-get install --yes --no-install-recommends ca-certificates curl git '^libicu[0-9]+$' >/dev/null");
+        await host.RunAsync("cd && git clone --quiet /shared/source.git productplatform");
+        Assert.Contains("The build needs the .NET 10 SDK", await host.FailAsync(Install), StringComparison.Ordinal);
+
+        // The network has no internet access. These folders have what dotnet-install.sh and NuGet would download.
+        await host.RunAsync(
+            """
+            cp --recursive --dereference /downloads/sdk ~/.dotnet
+            ~/.dotnet/dotnet nuget remove source nuget.org && ~/.dotnet/dotnet nuget add source /downloads/packages
+            """
+        );
+        var installing = host.RunAsync(Install);
+        await shop.BrowseAsync(until: installing);
+        await installing;
+
+        var commit = await host.RunAsync("git -C ~/productplatform rev-parse --short=7 HEAD");
+        await host.RunAsync($"productplatform status | grep 'Version .*{commit}'");
+        await shop.AddProductAsync();
+        await shop.AssertWholeAsync(host);
+        Assert.Equal(0, host.Memory.Kills);
+        output.WriteLine($"Memory after the build in MiB (private, loaded files): {host.Memory.Usage}");
+    }
+
+    /// <summary>Runs the command that the refusal prints.</summary>
+    private static async Task OpenFirewallAsync(TestHost host)
+    {
+        await host.InstallPackagesAsync("ufw");
+        await host.RunAsync("ufw --force enable");
+
+        var refusal = await host.FailAsync(TestNetwork.Install);
+
+        await host.RunAsync(refusal.Split("Open them: sudo ")[1].Split('\n')[0]);
+    }
+}
