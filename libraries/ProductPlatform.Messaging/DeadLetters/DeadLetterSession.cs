@@ -27,6 +27,9 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Before the broker closes a channel, it settles or returns each message of that channel.</summary>
+    private static readonly TimeSpan CloseTimePerMessage = TimeSpan.FromMilliseconds(2);
+
     private readonly Acknowledgements _acknowledgements = new();
     private long _messageBytes;
 
@@ -55,7 +58,7 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         catch (Exception exception)
         {
             await connection.CloseWithTimeoutAsync();
-            if (exception is OperationInterruptedException)
+            if (IsInterruption(exception, cancellationToken))
                 throw CreateInterruption(queue, BrokerFailure.GetReason(exception), exception);
 
             throw;
@@ -151,11 +154,12 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         {
             if (channel.IsOpen)
             {
+                channel.ContinuationTimeout += Math.Min(total, MaxMessages) * CloseTimePerMessage;
                 await channel.CloseAsync();
                 await depth.CountWaitingAsync(Topology.DeadQueue(queue), CancellationToken.None);
             }
         }
-        catch (Exception exception) when (exception is BrokerUnavailableException or OperationInterruptedException or TimeoutException)
+        catch (Exception exception) when (exception is BrokerUnavailableException || IsInterruption(exception, CancellationToken.None))
         {
             // The next session waits until they are returned, or reports that they are not.
         }
@@ -190,13 +194,18 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
             await channel.BasicQosAsync(0, count, global: false, cancellationToken);
             await channel.BasicConsumeAsync(Topology.DeadQueue(queue), autoAck: false, consumer, cancellationToken);
         }
-        catch (OperationInterruptedException exception)
+        catch (Exception exception) when (IsInterruption(exception, cancellationToken))
         {
             throw CreateInterruption(queue, BrokerFailure.GetReason(exception), exception);
         }
 
         return arrived.Reader;
     }
+
+    /// <summary>The client reports a request without an answer as cancelled.</summary>
+    private static bool IsInterruption(Exception exception, CancellationToken cancellationToken) =>
+        exception is OperationInterruptedException or TimeoutException
+        || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested);
 
     private static BrokerUnavailableException CreateInterruption(string queue, string reason, Exception? cause = null) =>
         new($"The broker closed the channel for the dead letters of '{queue}' ({reason}). Try again.", cause);
