@@ -122,7 +122,10 @@ public sealed class DashboardFixture : IAsyncLifetime
     public async Task<T> QueryAsync<T>(Func<AdminDbContext, Task<T>> query)
     {
         await using var scope = App.Services.CreateAsyncScope();
-        return await query(scope.ServiceProvider.GetRequiredService<AdminDbContext>());
+        var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
+        // Tests add and remove many more rows with one statement than the product does.
+        db.Database.SetCommandTimeout(TimeSpan.FromMinutes(10));
+        return await query(db);
     }
 
     public Task<User> ReadAsync(int id) =>
