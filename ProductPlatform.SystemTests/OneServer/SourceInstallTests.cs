@@ -44,7 +44,8 @@ public sealed class SourceInstallTests(ITestOutputHelper output)
     /// <summary>Runs the command that the refusal prints.</summary>
     private static async Task OpenFirewallAsync(TestHost host)
     {
-        await host.InstallPackagesAsync("ufw");
+        // 'ufw status verbose' runs sysctl, which every standard installation of Debian has.
+        await host.InstallPackagesAsync("ufw procps");
         await host.RunAsync("ufw --force enable");
 
         var refusal = await host.FailAsync(TestNetwork.Install);
