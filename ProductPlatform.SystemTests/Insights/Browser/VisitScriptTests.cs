@@ -30,8 +30,8 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         await tab.GoAsync("/?q=zzzz");
         await tab.GoAsync("/?q=mug");
         await tab.Page.Locator(".sort summary").ClickAsync();
-        await FollowAsync(tab.Link("Most liked"), "**sort=likes");
-        await FollowAsync(tab.Link("Blue mug"), $"**/products/{mug}");
+        await FollowAsync(tab.Link("Most liked"), "/?q=mug&sort=likes");
+        await FollowAsync(tab.Link("Blue mug"), $"/products/{mug}");
         await tab.Page.ReloadAsync();
         await tab.Page.GoBackAsync();
         await tab.Page.GoForwardAsync();
@@ -53,7 +53,8 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         async Task FollowAsync(ILocator link, string address)
         {
             await link.ClickAsync();
-            await tab.Page.WaitForURLAsync(address);
+            await Assertions.Expect(tab.Page).ToHaveURLAsync(address);
+            await tab.WaitForLoadAsync();
         }
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using ProductPlatform.Testing;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;
@@ -149,7 +150,10 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
         await using var tab = await storefront.OpenAsync();
         await tab.Page.GotoAsync($"/?q={word}", new PageGotoOptions { WaitUntil = WaitUntilState.NetworkIdle });
         await tab.Page.EvaluateAsync("scrollTo(0, document.body.scrollHeight)");
-        await tab.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+        await Eventually.IsTrueAsync(
+            () => tab.Page.EvaluateAsync<bool>("[...document.querySelectorAll('.products img')].at(-1).complete"),
+            "the last picture has loaded"
+        );
 
         Assert.Equal(0, await tab.Page.EvaluateAsync<double>(LayoutShift));
         Assert.InRange(await tab.Page.EvaluateAsync<int>(Bytes), 1, MaxBytes);

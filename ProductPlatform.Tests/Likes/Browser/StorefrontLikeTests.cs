@@ -19,7 +19,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You like this.");
         await tab.Link("My likes").First.ClickAsync();
         await Expect(tab.Heading).ToHaveTextAsync("My likes");
-        await tab.Page.WaitForLoadStateAsync();
+        await tab.WaitForLoadAsync();
         await tab.Button($"Liked {word}").ClickAsync();
 
         await Expect(tab.Page.Locator("[role=status]")).ToHaveTextAsync("You no longer like this.");

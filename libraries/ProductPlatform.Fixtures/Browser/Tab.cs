@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.Fixtures.Browser;
 
@@ -63,6 +64,10 @@ internal sealed class Tab : IAsyncDisposable
     internal ILocator Heading => Page.Locator("h1");
 
     internal Task GoAsync(string path) => Page.GotoAsync(path);
+
+    /// <summary>Waits until the current page has loaded. Playwright's own wait misses a load that ends while the wait begins.</summary>
+    internal Task WaitForLoadAsync() =>
+        Eventually.IsTrueAsync(() => Page.EvaluateAsync<bool>("document.readyState === 'complete'"), "the page has loaded");
 
     internal ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = name, Exact = true });
 
