@@ -43,7 +43,9 @@ internal sealed class TextFile : Spreadsheet
                 : new SpreadsheetException(T("Line {0} contains a NUL character. Remove it, or save the file as CSV UTF-8.", line));
         }
 
-        Sheets = [new Sheet(null, new RowCache(SheetLimits.Enforce(ReadRows(_utf8), cancellationToken)))];
+        // An import reads the rows several times, and detecting the separator takes long if the first lines are long.
+        var rows = ReadRows(_utf8, DetectSeparator(_utf8));
+        Sheets = [new Sheet(null, new RowCache(SheetLimits.Enforce(rows, cancellationToken)))];
     }
 
     internal string Text => StrictUtf8.GetString(_utf8.Span);
@@ -74,11 +76,12 @@ internal sealed class TextFile : Spreadsheet
     }
 
     /// <summary>Returns the rows that have values.</summary>
-    internal static IEnumerable<SheetRow> ReadRows(ReadOnlyMemory<byte> utf8)
+    internal static IEnumerable<SheetRow> ReadRows(ReadOnlyMemory<byte> utf8, char? separator = null)
     {
         var options = new CsvReaderOptions
         {
             HasHeader = false,
+            Separator = separator,
             TrackLineNumbers = true,
             OnMalformedRecord = Refuse,
         };
@@ -91,6 +94,16 @@ internal sealed class TextFile : Spreadsheet
             if (cells.Count > 0 && !(reader.FieldCount == 1 && IsSeparatorLine(cells[0].Text)))
                 yield return new SheetRow((int)reader.LineNumber, [.. cells], reader.FieldCount);
         }
+    }
+
+    /// <summary>Returns null if the first line names the separator. The reader skips this line only if it isn't given one.</summary>
+    private static char? DetectSeparator(ReadOnlyMemory<byte> utf8)
+    {
+        if (utf8.Length < 4 || Ascii.EqualsIgnoreCase(utf8.Span[..4], "sep="u8))
+            return null;
+
+        using var reader = CsvReader.Create(utf8, new CsvReaderOptions { HasHeader = false });
+        return reader.Separator;
     }
 
     private static void ReadCells(CsvReader reader, List<Cell> cells)

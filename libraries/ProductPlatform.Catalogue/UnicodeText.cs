@@ -13,20 +13,30 @@ public static class UnicodeText
     public static string Trim(string text) => text.Trim(Spaces);
 
     /// <summary>Returns the length in code points. A lone surrogate counts as one.</summary>
-    public static int Length(string text) => text.EnumerateRunes().Count();
+    public static int Length(string text) => text.Length - CountPairs(text);
 
     /// <summary>Returns the first surrogate that isn't part of a pair; null if the text has none.</summary>
     public static char? FindLoneSurrogate(string text)
     {
-        var position = 0;
-        foreach (var rune in text.EnumerateRunes())
+        for (var index = FindSurrogate(text, 0); index >= 0; index = FindSurrogate(text, index + 2))
         {
-            // The enumerator returns a replacement character for a lone surrogate.
-            if (rune.IsBmp && char.IsSurrogate(text[position]))
-                return text[position];
-            position += rune.Utf16SequenceLength;
+            if (!char.IsSurrogatePair(text, index))
+                return text[index];
         }
 
         return null;
     }
+
+    private static int CountPairs(string text)
+    {
+        var pairs = 0;
+        for (var index = FindSurrogate(text, 0); index >= 0; index = FindSurrogate(text, index + 1))
+            pairs += char.IsSurrogatePair(text, index) ? 1 : 0;
+
+        return pairs;
+    }
+
+    /// <summary>A cell of a spreadsheet can have millions of characters, so the others are skipped with vector instructions.</summary>
+    private static int FindSurrogate(string text, int start) =>
+        text.AsSpan(start).IndexOfAnyInRange('\uD800', '\uDFFF') is >= 0 and var offset ? start + offset : -1;
 }
