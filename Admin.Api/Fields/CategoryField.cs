@@ -7,5 +7,6 @@ internal sealed class CategoryField() : TextDetail(ProductRules.Category, Transl
     internal override Vocabulary Headings { get; } =
         new("category, categories, product category", "Kategorie, Kategorien, Warengruppe, categoría, categorías, catégorie, catégories");
 
-    internal override Vocabulary LikelyHeadings { get; } = new("product categories, product type, Google product category");
+    internal override Vocabulary LikelyHeadings { get; } =
+        new("product categories, product type, collection, collections, Kollektion, colección, Google product category");
 }

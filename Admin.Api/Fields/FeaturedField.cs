@@ -6,11 +6,25 @@ namespace Admin.Api.Fields;
 
 internal sealed class FeaturedField : DetailField
 {
+    private static readonly Vocabulary YesNoHeadings = new(
+        "is featured, featured product, featured item, ist hervorgehoben, hervorgehoben, empfohlen",
+        "está destacado, destacado, producto destacado, mis en avant, en vedette"
+    );
+
     internal override string Name => "featured";
 
     internal override string Label => T("Place on the home page");
 
     internal override Vocabulary Headings { get; } = new("featured, place on the home page");
+
+    internal override Vocabulary LikelyHeadings => YesNoHeadings;
+
+    /// <summary>A cell that only says yes keeps the place that a product has.</summary>
+    internal static string KeepPlace(string heading, string text, int? place)
+    {
+        var isPlace = Numbers.ParsePositive(text) is not null && !YesNoHeadings.Contains(heading);
+        return !isPlace && place is { } kept && YesNo.Parse(text) == true ? kept.ToString(CultureInfo.InvariantCulture) : text;
+    }
 
     internal static ProductContent Write(ProductContent content, int? place) =>
         content with

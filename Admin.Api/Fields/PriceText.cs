@@ -45,8 +45,8 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             return new PriceText(null, null);
         }
 
-        var number = parts.Groups["number"].Value;
         var currency = parts.Groups["currency"];
+        var number = CentsAfterCode.Match(text) is { Success: true } cents ? cents.Groups[1].Value : parts.Groups["number"].Value;
         return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency.Success ? currency.Value : null };
     }
 
@@ -84,6 +84,10 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         5000
     )]
     private static partial Regex Parts { get; }
+
+    /// <summary>A code is no abbreviation, so the point in "EUR.99" is a decimal one. That in "Rs.99" isn't.</summary>
+    [GeneratedRegex(@"^\s*(?:[A-Z]{3}|(?i:eur|usd|gbp|chf|euros?|dollars?))(\.[0-9]{1,2})\s*$", RegexOptions.None, 5000)]
+    private static partial Regex CentsAfterCode { get; }
 
     /// <summary>Digits without groups, or with one kind of separator. In India, all groups but the last have two digits.</summary>
     [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}([.,'’\s])(?:[0-9]{2,3}\1)*[0-9]{3})$", RegexOptions.None, 5000)]

@@ -26,7 +26,7 @@ internal sealed class SoldOutField : DetailField
         return content;
     }
 
-    private static ProductContent Write(ProductContent content, bool isSoldOut) =>
+    internal static ProductContent Write(ProductContent content, bool isSoldOut) =>
         content with
         {
             Display = content.Display with { SoldOut = isSoldOut },

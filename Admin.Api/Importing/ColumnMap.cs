@@ -27,6 +27,10 @@ internal sealed class ColumnMap
         Ids = chosen is null ? format.Ids : IdOrigin.Own;
         if (Find(ProductField.Id) is null)
             Ids = IdOrigin.Foreign;
+
+        // The first rows don't have to show that a status can also be "sold out".
+        var states = GetColumns(ProductField.Visible).Except(format.FindColumns(ProductField.SoldOut));
+        Stock = format.Settings.HasPreview ? new StockCells(format.Stock, GetColumns(ProductField.SoldOut), states) : null;
     }
 
     internal TableLocation Table { get; }
@@ -34,6 +38,9 @@ internal sealed class ColumnMap
     internal ImportFormat Format { get; }
 
     internal IdOrigin Ids { get; }
+
+    /// <summary>Null without a preview. Only a column "Sold out" counts then, like that of any other field.</summary>
+    internal StockCells? Stock { get; }
 
     /// <summary>The column with IDs, which can be those of another program.</summary>
     internal int? IdColumn { get; }
@@ -48,7 +55,7 @@ internal sealed class ColumnMap
 
     internal IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
-    internal bool IsUsed(int column) => _used.Contains(column) || column == Format.HandleColumn;
+    internal bool IsUsed(int column) => _used.Contains(column) || column == Format.HandleColumn || column == Format.PicturePositionColumn;
 
     internal bool IsReason(int column) =>
         !IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);

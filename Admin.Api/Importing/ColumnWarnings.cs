@@ -12,6 +12,7 @@ internal sealed class ColumnWarnings
     private readonly List<(ProductField Field, int Column)> _openRivals;
     private readonly List<(ProductField Field, int Column)> _rivals = [];
     private readonly List<int> _openStates;
+    private readonly StockWarnings _stock;
     private readonly List<string> _warnings = [];
     private int? _openCurrency;
     private bool _hasSale;
@@ -20,6 +21,7 @@ internal sealed class ColumnWarnings
     {
         _map = map;
         _currency = currency;
+        _stock = new StockWarnings(map);
         var table = map.Table;
         // Further columns of pictures have further pictures.
         _openRivals =
@@ -45,6 +47,7 @@ internal sealed class ColumnWarnings
 
     internal void Check(SheetRow row)
     {
+        _stock.Check(row);
         foreach (var rival in _openRivals.FindAll(rival => Differs(row, rival.Field, rival.Column)))
         {
             _openRivals.Remove(rival);
@@ -86,11 +89,15 @@ internal sealed class ColumnWarnings
 
         foreach (var rivals in _rivals.GroupBy(rival => rival.Field, rival => rival.Column))
         {
-            var used = GetHeading(_map.GetColumns(rivals.Key)[^1]);
+            var columns = _map.GetColumns(rivals.Key);
+            var used = GetHeading(rivals.Key == ProductField.SoldOut ? columns[0] : columns[^1]);
             var names = rivals.Order().Select(column => GetHeading(column) == used ? T("Column {0}", column + 1) : GetHeading(column));
             var others = string.Join(", ", names.Select(name => T("“{0}”", name)));
             warnings.Add(T("{0}: The column “{1}” is used, not {2}. Check that it is the right one.", rivals.Key.Label, used, others));
         }
+
+        if (_stock.Find() is { } stock)
+            warnings.Add(stock);
 
         return [.. warnings, .. _warnings];
     }

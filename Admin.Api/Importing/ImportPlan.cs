@@ -36,6 +36,10 @@ internal sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> 
 
     internal int Warned => Lines.Count(line => line.Warnings.Count > 0);
 
+    internal int SoldOut => Drafts.Count(draft => draft.Content.Display.SoldOut);
+
+    internal int Featured => Drafts.Count(draft => draft.Content.Display.Featured is not null);
+
     internal int Count(RowOutcome outcome) => Lines.Count(line => line.Outcome == outcome);
 
     /// <summary>Returns the first column of a field; null if the plan doesn't use one.</summary>

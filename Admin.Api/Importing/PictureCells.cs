@@ -2,6 +2,7 @@ using Admin.Api.Fields;
 using Admin.Api.Importing.Formats;
 using Admin.Api.Importing.Values;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Pictures;
 
 namespace Admin.Api.Importing;
 
@@ -21,19 +22,19 @@ internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, st
         return first.Skip(1).Concat(others).Take(MaxRead);
     }
 
-    internal CellValue ReadFirst(CellInput input)
+    internal CellValue ReadFirst(CellInput input, Product? stored)
     {
         var first = map.Format.SplitPictures(input.Text)[0].Trim();
-        if (photos.TryGetValue(input.Text, out var photo) || photos.TryGetValue(first, out photo))
+        if ((FindPhoto(input.Text, stored) ?? FindPhoto(first, stored)) is { } photo)
             return new CellValue(photo);
 
         return new CellValue(first) { Warning = FindWarning(first) };
     }
 
     /// <param name="image">The first picture of the product. Other programs repeat it.</param>
-    internal CellValue ReadGallery(ProductRow row, string image)
+    internal CellValue ReadGallery(ProductRow row, string image, Product? stored)
     {
-        var written = GetFurther(map, row).Select(picture => photos.GetValueOrDefault(picture, picture));
+        var written = GetFurther(map, row).Select(picture => FindPhoto(picture, stored) ?? picture);
         var pictures = (map.Format.Kind == FormatKind.Export ? written : written.Except([image])).ToList();
         var kept = pictures.Where(picture => !ProductRules.Image.Check(picture).Any()).Take(Gallery.MaxCount).ToList();
         var leftOut = T(
@@ -46,6 +47,16 @@ internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, st
         {
             Warning = kept.Count < pictures.Count ? leftOut : kept.Select(FindWarning).OfType<string>().FirstOrDefault(),
         };
+    }
+
+    /// <summary>A site can replace the picture at an address, so an address leads to its copy only for a product that has this copy.</summary>
+    private string? FindPhoto(string picture, Product? stored)
+    {
+        if (!photos.TryGetValue(picture, out var photo) || !ProductDetails.IsWebLink(picture))
+            return photo;
+
+        var name = PictureName.FromAddress(photo);
+        return stored?.Content.GetPictures().Any(own => PictureName.FromAddress(own) == name) == true ? photo : null;
     }
 
     private static IEnumerable<string> Split(ImportFormat format, string text)

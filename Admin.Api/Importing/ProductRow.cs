@@ -25,10 +25,11 @@ internal sealed class ProductRow
         var sku = map.Read(map.HasSkus ? map.GetCell(row, ProductField.Sku) : Cell.Empty, ProductField.Sku);
         WrittenSku = sku.Text;
         Sku = SkuCells.Read(sku);
+        Stock = map.Stock?.Read(row) ?? default;
     }
 
     /// <summary>Only the cells that the import uses, so that ignored columns need no memory.</summary>
-    internal SheetRow Cells { get; }
+    internal SheetRow Cells { get; private set; }
 
     internal int Number => Cells.Number;
 
@@ -43,6 +44,9 @@ internal sealed class ProductRow
 
     /// <summary>What customers pay, which can be the price of a variant.</summary>
     internal Cell Price { get; set; }
+
+    /// <summary>Whether the product can be bought, which can depend on its variants.</summary>
+    internal Stock Stock { get; set; }
 
     /// <summary>The product's own SKU; empty if the row has none, or only that of a variant.</summary>
     internal CellValue Sku { get; set; }
@@ -61,6 +65,10 @@ internal sealed class ProductRow
 
     /// <summary>The SKU for a product that has none; empty if the handle can't be one.</summary>
     internal string HandleAsSku => Handle.Length <= ProductDetails.MaxSkuLength ? Handle : "";
+
+    /// <summary>Takes over the value of a column from another row of the product.</summary>
+    internal void Replace(Cell cell) =>
+        Cells = Cells with { Cells = [.. Cells.Cells.Where(own => own.Column != cell.Column).Append(cell).OrderBy(own => own.Column)] };
 
     /// <summary>In a text file, a missing or an unquoted separator moves values to the wrong columns.</summary>
     private static string? CheckValueCount(SheetRow row, ColumnMap map)

@@ -32,15 +32,19 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     internal ProductDraft Read(ProductRow row, Product? stored, RowNotes notes)
     {
         var content = stored?.Content ?? ProductContent.Blank;
-        foreach (var field in ProductField.Content.Where(field => field != ProductField.Gallery && _map.Find(field) is not null))
+        foreach (var field in ProductField.Content.Where(HasOneCell))
             content = ReadField(field, row, stored, content, notes);
 
-        content = ReadGallery(row, content, notes);
+        content = ReadGallery(row, stored, content, notes);
+        content = _map.Stock is null ? content : ReadStock(row, content, notes);
         return new ProductDraft(stored?.Id, content, ReadLikes(row, stored is null, notes))
         {
             IsHidden = ReadVisibility(row, stored, notes),
         };
     }
+
+    private bool HasOneCell(ContentField field) =>
+        _map.Find(field) is not null && field != ProductField.Gallery && (field != ProductField.SoldOut || _map.Stock is null);
 
     private ProductContent ReadField(ContentField field, ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
@@ -78,13 +82,31 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         return isLeftOut ? content : parsed;
     }
 
-    private ProductContent ReadGallery(ProductRow row, ProductContent content, RowNotes notes)
+    private ProductContent ReadStock(ProductRow row, ProductContent content, RowNotes notes)
     {
+        if (row.Stock.Unknown is { } cell)
+        {
+            var heading = _map.Table.GetHeading(cell.Column);
+            notes.Warnings.Add(
+                T("{0}: “{1}” is not understood, so it changes nothing. Write yes or no.", heading, Excerpt.From(cell.Text))
+            );
+        }
+
+        var isRemoved = _format.EmptyCellsRemove && _map.Find(ProductField.SoldOut) is not null && row.Stock.Unknown is null;
+        return row.Stock.IsSoldOut is not null || isRemoved ? SoldOutField.Write(content, row.Stock.IsSoldOut == true) : content;
+    }
+
+    private ProductContent ReadGallery(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
+    {
+        // Nobody would notice that a program's further pictures replace those that staff have arranged.
+        if (stored is not null && !table.Settings.HasPreview && _map.Find(ProductField.Gallery) is null)
+            return content;
+
         var current = ProductField.Gallery.Format(content);
         if (current.Length > 0 && _format.Repeats(_map.GetCell(row.Cells, ProductField.Gallery).Text, current))
             return content;
 
-        var value = _pictures.ReadGallery(row, content.Image);
+        var value = _pictures.ReadGallery(row, content.Image, stored);
         if (value.Text == current || (value.Text is "" && !(_format.EmptyCellsRemove && _map.Find(ProductField.Gallery) is not null)))
             return content;
 
@@ -107,7 +129,8 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         field switch
         {
             PriceField => _prices.Read(input),
-            ImageField => _pictures.ReadFirst(input),
+            ImageField => _pictures.ReadFirst(input, stored),
+            FeaturedField => new CellValue(FeaturedField.KeepPlace(input.Heading, input.Text, stored?.Featured)),
             SkuField => ReadSku(row, input, stored?.Sku),
             CategoryField => Categories.Read(input, stored?.Category),
             _ => new CellValue(input.Text),

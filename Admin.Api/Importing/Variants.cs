@@ -4,20 +4,22 @@ using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
 
-/// <summary>Decides the SKU and the price of products where a program has them only for each variant.</summary>
+/// <summary>Decides the SKU, the price and the stock of products where a program has them only for each variant.</summary>
 internal sealed class Variants(ColumnMap map)
 {
     private readonly HashSet<string> _handles = [];
     private readonly HashSet<ProductRow> _aboveVariants = [];
     private readonly Dictionary<string, Cell> _pricesByParent = [];
-    private readonly Dictionary<string, List<string>> _picturesByHandle = [];
+    private readonly VariantPictures _pictures = new(map);
+    private readonly VariantStock _stock = new(map);
 
     /// <param name="previous">The last product above the variant.</param>
     internal void Add(SheetRow variant, ProductRow? previous)
     {
         var price = map.Format.Prices.Pick(variant, map.GetColumns(ProductField.Price));
         // A row without a price and a SKU only adds a picture.
-        if (!price.IsEmpty || !map.GetCell(variant, ProductField.Sku).IsEmpty)
+        var isOffer = !price.IsEmpty || (map.HasSkus && !map.GetCell(variant, ProductField.Sku).IsEmpty);
+        if (isOffer)
         {
             _handles.Add(variant[map.Format.HandleColumn].Text.Trim());
             if (previous is not null)
@@ -27,18 +29,15 @@ internal sealed class Variants(ColumnMap map)
         foreach (var parent in price.IsEmpty ? [] : map.Format.GetParentKeys(variant))
             _pricesByParent.TryAdd(parent, price);
 
-        var handle = variant[map.Format.HandleColumn].Text.Trim();
-        if (handle.Length > 0 && map.ReadText(variant, ProductField.Image) is { Length: > 0 } picture)
-        {
-            var pictures = _picturesByHandle.GetValueOrDefault(handle) ?? (_picturesByHandle[handle] = []);
-            if (pictures.Count < PictureCells.MaxRead)
-                pictures.Add(picture);
-        }
+        _pictures.Add(variant);
+        _stock.Add(variant, previous, isOffer);
     }
 
     /// <summary>Call it after all variants are added.</summary>
     internal void Complete(List<ProductRow> products)
     {
+        // This comes first, because it depends on the product's own price.
+        products.ForEach(_stock.Complete);
         foreach (var product in products.Where(product => product.Price.IsEmpty))
         {
             product.Price = map
@@ -59,7 +58,7 @@ internal sealed class Variants(ColumnMap map)
                 continue;
             }
 
-            product.FurtherPictures = _picturesByHandle.GetValueOrDefault(product.Handle) ?? product.FurtherPictures;
+            _pictures.Complete(product);
             if (!isRepeated && !_handles.Contains(product.Handle))
                 continue;
 

@@ -105,4 +105,14 @@ public sealed class PriceTests
         List<string> errors = [];
         return (ProductField.Price.Parse(text, ProductContent.Empty, "Price", errors).Details.Price, errors);
     }
+
+    [Theory]
+    [InlineData("EUR.99", "0.99")]
+    [InlineData("usd.5", "0.5")]
+    [InlineData("$.99", "0.99")]
+    [InlineData("Rs.99", "99")]
+    [InlineData("EUR. 99", "99")]
+    [InlineData("INR.500", "500")]
+    public void The_point_after_a_code_is_a_decimal_one(string text, string price) =>
+        Assert.Equal(decimal.Parse(price, CultureInfo.InvariantCulture), PriceText.Parse(text).GetValue(null));
 }

@@ -1,3 +1,4 @@
+using Admin.Api.Importing;
 using Admin.Data.Products;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
@@ -10,6 +11,8 @@ public sealed class GalleryImportTests
     [InlineData("Type|Name|Images\nsimple|Mug|/a, /b, /c")]
     [InlineData("TITLE|IMAGE1|IMAGE2|IMAGE3|IMAGE10\nMug|/a|/b|/c|")]
     [InlineData("title|image_link|additional_image_link\nMug|/a|/b, /c")]
+    [InlineData("Handle|Title|Image Src|Image Position\nmug|Mug|/b|2\nmug||/c|3\nmug||/a|1")]
+    [InlineData("Handle|Title|Image Src|Image Position\nmug|Mug||\nmug||/c|\nmug||/b|2\nmug||/a|1")]
     public void All_pictures_of_a_product_are_imported_in_their_order(string table) =>
         Assert.Equal(["/a", "/b", "/c"], Assert.Single(Plan(table).Drafts).Content.GetPictures());
 
@@ -39,5 +42,32 @@ public sealed class GalleryImportTests
         };
 
         Assert.Equal(count, Assert.Single(Plan(table, mug).Drafts).Content.Display.Gallery.Count);
+    }
+
+    [Fact]
+    public void A_file_of_Wix_has_collections_and_names_of_pictures_between_semicolons()
+    {
+        var plan = Plan("handleId|fieldType|name|productImageUrl|collection\np|Product|Candle|a.png;clip;other;b.png|Candles;Gifts, small");
+
+        Assert.Equal(["a.png", "clip", "other", "b.png"], Assert.Single(plan.Drafts).Content.GetPictures());
+        Assert.Equal("Candles", plan.SingleDetails().Category);
+    }
+
+    [Fact]
+    public void An_address_leads_to_its_copy_only_for_a_product_that_has_this_copy()
+    {
+        const string address = "https://supplier.example/mug.jpg";
+        var copy = $"/pictures/{new string('a', 32)}.webp";
+        var mug = new Product
+        {
+            Id = 1,
+            Title = "Mug",
+            Image = copy,
+        };
+        var known = new KnownProducts([mug, Stored(2, "Jug")]) { Photos = new Dictionary<string, string> { [address] = copy } };
+
+        var plan = Plan($"Title|Image\nMug|{address}\nJug|{address}\nCup|{address}", known, Plans.Preview);
+
+        Assert.Equal([copy, address, address], plan.Drafts.Select(draft => draft.Content.Image));
     }
 }

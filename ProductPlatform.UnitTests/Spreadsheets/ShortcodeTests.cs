@@ -19,6 +19,7 @@ public sealed class ShortcodeTests
     [InlineData("[vc_raw_html]JTNDYiUzRXglM0MlMkZiJTNF[/vc_raw_html]Oak", "Oak")]
     [InlineData("[ux_html]Handmade[/ux_html]", "Handmade")]
     [InlineData("Oak[tab title=\"Care\"]Wipe dry[/tab]", "Oak\nCare\nWipe dry")]
+    [InlineData("Oak [size_chart] [my_box wide id=3]", "Oak")]
     [InlineData("Type [[gallery]] there", "Type [gallery] there")]
     public void Shortcodes_are_removed_and_their_text_stays(string text, string expected) =>
         Assert.Equal(expected, Shortcodes.Remove(text));
@@ -27,5 +28,6 @@ public sealed class ShortcodeTests
     [InlineData(" Mug  [new] [2 pack] [Size: M] [sic] ")]
     [InlineData("[non-toxic] [SKU_12] [w/ lid] [w/] [S/M] [1] [] [video] [set of 2]")]
     [InlineData("[Size L=20 cm] [size = M] [a=b] [Width 5\"] [vc_row")]
+    [InlineData("[dark_blue] [extra_large size] [made_in_italy]")]
     public void Ordinary_brackets_stay(string text) => Assert.Equal(text, Shortcodes.Remove(text));
 }

@@ -17,11 +17,8 @@ internal static class StateWords
         "inactif, brouillon, masqué, privé, archivé"
     );
 
-    // Files also put the stock and the condition of a product under headings such as "Status".
-    private static readonly Vocabulary Unrelated = new(
-        "in stock, out of stock, low stock, available, sold out, backorder, on backorder, preorder, new, like new, used, refurbished",
-        "auf Lager, vorrätig, nicht vorrätig, lieferbar, verfügbar, ausverkauft, neu, neuwertig, gebraucht",
-        "en stock, en existencia, disponible, agotado, nuevo, usado, épuisé, rupture de stock, neuf, nouveau, occasion"
+    private static readonly Vocabulary Conditions = new(
+        "new, like new, used, refurbished, neu, neuwertig, gebraucht, nuevo, usado, neuf, nouveau, occasion"
     );
 
     private static readonly Vocabulary StateHeadings = new(
@@ -42,7 +39,8 @@ internal static class StateWords
             : null;
     }
 
-    internal static bool IsUnrelated(string text) => Unrelated.Contains(text);
+    /// <summary>Files also put the stock and the condition of a product under headings such as "Status".</summary>
+    internal static bool IsUnrelated(string text) => Conditions.Contains(text) || StockWords.IsSoldOut(text) is not null;
 
     /// <summary>Whether a column that isn't known looks like a state, by its heading or by its first values.</summary>
     internal static bool LooksLikeState(string heading, IEnumerable<string> samples)

@@ -6,7 +6,8 @@ namespace Admin.Api.Importing.Descriptions;
 
 /// <summary>
 /// Removes the shortcodes of WordPress and its page builders, such as <c>[vc_column width="1/2"]</c>. Each plug-in has its own names, so a
-/// shortcode is recognized by its form: an end tag, attributes, or a name with an underscore. Brackets such as <c>[2 pack]</c> stay.
+/// shortcode is recognized by its form: an end tag, attributes, or a name with a usual first or last part. Brackets such as
+/// <c>[2 pack]</c> and <c>[dark_blue]</c> stay.
 /// </summary>
 internal static partial class Shortcodes
 {
@@ -93,7 +94,9 @@ internal static partial class Shortcodes
     [GeneratedRegex(
         """
             ^\[(?:
-                (?>[a-z][a-z0-9-]*)_[a-z]                                   # [vc_separator]
+                (?:vc|et|av|cs|mk|su|ux|wc|wp[a-z]*|woo[a-z]*|yith|fusion|nectar|porto|elementor)_[a-z]   # [vc_separator]
+              | (?>[a-z][a-z0-9_-]*)(?<=_(?:separator|divider|spacer|gallery|slider|form|chart|products|shortcode|widget))  # [size_chart]
+              | (?>[a-z][a-z0-9-]*)_(?>[a-z][a-z0-9_-]*)[^=]*=              # [my_box wide id=3]
               | (?>[a-z][a-z0-9_-]+\s+)(?>[a-z][a-z0-9_-]+)=\S              # [gallery ids=1,2]
               | (?>[\w-]+)\s.*?[A-Za-z0-9]=(?:["'“”″]|&quot;|&\#8221;)      # [Table wide id="3"]
               | (?>[a-z][a-z0-9-]{2,}\s*)/\]                                # [divider /]

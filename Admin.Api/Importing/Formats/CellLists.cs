@@ -19,6 +19,9 @@ internal static partial class CellLists
 
     private static readonly Vocabulary PluralHeadings = new("categories, Kategorien, categorías");
 
+    /// <summary>Wix separates collections with semicolons.</summary>
+    private static readonly Vocabulary CollectionHeadings = new("collection, collections");
+
     private static readonly Vocabulary NoCategory = new(
         "uncategorized, uncategorised, unkategorisiert, sin categorizar, non classé, default category"
     );
@@ -36,6 +39,9 @@ internal static partial class CellLists
     {
         if (text.Length > MaxCategoriesLength)
             return new CategoryCell([text]);
+
+        if (CollectionHeadings.Contains(heading) && text.Split(';', 2, StringSplitOptions.RemoveEmptyEntries) is [var first, _])
+            return new CategoryCell(GetPath(first), IsGuess: true);
 
         var items = text.Split([',', ';', '|', '\n'], StringSplitOptions.RemoveEmptyEntries);
         var paths = items.Count(item => SplitPath(item).Length > 1);
@@ -65,7 +71,12 @@ internal static partial class CellLists
         return [.. names.Select(name => name.Trim()).Where(name => name.Length > 0)];
     }
 
-    [GeneratedRegex(@", |\n|[,;| ](?=https?://)|(?<=\.(?:jpe?g|png|webp|gif|avif|svg))[,;|]", RegexOptions.IgnoreCase, 5000)]
+    /// <summary>An address can contain a semicolon, but a name without a folder ends at one.</summary>
+    [GeneratedRegex(
+        @", |\n|[,;| ](?=https?://)|(?<=\.(?:jpe?g|png|webp|gif|avif|svg))[,;|]|[;|](?<=^[^/:;|]+.)",
+        RegexOptions.IgnoreCase,
+        5000
+    )]
     private static partial Regex PictureSeparator { get; }
 
     [GeneratedRegex(@"[,;|\s](?=https?://)", RegexOptions.None, 5000)]

@@ -48,7 +48,7 @@ internal sealed class ExportFormat : ImportFormat
         Table.Header.Cells.FirstOrDefault(cell => cell.Text.Trim() == field.Name) is { } own ? [own.Column] : base.FindCandidates(field);
 
     internal override int[] FindColumns(ProductField field) =>
-        field == ProductField.Price && Table.Headings.Contains(field.Name) ? FindCandidates(field) : base.FindColumns(field);
+        field is PriceField or SoldOutField && Table.Headings.Contains(field.Name) ? FindCandidates(field) : base.FindColumns(field);
 
     internal override string RemoveGuards(string text) => _hasGuards ? Csv.Unescape(text) : base.RemoveGuards(text);
 

@@ -25,6 +25,8 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     internal PriceColumns Prices { get; } = new(table, settings);
 
+    internal StockColumns Stock { get; } = new(table);
+
     internal virtual IdOrigin Ids => IdOrigin.Foreign;
 
     /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
@@ -41,9 +43,9 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     protected TableLocation Table => table;
 
-    protected ImportSettings Settings => settings;
+    internal ImportSettings Settings => settings;
 
-    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, price and gallery.</summary>
+    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, price, stock and gallery.</summary>
     internal virtual int[] FindColumns(ProductField field) =>
         field switch
         {
@@ -51,6 +53,7 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
             // A program that posts its own columns with these names doesn't expect them in the shop.
             GalleryField or SoldOutField or FeaturedField when !settings.HasPreview && Kind != FormatKind.Export => [],
             GalleryField => [.. FindCandidates(field), .. table.Header.Cells.Where(IsNumberedPicture).Select(cell => cell.Column)],
+            SoldOutField when settings.HasPreview => Stock.Preselect(),
             VisibleField => FindCandidates(field),
             PriceField => Prices.Preselected,
             SkuField when FindCandidates(field).Length == 0 && HandleColumn is { } handle => [handle],
@@ -59,12 +62,21 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     /// <summary>Returns all columns that can be meant for a field, the best one first.</summary>
     internal virtual int[] FindCandidates(ProductField field) =>
-        field == ProductField.Price
-            ? Prices.Candidates
-            : [.. table.FindColumns(field.Headings).Union(settings.HasPreview ? table.FindColumns(field.LikelyHeadings) : [])];
+        field switch
+        {
+            PriceField => Prices.Candidates,
+            SoldOutField when settings.HasPreview => Stock.FindCandidates(),
+            _ => [.. table.FindColumns(field.Headings).Union(settings.HasPreview ? table.FindColumns(field.LikelyHeadings) : [])],
+        };
 
     /// <summary>Whether a SKU names one variant, and can be repeated.</summary>
     internal virtual bool HasSkusOfVariants => false;
+
+    /// <summary>Whether the row of a product is also its first variant.</summary>
+    internal virtual bool BeginsWithVariant => true;
+
+    /// <summary>The column with the position of a row's picture among those of its product.</summary>
+    internal virtual int? PicturePositionColumn => null;
 
     /// <summary>Whether a row belongs to the product of another row, for a reason other than its handle.</summary>
     internal virtual bool IsVariant(SheetRow row) => false;

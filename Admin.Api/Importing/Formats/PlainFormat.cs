@@ -8,6 +8,7 @@ namespace Admin.Api.Importing.Formats;
 internal sealed class PlainFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
 {
     private static readonly Vocabulary HandleHeadings = new("handle ID");
+    private static readonly Vocabulary RowTypeHeadings = new("field type");
     private static readonly Vocabulary FeedHeadings = new("image link, availability, Google product category");
 
     // Some programs mean this by the type of a product.
@@ -28,6 +29,9 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
     internal override int? HandleColumn { get; } =
         table.FindColumn(HandleHeadings) ?? (settings.HasPreview ? FindForeignKeys(table) : null);
 
+    /// <summary>Wix names the kind of each row, and gives each variant a row of its own.</summary>
+    internal override bool BeginsWithVariant { get; } = table.FindColumn(RowTypeHeadings) is null;
+
     /// <summary>An empty column loses against a filled one.</summary>
     internal override int[] FindCandidates(ProductField field)
     {
@@ -35,7 +39,9 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
         if (field == ProductField.Category)
             columns = columns.Where(column => !HasTechnicalTypes(column) && !HasCategoryCodes(column));
 
-        return field is PriceField or VisibleField ? [.. columns] : [.. columns.OrderBy(column => !Table.GetSamples(column).Any())];
+        return field is PriceField or VisibleField or SoldOutField
+            ? [.. columns]
+            : [.. columns.OrderBy(column => !Table.GetSamples(column).Any())];
     }
 
     /// <summary>Many programs write the title only once, and below it the other sizes or colours.</summary>

@@ -11,6 +11,7 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     private static readonly Vocabulary Type = new("type, product type, custom product type");
     private static readonly Vocabulary Category = new("product category, standardized product type, category");
     private static readonly Vocabulary Title = new("title");
+    private static readonly Vocabulary PicturePosition = new("image position");
 
     private static readonly Vocabulary Typical = new(
         "URL handle, body HTML, image src, image position, image alt text, product image URL, published on online store, gift card",
@@ -28,6 +29,8 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     internal override FormatKind Kind => FormatKind.Shopify;
 
     internal override int? HandleColumn { get; } = table.FindColumn(Handle);
+
+    internal override int? PicturePositionColumn { get; } = table.FindColumn(PicturePosition);
 
     internal override char? DecimalSeparator => '.';
 

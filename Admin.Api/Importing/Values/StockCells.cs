@@ -1,0 +1,94 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Spreadsheets;
+
+namespace Admin.Api.Importing.Values;
+
+/// <summary>What a row, or all variants of a product, say about the stock.</summary>
+/// <param name="IsSoldOut">Null if they say nothing.</param>
+internal readonly record struct Stock(bool? IsSoldOut)
+{
+    /// <summary>Whether a column "Sold out" has decided. The variants then don't count.</summary>
+    internal bool IsExplicit { get; init; }
+
+    /// <summary>A cell that isn't understood.</summary>
+    internal Cell? Unknown { get; init; }
+
+    /// <summary>A product is sold out only if all its variants are.</summary>
+    internal Stock And(Stock variant) => new(IsSoldOut & variant.IsSoldOut) { Unknown = Unknown ?? variant.Unknown };
+}
+
+/// <summary>Decides from the cells of a row whether it can be bought.</summary>
+internal sealed class StockCells
+{
+    private static readonly Vocabulary Untracked = new("none, not tracked, untracked");
+    private static readonly Vocabulary BackOrdersAllowed = new("continue, notify, allow, allowed");
+    private static readonly Vocabulary Ended = new("discontinued");
+
+    private readonly ILookup<StockKind, int> _columns;
+    private readonly int? _tracking;
+    private readonly int? _backOrders;
+
+    /// <param name="states">Further columns in which a word such as "sold out" counts.</param>
+    internal StockCells(StockColumns stock, IEnumerable<int> columns, IEnumerable<int> states)
+    {
+        _columns = columns
+            .Select(column => (Kind: stock.GetKind(column), Column: column))
+            .Concat(states.Select(column => (Kind: StockKind.State, Column: column)))
+            .ToLookup(pair => pair.Kind, pair => pair.Column);
+        var hasValues = _columns.Contains(StockKind.Quantity) || _columns.Contains(StockKind.Availability);
+        _tracking = hasValues ? stock.Tracking : null;
+        _backOrders = hasValues ? stock.BackOrders : null;
+    }
+
+    internal bool HasQuantities => _columns.Contains(StockKind.Quantity);
+
+    internal static bool IsTracked(string text) => text.Length > 0 && YesNo.Parse(text) != false && !Untracked.Contains(text);
+
+    /// <summary>A statement such as "in stock" wins over the quantity, which programs also write for products that have none.</summary>
+    internal Stock Read(SheetRow row)
+    {
+        var own = Read(row, StockKind.SoldOut, text => YesNo.Parse(text) ?? StockWords.IsSoldOut(text));
+        if (own.IsSoldOut is not null)
+            return own with { IsExplicit = true };
+
+        if (GetText(row[_backOrders]) is { Length: > 0 } rule && (YesNo.Parse(rule) ?? BackOrdersAllowed.Contains(rule)))
+            return new Stock(false);
+
+        var availability = Read(row, StockKind.Availability, IsNoneLeft);
+        var state = Read(row, StockKind.State, StockWords.IsSoldOut);
+        var isUntracked = HasQuantities && _tracking is not null && !IsTracked(GetText(row[_tracking]));
+        var quantity = isUntracked ? new Stock(false) : Read(row, StockKind.Quantity, IsNoneLeft);
+        var isSoldOut = state.IsSoldOut == true ? true : availability.IsSoldOut ?? state.IsSoldOut ?? quantity.IsSoldOut;
+        return new Stock(isSoldOut) { Unknown = own.Unknown ?? (isSoldOut is null ? availability.Unknown ?? quantity.Unknown : null) };
+    }
+
+    /// <summary>Reads a number of pieces, such as "3", "-1" or "0 pcs", or a word in its place.</summary>
+    internal static bool? IsNoneLeft(string text)
+    {
+        var amount = text.AsSpan().TrimStart('\'');
+        if (amount is ['-' or '−', >= '0' and <= '9', ..])
+            return true;
+        if (amount is not [>= '0' and <= '9', ..] and not ['>', _, ..])
+            return !YesNo.Parse(text) ?? StockWords.IsSoldOut(text) ?? (Ended.Contains(text) ? true : null);
+
+        return amount[0] != '>' && !amount.ContainsAnyInRange('1', '9');
+    }
+
+    private static string GetText(Cell cell) => (cell.Number ?? cell.Text).Trim();
+
+    private Stock Read(SheetRow row, StockKind kind, Func<string, bool?> isSoldOut)
+    {
+        foreach (var column in _columns[kind])
+        {
+            if (row[column] is not { IsEmpty: false } cell)
+                continue;
+
+            var value = cell.IsError ? null : isSoldOut(GetText(cell));
+            if (value is not null || kind != StockKind.State)
+                return new Stock(value) { Unknown = value is null ? cell : null };
+        }
+
+        return default;
+    }
+}
