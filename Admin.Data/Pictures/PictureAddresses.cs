@@ -52,7 +52,7 @@ public sealed class PictureAddresses(AdminDbContext db)
     )
         where T : ProductColumns
     {
-        var names = await db.Set<GalleryPicture>().Select(picture => picture.PictureName).ToHashSetAsync(cancellationToken);
+        var names = await db.Pictures.Select(picture => picture.Name).ToHashSetAsync(cancellationToken);
         var rows = await table.AsNoTracking().Where(row => row.GalleryJson!.Contains(Path)).ToListAsync(cancellationToken);
         foreach (var row in rows)
         {

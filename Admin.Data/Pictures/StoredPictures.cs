@@ -88,6 +88,14 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         return found;
     }
 
+    /// <summary>Returns the picture that was last copied from a web address, or null.</summary>
+    public Task<StoredPicture?> FindCopyAsync(string address, CancellationToken cancellationToken)
+    {
+        var hash = PictureFileName.GetHash(address);
+        var names = db.Set<PictureFileName>().Where(file => file.Hash == hash).Select(file => file.PictureName);
+        return db.Pictures.AsNoTracking().SingleOrDefaultAsync(picture => names.Contains(picture.Name), cancellationToken);
+    }
+
     /// <summary>Returns the pictures in the order of their uploads, the latest first.</summary>
     public Task<List<StoredPicture>> ListAsync(int skip, int count, CancellationToken cancellationToken) =>
         db
@@ -122,6 +130,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             );
         }
 
+        await db.CompleteGalleriesAsync(before, cancellationToken);
         var old = db.Pictures.Where(picture => picture.UploadedAt < before && rows.Any(used => used.PictureName == picture.Name));
         foreach (var names in (await old.Select(picture => picture.Name).ToListAsync(cancellationToken)).Chunk(NamesPerQuery))
         {

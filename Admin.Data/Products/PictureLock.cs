@@ -26,10 +26,11 @@ internal static class PictureLock
             entry => GetNames(entry.Content.Display.Gallery).Where(stored.Contains),
             (entry, name) => new object[] { name, entry.ProductId }
         );
-        await AddToGalleriesAsync(db, [.. inGalleries], cancellationToken);
+        await db.AddToGalleriesAsync([.. inGalleries], cancellationToken);
     }
 
-    private static async Task AddToGalleriesAsync(AdminDbContext db, List<object[]> rows, CancellationToken cancellationToken)
+    /// <param name="rows">The name of a picture and the ID of a product in each row.</param>
+    internal static async Task AddToGalleriesAsync(this AdminDbContext db, List<object[]> rows, CancellationToken cancellationToken)
     {
         if (rows.Count == 0)
             return;
@@ -39,7 +40,7 @@ internal static class PictureLock
         await db.Database.ExecuteSqlRawAsync(statement, rows.SelectMany(row => row), cancellationToken);
     }
 
-    private static IEnumerable<string> GetNames(IEnumerable<string> images) =>
+    internal static IEnumerable<string> GetNames(IEnumerable<string> images) =>
         images
             .Where(image => image.Contains(PathPrefix, StringComparison.Ordinal))
             .Select(image => image.Split(PathPrefix)[^1].Truncate(NameLength))

@@ -68,6 +68,18 @@ public sealed class CopyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_later_order_downloads_the_picture_again()
+    {
+        foreach (var title in (string[])["Cup", "Saucer"])
+        {
+            await OrderAsync(await AddAsync(title, _host.GetAddress("1.png")));
+            await Eventually.GetAsync(() => ReadAsync(title), product => PictureName.FromAddress(product.Image) is not null);
+        }
+
+        Assert.Equal(2, _host.Downloads);
+    }
+
+    [Fact]
     public async Task Each_failure_is_listed_with_its_reason_and_keeps_the_address()
     {
         Dictionary<string, string> reasons = new()

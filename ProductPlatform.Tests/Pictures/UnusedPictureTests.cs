@@ -93,6 +93,26 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
     }
 
     [Fact]
+    public async Task A_picture_that_is_uploaded_after_a_gallery_has_got_its_address_is_kept_and_moved()
+    {
+        var picture = await UploadAsync(79);
+        await DeleteUnusedAsync(TimeSpan.FromDays(31));
+        Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(picture));
+        await using var scope = _app.Services.CreateAsyncScope();
+        var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
+        var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
+        var product = await products.CreateAsync(new("Pot", "/i") { Display = new() { Gallery = new([picture]) } }, 0, "test", default);
+        await UploadAsync(79);
+
+        await new PictureAddresses(db).UpdateAsync("https://moved.example", default);
+        await DeleteUnusedAsync(TimeSpan.FromDays(31));
+
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(picture));
+        var moved = await db.Products.AsNoTracking().SingleAsync(row => row.Id == product.Id);
+        Assert.StartsWith("https://moved.example/", Assert.Single(moved.Content.Display.Gallery), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_picture_is_kept_if_a_product_gets_it_during_the_clean_up()
     {
         var image = await UploadAsync(4);

@@ -42,17 +42,15 @@ internal sealed class PictureCopier(
     private async Task ReplaceAsync(PictureCopy order, CancellationToken cancellationToken)
     {
         var product = await db.Products.AsNoTracking().SingleOrDefaultAsync(row => row.Id == order.ProductId, cancellationToken);
-        // Another product can have the same picture, and an earlier attempt can have ended just before its result was recorded.
-        var known = (await pictures.FindByFileNamesAsync([order.Address], cancellationToken))
-            .Values.Select(uploads.GetAddress)
-            .FirstOrDefault();
-        var copy = known;
+        // An earlier attempt can have ended just before its result was recorded.
+        var known = await pictures.FindCopyAsync(order.Address, cancellationToken);
+        var copy = known is null ? null : uploads.GetAddress(known.Name);
         if (product?.Content.GetPictures().Contains(order.Address) == true)
         {
-            if (known is not null)
-                await uploads.KeepAsync(known, order.Actor, cancellationToken);
+            // Products that were ordered together share a download. An older copy can be outdated.
+            if (copy is null || known!.UploadedAt < order.CreatedAt)
+                copy = await DownloadAsync(order, cancellationToken);
 
-            copy = known ?? await DownloadAsync(order, cancellationToken);
             // The patch runs under the product's lock, so it never replaces a picture that someone has changed meanwhile.
             var update = new ProductUpdate(content => Replace(content, order.Address, copy), order.Actor) { SkipsUnchanged = true };
             product = (await store.UpdateAsync(order.ProductId, update, null, cancellationToken)).Product;
