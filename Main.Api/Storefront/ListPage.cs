@@ -24,7 +24,7 @@ internal abstract class ListPage : PageModel
     {
         var query = Catalogue.Query;
         List<(Sorting Sort, string Text)> orders = [(CatalogueQuery.DefaultSort, NameDefaultOrder())];
-        if (query.IsMyLikes || Summary.HasFeatured)
+        if (query.IsMyLikes || query.Search.Length > 0 || Summary.HasFeatured)
             orders.Add((Sorting.Newest, T("Newest")));
         orders.Add((Sorting.MostLiked, T("Most liked")));
         if (Summary.HasPrices || query.Sort is Sorting.LowestPrice or Sorting.HighestPrice)
@@ -43,6 +43,8 @@ internal abstract class ListPage : PageModel
     {
         if (Catalogue.Query.IsMyLikes)
             return T("Last liked");
+        if (Catalogue.Query.Search.Length > 0)
+            return T("Best match");
         return Summary.HasFeatured ? T("Featured") : T("Newest");
     }
 }

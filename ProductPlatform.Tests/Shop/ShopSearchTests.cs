@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Tests.Shop;
 
@@ -35,6 +36,30 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
 
         Assert.Equal(new[] { stool, tray }.OrderDescending(), ListProducts(page));
         Assert.Contains(">2 products<", page, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "")]
+    [InlineData("Tea", "")]
+    [InlineData("", "newest")]
+    public async Task In_the_default_order_a_product_comes_before_those_that_mention_it(string category, string sort)
+    {
+        var details = new ProductDetails { Category = "Tea" };
+        var teapot = await main.AddProductAsync($"{_word} teapot", details: details);
+        var lid = await main.AddProductAsync("Lid", details: details with { Sku = $"{_word}-teapot" });
+        List<int> cups = [];
+        while (cups.Count < 25)
+            cups.Add(await main.AddProductAsync("Cup", details: details with { Description = $"Goes with the {_word} teapot." }));
+
+        var address = $"/?q={_word}+teapot&category={category}&sort={sort}";
+        var pages = await main.Http.GetStringAsync(address) + await main.Http.GetStringAsync(address + "&page=2");
+
+        int[] named = [lid, teapot];
+        Assert.Equal(
+            sort == "" ? named.OrderDescending().Concat(cups.OrderDescending()) : named.Concat(cups).OrderDescending(),
+            ListProducts(pages)
+        );
+        Assert.Contains(">27 products", pages, StringComparison.Ordinal);
     }
 
     private static IEnumerable<int> ListProducts(string page) =>

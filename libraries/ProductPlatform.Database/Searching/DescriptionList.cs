@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Text;
+
 namespace ProductPlatform.Database.Searching;
 
 /// <param name="Title">The text that the <see cref="TitleIndex{TContext}"/> has for the product.</param>
@@ -13,6 +16,9 @@ public sealed class DescriptionList
 
     /// <summary>A character needs two bytes.</summary>
     public const int MaxCharacters = 2_000_000;
+
+    /// <summary>Turns the digit before it into an emoji. A key would omit it like an accent.</summary>
+    private const char Keycap = '\u20E3';
 
     private readonly List<(int Id, string TitleKey, string Words)> _products = [];
 
@@ -30,7 +36,7 @@ public sealed class DescriptionList
         await foreach (var row in rows)
         {
             var titleKey = row.Description is null ? "" : SearchKey.From(row.Title);
-            var words = row.Description is null ? "" : SeparateWords(SearchKey.From(row.Description));
+            var words = row.Description is null ? "" : SeparateWords(SearchKey.From(row.Description.Replace(Keycap, ' ')));
             products++;
             characters += titleKey.Length + words.Length;
             list.IsFull = products > MaxProducts || characters > MaxCharacters;
@@ -65,10 +71,23 @@ public sealed class DescriptionList
             var words => words,
         };
 
-    /// <summary>Returns the words without punctuation, each after one space.</summary>
+    /// <summary>Returns the words without punctuation, each after one space. A symbol or an emoji is a word of its own.</summary>
     private static string SeparateWords(string key)
     {
-        var letters = string.Concat(key.Select(letter => char.IsPunctuation(letter) ? ' ' : letter));
-        return string.Concat(letters.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => " " + word));
+        var words = new StringBuilder(key.Length + 1);
+        Span<char> buffer = stackalloc char[2];
+        var isInWord = false;
+        foreach (var rune in key.EnumerateRunes())
+        {
+            var isGap = rune.Value == ' ' || Rune.IsPunctuation(rune);
+            var isSymbol =
+                Rune.IsSymbol(rune) || Rune.GetUnicodeCategory(rune) is UnicodeCategory.PrivateUse or UnicodeCategory.OtherNotAssigned;
+            if (!isGap)
+                words.Append(isInWord && !isSymbol ? "" : " ").Append(buffer[..rune.EncodeToUtf16(buffer)]);
+
+            isInWord = !isGap && !isSymbol;
+        }
+
+        return words.ToString();
     }
 }

@@ -40,6 +40,9 @@ public sealed class TitleMatches
     public TitleMatches Union(IEnumerable<int> ids) =>
         ids.Where(id => !Contains(id)).ToList() is { Count: > 0 } further ? new(_idsByRow, _rows, [.. _listed, .. further]) : this;
 
+    /// <summary>Returns those of some products that aren't among these matches.</summary>
+    public TitleMatches Others(IEnumerable<int> ids) => new([], new RowSet(0), [.. ids.Where(id => !Contains(id))]);
+
     public IEnumerable<int> Ascending(int after = 0)
     {
         var row = _idsByRow.BinarySearch(after);
