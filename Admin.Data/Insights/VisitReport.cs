@@ -21,6 +21,10 @@ public readonly record struct Figures(long Views, long Likes, long Clicks)
     private double? PerView(long count) => Views < MinViewsForRates ? null : (double)count / Views;
 }
 
+/// <param name="Visits">The first day with a view or a click; null if there is none.</param>
+/// <param name="Any">The first day with one of these or a like. Before it, the shop probably wasn't open.</param>
+public sealed record FirstDays(DateOnly? Visits, DateOnly? Any);
+
 public sealed record ProductFigures(int Id, string Title, Figures Figures);
 
 /// <summary>Adds up the views, likes and clicks of all products, of a category or of one product.</summary>
@@ -112,9 +116,13 @@ public sealed class VisitReport(AdminDbContext db, Category? category = null, in
             .Select(same => new { Id = same.Key, Views = same.Sum(row => row.Views) })
             .ToDictionaryAsync(sum => sum.Id, sum => sum.Views, cancellationToken);
 
-    /// <summary>Returns the first day on which any product was viewed; null if there is none.</summary>
-    public Task<DateOnly?> FindFirstDayAsync(CancellationToken cancellationToken) =>
-        db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
+    /// <summary>Returns when the figures of the whole shop begin.</summary>
+    public async Task<FirstDays> FindFirstDaysAsync(CancellationToken cancellationToken)
+    {
+        var visits = await db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
+        var like = await db.LikePeriods.MinAsync(row => (DateTime?)row.Start, cancellationToken);
+        return new FirstDays(visits, new[] { visits, like is { } start ? DateOnly.FromDateTime(start) : null }.Min());
+    }
 
     private IQueryable<ProductVisits> Visits(DayRange days)
     {

@@ -13,7 +13,7 @@ internal static partial class SearchedText
         // Normalization refuses U+FFFE. It turns full-width signs and digits into those that the patterns know.
         var text = Invisible.Replace(typed, "").Normalize(NormalizationForm.FormKC).ToLowerInvariant();
         text = Spaces.Replace(text, " ").Trim();
-        if (text.Length == 0 || EmailAddress.IsMatch(text) || PhoneNumber.IsMatch(text))
+        if (text.Length == 0 || EmailAddress.IsMatch(text) || PhoneNumbers.OccursIn(text))
             return null;
 
         return string.Concat(text.EnumerateRunes().Take(VisitsCounted.MaxTextLength)).TrimEnd();
@@ -28,8 +28,4 @@ internal static partial class SearchedText
 
     [GeneratedRegex(@"\w ?(@|\(at\)|\[at\]) ?\w", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex EmailAddress { get; }
-
-    /// <summary>Seven digits with the usual separators.</summary>
-    [GeneratedRegex(@"\d([ ()./\p{Pd}]{0,3}\d){6}", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
-    private static partial Regex PhoneNumber { get; }
 }

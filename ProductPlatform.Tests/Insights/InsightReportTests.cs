@@ -38,6 +38,50 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         Assert.Matches(@"100 views .* 0 likes .* 1 click .* Clicks per view 1.0%", product);
     }
 
+    [Fact]
+    public async Task Today_is_not_compared_with_a_whole_day()
+    {
+        var mug = await AddAsync("Steady");
+        var today = DayRange.Today(TimeProvider.System);
+        for (var ago = 0; ago <= 14; ago++)
+            await CountAsync(DayRange.ToText(today.AddDays(-ago)), [new(mug, ago == 0 ? 2 : 24, 0)]);
+
+        var week = await ReadTextAsync($"/admin/likes?days=7&product={mug}");
+        var day = await ReadTextAsync($"/admin/likes?days=1&product={mug}");
+
+        // The figures would be others if the day ended meanwhile.
+        if (DayRange.Today(TimeProvider.System) != today)
+            return;
+        Assert.Contains("146 views ±0% 144 without today, 144 on the same days of the period before", week, StringComparison.Ordinal);
+        Assert.Contains("2 views so far; 24 in the whole period before", day, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("2001-03-01", "views? not counted yet in the period before")]
+    [InlineData("2001-03-02", "views [0-9,]+ in the period before, in which counting began")]
+    public async Task The_page_says_that_counting_had_not_begun(string day, string expected)
+    {
+        await CountAsync("2001-03-01", [new(await AddAsync("First"), 1, 0)]);
+        var page = await ReadTextAsync($"/admin/likes?from={day}&to={day}");
+
+        Assert.Matches(expected, page);
+    }
+
+    [Fact]
+    public async Task The_export_has_all_searches_in_their_order()
+    {
+        var searches = Enumerable.Range(1, 1200).Select(number => new CountedSearch($"mug {number}", false, number)).ToArray();
+        await CountAsync("1999-01-01", [], searches[..700]);
+        await CountAsync("1999-01-02", [], searches[700..]);
+
+        var export = await catalogue.Staff.ReadAsync("/admin/likes/export?table=searches&to=1999-01-02");
+
+        Assert.Equal(
+            searches.Reverse().Select(search => $"{search.Text},{search.Searches},False"),
+            export.Trim().ReplaceLineEndings("\n").Split('\n').Skip(1)
+        );
+    }
+
     [Theory]
     [InlineData(2002, "-clicks-per-view", "High Low Rare")]
     [InlineData(2003, "clicks-per-view", "Low High Rare")]

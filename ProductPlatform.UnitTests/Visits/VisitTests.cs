@@ -28,8 +28,39 @@ public sealed class VisitTests
     [InlineData("ann (at) example.org", null)]
     [InlineData("+49 (0)30 12 34-56", null)]
     [InlineData("555.0100", null)]
+    [InlineData("020 7946 0000", null)]
+    [InlineData("612 345 670", null)]
+    [InlineData("20 35 40 55", null)]
+    [InlineData("(250) 200-2010", null)]
+    [InlineData("+30 210 2020", null)]
+    [InlineData("tel. 2012 2015", null)]
+    [InlineData("calendar 2026/2027 555 1234", null)]
+    [InlineData("calendar 2026/2027", "calendar 2026/2027")]
+    [InlineData("vase 1920–1930", "vase 1920–1930")]
+    [InlineData("poster 50 70 100", "poster 50 70 100")]
+    [InlineData("sheet 90/200 140/200", "sheet 90/200 140/200")]
+    [InlineData("size 36 38 40 42", "size 36 38 40 42")]
+    [InlineData("shelf 183 92 47 cm", "shelf 183 92 47 cm")]
     [InlineData("٠١٢٣٤٥٦٧", null)]
     public void A_search_text_is_normalized_or_dropped(string typed, string? kept) => Assert.Equal(kept, SearchedText.Normalize(typed));
+
+    [Theory]
+    [InlineData("HeadlessChrome/139.0.0.0 Safari/537.36", true)]
+    [InlineData("PhantomJS/2.1.1 Safari/538.1", true)]
+    [InlineData("Chrome/139.0.0.0 Safari/537.36 GTmetrix", true)]
+    [InlineData("Chrome/139.0.0.0 Safari/537.36 PTST/240301.210755", true)]
+    [InlineData("Chrome/139.0.0.0 Safari/537.36 (compatible; Googlebot/2.1)", true)]
+    [InlineData("Chrome/139.0.0.0 Safari/537.36", false)]
+    [InlineData("Chrome/139.0.0.0 Mobile Safari/537.36 Instagram 300.0 Android (29/10; 320dpi; CUBOT; X30; en_GB)", false)]
+    [InlineData("Chrome/139.0.0.0 Mobile Safari/537.36 [FBAN/EMA;FBMF/CUBOT;FBBD/CUBOT;]", false)]
+    public void A_browser_that_names_itself_a_robot_is_one(string ending, bool isRobot) =>
+        Assert.Equal(isRobot, Robots.IsRobot($"Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) {ending}"));
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("curl/8.5.0")]
+    [InlineData("node")]
+    public void A_program_can_report_visits(string agent) => Assert.False(Robots.IsRobot(agent));
 
     [Fact]
     public void A_long_text_is_checked_whole_and_cut_between_characters()

@@ -9,33 +9,41 @@ internal sealed class ComparedDays
 
     private readonly DayRange _days;
     private readonly Dictionary<DateOnly, Figures> _figures;
+    private readonly FirstDays _first;
 
-    private ComparedDays(DayRange days, Dictionary<DateOnly, Figures> figures, DateOnly? firstDay)
+    private ComparedDays(DayRange days, DateOnly today, Dictionary<DateOnly, Figures> figures, FirstDays first)
     {
         _days = days;
         _figures = figures;
+        _first = first;
+        Periods = ComparedPeriods.Create(days, today);
         Total = Sum(days);
-        CountedSince = firstDay > days.Previous.From ? firstDay : null;
     }
+
+    internal ComparedPeriods Periods { get; }
 
     internal Figures Total { get; }
 
-    /// <summary>The first day with views, if one of the two ranges begins earlier.</summary>
-    internal DateOnly? CountedSince { get; }
+    /// <summary>The first day with views, unless both ranges begin later.</summary>
+    internal DateOnly? CountedSince => _first.Visits >= _days.Previous.From ? _first.Visits : null;
 
-    internal Trend Views => new(Total.Views, Before.Views, IsComparable: CountedSince is null);
+    internal Trend Views => Compare(figures => figures.Views, _first.Visits);
 
-    internal Trend Clicks => new(Total.Clicks, Before.Clicks, IsComparable: CountedSince is null);
+    internal Trend Clicks => Compare(figures => figures.Clicks, _first.Visits);
 
-    internal Trend Likes => new(Total.Likes, Before.Likes);
+    internal Trend Likes => Compare(figures => figures.Likes, _first.Any);
 
-    private Figures Before => Sum(_days.Previous);
-
-    internal static async Task<ComparedDays> ReadAsync(VisitReport report, DayRange days, CancellationToken cancellationToken) =>
+    internal static async Task<ComparedDays> ReadAsync(
+        VisitReport report,
+        DayRange days,
+        DateOnly today,
+        CancellationToken cancellationToken
+    ) =>
         new(
             days,
+            today,
             await report.ByDayAsync(days with { From = days.Previous.From }, cancellationToken),
-            await report.FindFirstDayAsync(cancellationToken)
+            await report.FindFirstDaysAsync(cancellationToken)
         );
 
     /// <summary>A long range has a bar for each week or for several. The first bar can then have fewer days.</summary>
@@ -55,6 +63,9 @@ internal sealed class ComparedDays
         bars.Reverse();
         return bars;
     }
+
+    private Trend Compare(Func<Figures, long> figure, DateOnly? firstDay) =>
+        new(figure(Sum(Periods.Current)), figure(Sum(Periods.Before)), Periods, firstDay);
 
     private Figures Sum(DayRange days) =>
         Figures.Sum(Enumerable.Range(0, days.Length).Select(offset => _figures.GetValueOrDefault(days.From.AddDays(offset))));

@@ -24,13 +24,13 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Insights, $"{format}{Request.QueryString}");
         var (columns, rows) =
             table == "products"
-                ? (ProductColumns, await ReadProductsAsync(filter, cancellationToken))
+                ? (ProductColumns, (await ReadProductsAsync(filter, cancellationToken)).ToAsyncEnumerable())
                 : (SearchColumns, await ReadSearchesAsync(filter, cancellationToken));
         Response.StartDownload($"insights-{table}", format);
         if (format == "xlsx")
-            await WorkbookWriter.SendAsync(Response, table, columns, rows.ToAsyncEnumerable());
+            await WorkbookWriter.SendAsync(Response, table, columns, rows);
         else
-            await Csv.SendAsync(Response, columns, rows.Select(row => Array.ConvertAll(row, ToText)).ToAsyncEnumerable());
+            await Csv.SendAsync(Response, columns, rows.Select(row => Array.ConvertAll(row, ToText)));
         return new EmptyResult();
     }
 
@@ -55,9 +55,9 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
             };
     }
 
-    private async Task<IEnumerable<object[]>> ReadSearchesAsync(InsightFilter filter, CancellationToken cancellationToken)
+    private async Task<IAsyncEnumerable<object[]>> ReadSearchesAsync(InsightFilter filter, CancellationToken cancellationToken)
     {
-        var searches = await db.SumSearchesAsync(filter.Days, found: null, skip: 0, int.MaxValue, cancellationToken);
+        var searches = await SearchExport.ReadAsync(db, filter.Days, cancellationToken);
         return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found });
     }
 }

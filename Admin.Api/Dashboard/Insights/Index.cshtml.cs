@@ -25,6 +25,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
 
     /// <summary>The first day with views, if the period or the one before it begins earlier.</summary>
     internal DateOnly? CountedSince { get; private set; }
+    internal ComparedPeriods Periods { get; private set; } = null!;
     internal Figures Total { get; private set; }
     internal IReadOnlyList<Metric> Metrics { get; private set; } = [];
 
@@ -80,7 +81,8 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
 
     private async Task ReadMetricsAsync(VisitReport report, CancellationToken cancellationToken)
     {
-        var days = await ComparedDays.ReadAsync(report, Filter.Days, cancellationToken);
+        var days = await ComparedDays.ReadAsync(report, Filter.Days, DayRange.Today(time), cancellationToken);
+        Periods = days.Periods;
         Total = days.Total;
         CountedSince = days.CountedSince;
         Metrics =
@@ -119,7 +121,8 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         Links = PageLinks.Create(Request.Query, PageSize, products.Count, Counted(products.Count, "{0} product", "{0} products"));
         var shown = ProductRanking.Sort(products, Order).Skip(Links.RowsBefore).Take(PageSize).ToList();
         var ids = shown.ConvertAll(row => row.Id);
-        var viewsBefore = await report.ReadViewsAsync(ids, Filter.Days.Previous, cancellationToken);
+        var views = await report.ReadViewsAsync(ids, Periods.Current, cancellationToken);
+        var viewsBefore = await report.ReadViewsAsync(ids, Periods.Before, cancellationToken);
         var images = await db
             .Products.Where(product => ids.Contains(product.Id))
             .Select(product => new { product.Id, product.Image })
@@ -127,7 +130,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         Rows = shown.ConvertAll(row => new RankedProduct(
             row,
             images.GetValueOrDefault(row.Id, ""),
-            new Trend(row.Figures.Views, viewsBefore.GetValueOrDefault(row.Id), IsComparable: CountedSince is null)
+            new Trend(views.GetValueOrDefault(row.Id), viewsBefore.GetValueOrDefault(row.Id), Periods, CountedSince)
         ));
     }
 }

@@ -2,9 +2,9 @@ using Admin.Api.Languages;
 
 namespace Admin.Api.Dashboard.Insights;
 
-/// <summary>A sum and that of the period before, rendered by <c>_Trend</c>.</summary>
-/// <param name="IsComparable">False if the counting began after the first day of the period before.</param>
-internal sealed record Trend(long Value, long Before, bool IsComparable = true)
+/// <summary>The sums of two periods of equal length, rendered by <c>_Trend</c>.</summary>
+/// <param name="FirstDay">The day on which the counting began; null if nothing was counted yet.</param>
+internal sealed record Trend(long Value, long Before, ComparedPeriods Periods, DateOnly? FirstDay)
 {
     internal string? Tone =>
         Value == Before || Before == 0 ? null
@@ -16,7 +16,7 @@ internal sealed record Trend(long Value, long Before, bool IsComparable = true)
     {
         get
         {
-            if (Before == 0 || !IsComparable)
+            if (Before == 0 || !Periods.HasWholeDay || BeginsTooLate)
                 return null;
 
             var share = Math.Abs((double)(Value - Before) / Before).ToString("P0", PageCulture.Current);
@@ -29,5 +29,26 @@ internal sealed record Trend(long Value, long Before, bool IsComparable = true)
         }
     }
 
-    internal string Explanation => Before == 0 ? T("none in the period before") : T("{0} in the period before", Numbers.Format(Before));
+    internal string Explanation
+    {
+        get
+        {
+            var before = Numbers.Format(Before);
+            if (FirstDay > Periods.Before.To)
+                return T("not counted yet in the period before");
+            if (BeginsTooLate)
+                return T("{0} in the period before, in which counting began", before);
+            if (Before == 0)
+                return T("none in the period before");
+            if (!Periods.HasWholeDay)
+                return T("so far; {0} in the whole period before", before);
+
+            return Periods.IsRunning
+                ? T("{0} without today, {1} on the same days of the period before", Numbers.Format(Value), before)
+                : T("{0} in the period before", before);
+        }
+    }
+
+    /// <summary>The first day is incomplete too.</summary>
+    private bool BeginsTooLate => FirstDay >= Periods.Before.From;
 }

@@ -4,7 +4,7 @@ using ProductPlatform.Catalogue;
 namespace Admin.Api.Dashboard.Insights;
 
 /// <summary>What the overview shows of the past seven days.</summary>
-internal sealed record WeekInsights(Trend Views, Trend Clicks, IReadOnlyList<SearchSum> NotFound)
+internal sealed record WeekInsights(Figures Total, Trend Views, Trend Clicks, IReadOnlyList<SearchSum> NotFound)
 {
     internal const int Days = 7;
 
@@ -17,8 +17,9 @@ internal sealed record WeekInsights(Trend Views, Trend Clicks, IReadOnlyList<Sea
             return null;
 
         var week = DayRange.EndingOn(DayRange.Today(time), Days);
-        var days = await ComparedDays.ReadAsync(new VisitReport(db), week, cancellationToken);
+        var days = await ComparedDays.ReadAsync(new VisitReport(db), week, today: week.To, cancellationToken);
         return new WeekInsights(
+            days.Total,
             days.Views,
             days.Clicks,
             await db.SumSearchesAsync(week, found: false, skip: 0, ListedSearches, cancellationToken)

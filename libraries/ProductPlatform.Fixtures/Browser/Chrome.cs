@@ -96,6 +96,9 @@ internal sealed class Chrome : IAsyncDisposable
                 DeviceScaleFactor = options.PixelDensity,
                 TimezoneId = options.Zone,
                 Locale = options.Language,
+                // The shop doesn't count the visits of "HeadlessChrome".
+                UserAgent =
+                    $"Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/{_browser.Version} Safari/537.36",
                 ReducedMotion = ReducedMotion.Reduce,
             }
         );
