@@ -15,12 +15,11 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
 
     internal string? Description { get; init; }
 
+    /// <summary>The URL in link previews; null for a page that nobody can share.</summary>
+    internal string? SharedAddress { get; init; } = Address;
+
     internal static PageHead From(Item item, ShopIdentity shop) =>
-        new(
-            item.Content.Title,
-            item.Address,
-            item.Pictures.Select(picture => new Photo(picture).Preview).FirstOrDefault(preview => preview is not null)
-        )
+        new(item.Content.Title, item.Address, FindPreview([item]))
         {
             Description = Summarize(item.Details.Description ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
         };
@@ -33,17 +32,34 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
             Sort = CatalogueQuery.DefaultSort,
         };
         if (query.Search.Length > 0)
-            return new PageHead(query.Search);
+            return new PageHead(query.Search, Picture: FindPreview(list.Items)) { SharedAddress = query.GetUrl() };
 
         var page = query.Page > 1 ? T("Page {0}", query.Page) : null;
         if (query.Category is not { } category)
             return new PageHead(page, query.GetUrl());
 
-        return new PageHead(page is null ? category : $"{category} · {page}", list.Total > 0 ? query.GetUrl() : null)
+        return new PageHead(
+            page is null ? category : $"{category} · {page}",
+            list.Total > 0 ? query.GetUrl() : null,
+            FindPreview(list.Items)
+        )
         {
             Description = T("{0} at {1}.", category, shop.Name),
         };
     }
+
+    internal static PageHead FromSharedList(string title, CataloguePage list) =>
+        new(title, Picture: FindPreview(list.Items))
+        {
+            SharedAddress = list.Query.GetUrl(),
+            Description = list.Items.Count == 0 ? null : Summarize(string.Join(" · ", list.Items.Select(item => item.Content.Title))),
+        };
+
+    private static string? FindPreview(IEnumerable<Item> items) =>
+        items
+            .SelectMany(item => item.Pictures)
+            .Select(picture => new Photo(picture).Preview)
+            .FirstOrDefault(preview => preview is not null);
 
     /// <summary>Returns the beginning of a text in one line. It ends after a word if the text has spaces.</summary>
     private static string Summarize(string text)

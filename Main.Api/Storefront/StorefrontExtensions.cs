@@ -25,6 +25,7 @@ internal static class StorefrontExtensions
             mvc.Filters.Add<IdentityFilter>();
             mvc.Filters.Add(new HeartCountFilter());
         });
+        builder.Services.AddSingleton<PreviewSizes>();
         builder.Services.AddFormCookies(HeartCookies.Message);
     }
 

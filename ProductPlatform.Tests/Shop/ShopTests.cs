@@ -36,6 +36,32 @@ public sealed partial class ShopTests(MainApiFixture main) : IClassFixture<MainA
     }
 
     [Theory]
+    [InlineData("/products/")]
+    [InlineData("/likes?products=")]
+    public async Task A_link_preview_has_a_large_picture_with_its_size(string path)
+    {
+        var name = Guid.NewGuid().ToString("N");
+        using var photo = NetVips.Image.Black(600, 400);
+        Directory.CreateDirectory(main.Pictures);
+        await File.WriteAllBytesAsync(
+            Path.Combine(main.Pictures, $"{name}-preview.jpg"),
+            photo.JpegsaveBuffer(keep: NetVips.Enums.ForeignKeep.None)
+        );
+        var id = await main.AddProductAsync("Black vase", $"/pictures/{name}.webp");
+
+        var page = await Testing.Eventually.GetAsync(
+            () => main.Http.GetStringAsync(path + id),
+            text => Property(text, "og:image:width") != ""
+        );
+
+        Assert.Equal(("600", "400"), (Property(page, "og:image:width"), Property(page, "og:image:height")));
+        Assert.Equal(BaseUrl + path + id, Property(page, "og:url"));
+        Assert.Contains("Black vase", Property(page, "og:description"), StringComparison.Ordinal);
+        Assert.Contains("name=\"twitter:card\" content=\"summary_large_image\"", page, StringComparison.Ordinal);
+        Assert.Equal(path == "/products/", !string.IsNullOrEmpty(Canonical(page)));
+    }
+
+    [Theory]
     [InlineData("/", "/")]
     [InlineData("/?page=1&utm_source=x", "/")]
     [InlineData("/?sort=likes", "/")]

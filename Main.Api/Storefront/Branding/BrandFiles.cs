@@ -9,6 +9,8 @@ namespace Main.Api.Storefront.Branding;
 /// </summary>
 internal static class BrandFiles
 {
+    internal const string DefaultPreview = "/shop/preview.png";
+
     private const string AccentPath = "/shop/accent";
 
     internal static void MapBrandFiles(this IEndpointRouteBuilder app)
@@ -34,7 +36,7 @@ internal static class BrandFiles
 
     /// <summary>Returns a raster picture, because link previews don't show SVG.</summary>
     internal static string GetPreview(ShopIdentity shop) =>
-        shop.Logo is { } logo ? $"{PictureName.Path}/{PictureName.PreviewFile(logo.Picture)}" : "/shop/preview.png";
+        shop.Logo is { } logo ? $"{PictureName.Path}/{PictureName.PreviewFile(logo.Picture)}" : DefaultPreview;
 
     private static IResult Serve(HttpResponse response, string digits, string mediaType, Func<string, string> write)
     {

@@ -47,13 +47,20 @@ function describe({ src, alt, naturalWidth, naturalHeight }) {
   return { src, alt, width: naturalWidth * scale, height: naturalHeight * scale };
 }
 
-let isOpen = false;
+/** @type {{ destroy(): void } | undefined} */
+let openView;
+
+/**
+ * The large view has an entry in the browser's history, so that Back closes it.
+ * @returns {number | undefined} The photo with which the view of the current entry was opened.
+ */
+const photoInHistory = () => history.state?.photo;
 
 /** @param {number} index */
 async function enlarge(index) {
   const PhotoSwipe = await loadLibrary();
-  if (isOpen) return;
-  isOpen = true;
+  if (openView) return;
+  if (photoInHistory() === undefined) history.pushState({ photo: index }, '');
   const photos = images.map(describe);
   const view = new PhotoSwipe({
     dataSource: photos,
@@ -67,8 +74,10 @@ async function enlarge(index) {
     arrowNextTitle: T('Next photo'),
     errorMsg: T('The photo could not be loaded.'),
   });
+  openView = view;
   view.on('destroy', () => {
-    isOpen = false;
+    openView = undefined;
+    if (photoInHistory() !== undefined) history.back();
     show(view.currIndex);
     links[view.currIndex].focus({ preventScroll: true });
   });
@@ -80,9 +89,32 @@ async function enlarge(index) {
     image.loading = 'eager';
     image.onload = () => {
       photos[place] = describe(image);
-      if (isOpen) view.refreshSlideContent(place);
+      if (openView === view) view.refreshSlideContent(place);
     };
   }
+}
+
+/** Follows Back, Forward and a reload. */
+function followHistory() {
+  const photo = photoInHistory();
+  if (photo === undefined) openView?.destroy();
+  else if (photo < links.length) enlarge(photo);
+}
+
+/**
+ * Limits the light backing to the photo, which can be narrower or lower than its frame.
+ * @param {HTMLImageElement} image
+ */
+function fitBacking(image) {
+  const ratio = image.naturalWidth / image.naturalHeight / (image.clientWidth / image.clientHeight);
+  // One pixel less on each side leaves no light edge beside an opaque photo.
+  const shares = [ratio, 1 / ratio].map(share => `calc(${100 * Math.min(1, share)}% - 2px)`);
+  if (ratio > 0) image.style.backgroundSize = shares.join(' ');
+}
+
+for (const image of images) {
+  image.addEventListener('load', () => fitBacking(image));
+  fitBacking(image);
 }
 
 for (const [index, link] of links.entries()) {
@@ -103,3 +135,5 @@ for (const [index, thumbnail] of thumbnails.entries()) {
 
 slides.addEventListener('scroll', markThumbnail, { passive: true });
 markThumbnail();
+addEventListener('popstate', followHistory);
+followHistory();

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.Playwright;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Testing;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;
@@ -33,6 +34,28 @@ public sealed class StorefrontGalleryTests(StorefrontFixture storefront) : IClas
 
         await Expect(tab.Link("Enlarge: Jug, photo 3 of 3")).ToBeFocusedAsync();
         await Expect(tab.Link("Photo 3")).ToHaveAttributeAsync("aria-current", "true");
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Back_closes_the_large_view_and_a_closed_view_leaves_no_step_behind()
+    {
+        await using var tab = await storefront.OpenAsync(new TabOptions { Width = 390 });
+        await tab.GoAsync("/likes");
+        await tab.GoAsync($"/products/{await storefront.AddAsync("Jug", display: Photos)}");
+        var (product, view) = (tab.Page.Url, tab.Page.Locator(".pswp--open"));
+
+        await tab.Link("Enlarge: Jug, photo 1 of 3").ClickAsync();
+        await Expect(view.Locator("img.pswp__img").First).ToHaveCSSAsync("background-color", "rgb(255, 255, 255)");
+        await tab.Page.GoBackAsync();
+        await Expect(view).ToHaveCountAsync(0);
+        Assert.Equal(product, tab.Page.Url);
+
+        await tab.Page.GoForwardAsync();
+        await tab.Button("Close").ClickAsync();
+        await Eventually.IsTrueAsync(() => tab.Page.EvaluateAsync<bool>("history.state === null"), "the view has left the history");
+        await tab.Page.GoBackAsync();
+        await Expect(tab.Page).ToHaveURLAsync("/likes");
         tab.AssertNoErrors();
     }
 
