@@ -43,7 +43,7 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                     return Refuse(PageOutcome.SlugInUse);
 
                 addAuditEntry(page.Content);
-                page.Content = content;
+                page.Change(content);
                 // All pages share one sequence, so Main can tell which of two pages took a slug last.
                 page.Version = ProductVersions.Next(pages.Max(place => place.Version));
                 db.Outbox.Add(OutgoingEvents.PageChanged(shop, page, time.GetUtcNow().UtcDateTime));

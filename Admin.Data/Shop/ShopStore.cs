@@ -82,6 +82,10 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
             async token =>
             {
                 var shop = await LockForEventAsync(db, token);
+                // After an undo, the names of the category still lead to the one that it had for a moment.
+                if (CategoryRename.Find(shop.Renames, rename.From) is { } undone && !await HasProductsAsync(undone, token))
+                    shop.Renames = new CategoryRename(undone, rename.From).AddTo(shop.Renames);
+
                 shop.Renames = rename.AddTo(shop.Renames);
                 shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion);
                 db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
@@ -98,6 +102,9 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
         shop.Version = Math.Max(shop.Version, ProductVersions.First);
         return shop;
     }
+
+    private async Task<bool> HasProductsAsync(string name, CancellationToken cancellationToken) =>
+        await db.Products.ReadCategoryAsync(name, cancellationToken) is { Products: > 0 } category && category.HasName(name);
 
     private async Task AnnounceAsync(StoredShop shop, long version, CancellationToken cancellationToken)
     {

@@ -8,10 +8,24 @@ internal sealed class RenamedCategories(CurrentShop shop, CurrentSummary summary
     /// <returns>Null unless the category was renamed. A name that products have again keeps its own page.</returns>
     internal async ValueTask<string?> FindNewNameAsync(MainDbContext db, string? name, CancellationToken cancellationToken)
     {
-        if (string.IsNullOrEmpty(name) || CategoryRename.Find(await shop.GetRenamesAsync(), name) is not { } newName)
+        if (string.IsNullOrEmpty(name) || await shop.GetRenamesAsync() is not { Count: > 0 } renames)
             return null;
 
-        var current = await summary.FindCategoryAsync(db, name, cancellationToken);
-        return current.Products > 0 && current.HasName(name) ? null : newName;
+        var newName = CategoryRename.Find(renames, name);
+        var formerNames = CategoryRename.FindFormer(renames, newName ?? name).ToList();
+        if (formerNames.Count == 0 || await HasProductsAsync(name))
+            return null;
+
+        // If the rename was undone, the products have one of the former names again.
+        foreach (var candidate in newName is null ? formerNames : formerNames.Prepend(newName))
+        {
+            if (await HasProductsAsync(candidate))
+                return candidate;
+        }
+
+        return newName;
+
+        async ValueTask<bool> HasProductsAsync(string category) =>
+            await summary.FindCategoryAsync(db, category, cancellationToken) is { Products: > 0 } found && found.HasName(category);
     }
 }

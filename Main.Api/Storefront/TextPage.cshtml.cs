@@ -14,6 +14,10 @@ internal sealed class TextPageModel(MainDbContext db, CurrentShop shop) : PageMo
         if (await shop.FindPageAsync(db, slug ?? "", cancellationToken) is not { } page)
             return NotFound();
 
+        // Another page can take the address later, so browsers must not keep this redirect.
+        if (page.Slug != slug)
+            return LocalRedirect("~" + TextPage.GetPath(page.Slug));
+
         Shown = page;
         return Page();
     }

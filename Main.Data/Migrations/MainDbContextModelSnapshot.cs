@@ -206,6 +206,11 @@ namespace Main.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("id");
 
+                    b.Property<string>("FormerSlugsText")
+                        .HasMaxLength(610)
+                        .HasColumnType("varchar(610)")
+                        .HasColumnName("former_slugs");
+
                     b.Property<string>("Slug")
                         .HasMaxLength(60)
                         .HasColumnType("varchar(60)")

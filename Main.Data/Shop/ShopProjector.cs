@@ -29,7 +29,8 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             if (change.Page is { } page && pages[page.Id - 1] is var stored && page.Version > stored.Version)
             {
                 stored.Version = page.Version;
-                stored.Content = page.ReadContent();
+                stored.Change(page.ReadContent());
+                stored.FormerSlugs = page.FormerSlugs ?? stored.FormerSlugs;
             }
         }
 

@@ -14,6 +14,7 @@ namespace ProductPlatform.Tests.Shop;
 public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     private static readonly StoredShop Shop = new() { Version = 1 };
+    private static readonly CategoryRename[] Renames = [new("Mugs", "Cups"), new("Dishes", "Plates"), new("Saucers", "Plates")];
 
     [Fact]
     public async Task A_page_is_in_the_footer_the_sitemap_and_the_API()
@@ -55,7 +56,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
                 {
                     Version = 1,
                     RenamesVersion = 2,
-                    Renames = [new("Mugs", "Cups")],
+                    Renames = Renames,
                 },
                 DateTime.UtcNow
             )
@@ -76,6 +77,43 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
             await ReadAsync("/storefront/v1/products?category=mugs", "Red tankard"),
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task After_an_undone_rename_all_names_lead_to_the_one_with_products()
+    {
+        await main.AddProductAsync("Green saucer", details: new() { Category = "Saucers" });
+        var shop = new StoredShop
+        {
+            Version = 1,
+            RenamesVersion = 2,
+            Renames = Renames,
+        };
+        await ApplyAsync(OutgoingEvents.CategoriesRenamed(shop, DateTime.UtcNow));
+
+        foreach (var name in (string[])["Dishes", "Plates", "Saucers"])
+            await ReadAsync($"/storefront/v1/products?category={name}", "Green saucer");
+    }
+
+    [Fact]
+    public async Task The_former_addresses_of_a_page_lead_to_it_until_it_is_deleted()
+    {
+        var page = new StoredPage { Id = 5 };
+        foreach (var slug in (string[])["kbsvilkar", "vilkar", "kobsvilkar"])
+            page.Change(new(slug, "Terms", "Pay first"));
+        page.Version = 20;
+        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow));
+
+        await ReadAsync("/storefront/v1/pages/vilkar", "\"slug\":\"kobsvilkar\"");
+        using var moved = await main.Http.GetAsync("/pages/kbsvilkar");
+        Assert.EndsWith("/pages/kobsvilkar", $"{moved.Headers.Location ?? moved.RequestMessage!.RequestUri}", StringComparison.Ordinal);
+
+        page.Change(null);
+        page.Change(new("shipping", "Shipping", "By post"));
+        page.Version = 22;
+        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow));
+        await ReadAsync("/pages/shipping", "By post");
+        await ReadAsync("/storefront/v1/pages/vilkar", "no page with this slug");
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using Main.Api.Storefront;
+using ProductPlatform.Web.Pages;
 
 namespace ProductPlatform.UnitTests.Pages;
 
@@ -19,4 +20,28 @@ public sealed class LinkedTextTests
 
         Assert.Equal(html, writer.ToString());
     }
+
+    [Theory]
+    [InlineData("More at https://a.example/shop❤️ and www.b.example🌿", "https://a.example/shop https://www.b.example")]
+    [InlineData("'o'brien@a.example' jörg@müller.example", "mailto:o'brien@a.example mailto:jörg@müller.example")]
+    [InlineData("(see www.a.example).Next", "https://www.a.example")]
+    [InlineData("https://a.example/v_ etsy.com/shop/clay", "https://a.example/v_ https://etsy.com/shop/clay")]
+    [InlineData("お問い合わせはme@a.exampleまで", "mailto:me@a.example")]
+    [InlineData("tel:+44 20 7946 0000.", "tel:+442079460000")]
+    [InlineData("o’brien@a.example my_www.a.example a@b@c.example www. incl.tax/shipping Node.js", "")]
+    public void An_address_is_linked_whole_or_not_at_all(string text, string addresses) =>
+        Assert.Equal(addresses, string.Join(' ', TypedLinks.Find(text).Select(link => link.Address)));
+
+    [Fact]
+    public void An_address_that_is_too_long_is_not_cut() => Assert.Empty(TypedLinks.Find("https://a.example/" + new string('a', 3000)));
+
+    [Theory]
+    [InlineData("o'brien@a.example", "mailto:o'brien@a.example")]
+    [InlineData("Mailto:me@a.example?subject=A mug", "mailto:me@a.example?subject=A mug")]
+    [InlineData("+49 (0)30 1234/56", "tel:+4930123456")]
+    [InlineData("Tel: 020 7946 0000", "tel:02079460000")]
+    [InlineData("müller.example#shop", "https://müller.example#shop")]
+    [InlineData("mug.html", "mug.html")]
+    [InlineData("12345678", "12345678")]
+    public void A_typed_address_gets_its_scheme(string typed, string address) => Assert.Equal(address, TypedLinks.Complete(typed));
 }

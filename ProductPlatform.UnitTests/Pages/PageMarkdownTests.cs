@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.TextPages;
 using ProductPlatform.Web.Pages;
 
 namespace ProductPlatform.UnitTests.Pages;
@@ -20,4 +21,55 @@ public sealed class PageMarkdownTests
     [Fact]
     public void A_text_that_is_nested_too_deeply_appears_as_it_is() =>
         Assert.EndsWith("&gt; a</p>", PageMarkdown.Render(new string('>', 20_000) + " a").Value, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("3. Mai\n17. Mai\n18. Mai", """<ol start="3"><li>Mai</li><li value="17">Mai</li><li>Mai</li></ol>""")]
+    [InlineData("1. Mai\n1. Juni", """<ol><li>Mai</li><li value="1">Juni</li></ol>""")]
+    [InlineData("Kund*innen und Händler*innen, 10*20*30 cm", "<p>Kund*innen und Händler*innen, 10*20*30 cm</p>")]
+    [InlineData("*Für Kund*innen* **Wasch**bar", "<p><em>Für Kund*innen</em> <strong>Wasch</strong>bar</p>")]
+    [InlineData("a**b c**d", "<p>a**b c**d</p>")]
+    [InlineData("这是**重点**内容", "<p>这是<strong>重点</strong>内容</p>")]
+    [InlineData("Mon | Tue", "<p>Mon | Tue</p>")]
+    public void Typed_numbers_and_asterisks_stay(string text, string html) => Assert.Equal(html, Render(text));
+
+    [Theory]
+    [InlineData("[a](www.a.example/b)", """<a href="https://www.a.example/b">a</a>""")]
+    [InlineData("[a](me@a.example)", """<a href="mailto:me@a.example">a</a>""")]
+    [InlineData("[**a**](tel:+49 (0)30 1234)", """<a href="tel:+49301234"><strong>a</strong></a>""")]
+    [InlineData("[a](mailto:me@a.example?subject=A mug)", """<a href="mailto:me@a.example?subject=A%20mug">a</a>""")]
+    [InlineData("[a](https://a.example \"Title\")", """<a href="https://a.example">a</a>""")]
+    [InlineData("[www.a.example](https://b.example)", """<a href="https://b.example">www.a.example</a>""")]
+    [InlineData("[a](market)", "a (market)")]
+    [InlineData("To a_b@a.example.", """To <a href="mailto:a_b@a.example">a_b@a.example</a>.""")]
+    [InlineData("**www.a.example/_b_/c**", """<strong><a href="https://www.a.example/_b_/c">www.a.example/_b_/c</a></strong>""")]
+    [InlineData("_www.a.example_", """<em><a href="https://www.a.example">www.a.example</a></em>""")]
+    [InlineData("`[a](tel:1 2) me@a.example`", "<code>[a](tel:1 2) me@a.example</code>")]
+    public void Links_are_completed_and_never_cut(string text, string html) => Assert.Equal($"<p>{html}</p>", Render(text));
+
+    [Fact]
+    public void A_table_has_no_inline_styles() =>
+        Assert.Equal(
+            """<table tabindex="0"><thead><tr><th>To</th><th class="right">Price</th></tr></thead><tbody><tr>"""
+                + """<td><a href="https://www.a.example">www.a.example</a></td><td class="right">4</td></tr></tbody></table>""",
+            Render("|To|Price|\n|:-|-:|\n|www.a.example|4|")
+        );
+
+    [Fact]
+    public void A_short_text_cannot_become_a_huge_table()
+    {
+        var text = $"{new string('|', 2000)}\n|-|-|\n{string.Concat(Enumerable.Repeat("|a\n", 2000))}";
+
+        Assert.InRange(Render(text).Length, text.Length, 5 * text.Length);
+    }
+
+    [Theory]
+    [InlineData("Købsvilkår", "kobsvilkar")]
+    [InlineData("Größen & Maße ❤", "grossen-masse")]
+    [InlineData("Łódź, Þórr", "lodz-thorr")]
+    [InlineData("Cafe\u0301s", "cafes")]
+    [InlineData("Доставка и оплата", "dostavka-i-oplata")]
+    [InlineData("Щщщщщщщ Щщщщщщщ Щщщщщщщ", "shchshchshchshchshchshchshch-shchshchshchshchshchshchshch")]
+    public void The_address_of_a_page_has_all_letters_of_its_title(string title, string slug) => Assert.Equal(slug, Slugs.Create(title));
+
+    private static string Render(string text) => PageMarkdown.Render(text).Value!.ReplaceLineEndings("");
 }

@@ -34,6 +34,7 @@ public sealed class ShopEventTests
             Id = 5,
             Version = 2,
             Content = new("privacy", Wide(60), text),
+            FormerSlugs = [.. Enumerable.Repeat(new string('a', TextPage.MaxSlugLength), TextPage.MaxFormerSlugs)],
         };
 
         Assert.Equal(page.Content, Read(OutgoingEvents.PageChanged(Largest, page, DateTime.UnixEpoch)).Page!.ReadContent());
@@ -48,6 +49,7 @@ public sealed class ShopEventTests
     [InlineData("""{"id":1,"version":0}""")]
     [InlineData("""{"id":1,"version":1,"slug":"a","title":"A"}""")]
     [InlineData("""{"id":1,"version":1,"slug":"a","title":"A","brotli":"AAAA"}""")]
+    [InlineData("""{"id":1,"version":1,"formerSlugs":["a b"]}""")]
     public void An_invalid_page_is_refused(string page) =>
         Assert.Throws<InvalidMessageException>(() => Read(Encoding.UTF8.GetBytes($$"""{"name":"a","currency":"EUR","page":{{page}}}""")));
 

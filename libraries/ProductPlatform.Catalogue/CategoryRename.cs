@@ -21,5 +21,9 @@ public sealed record CategoryRename(string From, string To)
     public static string? Find(IEnumerable<CategoryRename> renames, string name) =>
         renames.FirstOrDefault(rename => IsSame(rename.From, name))?.To;
 
+    /// <summary>Returns the names that lead to this one, the latest first.</summary>
+    public static IEnumerable<string> FindFormer(IEnumerable<CategoryRename> renames, string name) =>
+        renames.Where(rename => IsSame(rename.To, name)).Select(rename => rename.From).Reverse();
+
     private static bool IsSame(string first, string second) => Category.GetKey(first) == Category.GetKey(second);
 }

@@ -10,6 +10,7 @@ public sealed record TextPage(string Slug, string Title, string Text)
 {
     public const int MaxCount = 5;
     public const int MaxSlugLength = 60;
+    public const int MaxFormerSlugs = 10;
     public const int MaxTitleLength = 60;
     public const int MaxTextLength = 100_000;
 
@@ -42,6 +43,19 @@ public sealed class StoredPage
     [Column(TypeName = "mediumtext")]
     public string? Text { get; private set; }
 
+    /// <summary>The <see cref="FormerSlugs"/>, separated by spaces.</summary>
+    [Column("former_slugs")]
+    [MaxLength(TextPage.MaxFormerSlugs * (TextPage.MaxSlugLength + 1))]
+    public string? FormerSlugsText { get; private set; }
+
+    /// <summary>The earlier addresses of the page, which lead to the current one. The latest is the last.</summary>
+    [NotMapped]
+    public IReadOnlyList<string> FormerSlugs
+    {
+        get => SplitSlugs(FormerSlugsText);
+        set => FormerSlugsText = value.Count == 0 ? null : string.Join(' ', value);
+    }
+
     /// <summary>Null if the place is free.</summary>
     [NotMapped]
     public TextPage? Content
@@ -53,6 +67,16 @@ public sealed class StoredPage
             Title = value?.Title;
             Text = value?.Text;
         }
+    }
+
+    /// <summary>Sets the content, and remembers a slug that it replaces. A deleted page leaves no addresses to the next one.</summary>
+    public void Change(TextPage? content)
+    {
+        FormerSlugs =
+            Slug is null || content is null
+                ? []
+                : [.. FormerSlugs.Append(Slug).Where(slug => slug != content.Slug).TakeLast(TextPage.MaxFormerSlugs)];
+        Content = content;
     }
 
     /// <summary>Returns the tracked rows of all places, and adds missing ones. The caller holds the lock of <see cref="StoredShop"/>.</summary>
@@ -73,11 +97,16 @@ public sealed class StoredPage
         var pages = await db.Set<StoredPage>()
             .Where(page => page.Slug != null)
             .OrderByDescending(page => page.Version)
-            .Select(page => new PageSummary(page.Id, page.Slug!, page.Title!))
+            .Select(page => new PageSummary(page.Id, page.Slug!, page.Title!) { FormerSlugs = SplitSlugs(page.FormerSlugsText) })
             .ToListAsync(cancellationToken);
         // While events are in transit, two pages of Main can have the same slug. The newer one has taken it over.
         return [.. pages.DistinctBy(page => page.Slug).OrderBy(page => page.Id)];
     }
+
+    private static string[] SplitSlugs(string? text) => text?.Split(' ') ?? [];
 }
 
-public sealed record PageSummary(int Id, string Slug, string Title);
+public sealed record PageSummary(int Id, string Slug, string Title)
+{
+    public IReadOnlyList<string> FormerSlugs { get; init; } = [];
+}

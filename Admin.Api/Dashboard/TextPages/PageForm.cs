@@ -28,7 +28,7 @@ internal sealed class PageForm
     internal TextPage Check(ModelStateDictionary state)
     {
         var title = state.CheckText("title", T("Title"), Title, TextPage.MaxTitleLength) ?? "";
-        var slug = string.IsNullOrWhiteSpace(Slug) ? CreateSlug(title) : Slug.Trim().ToLowerInvariant();
+        var slug = string.IsNullOrWhiteSpace(Slug) ? Slugs.Create(title) : Slug.Trim().ToLowerInvariant();
         if (title.Length > 0 && !TextPage.IsSlug(slug))
             state.AddModelError("slug", T("Enter up to {0} letters from a to z, digits and hyphens.", TextPage.MaxSlugLength));
 
@@ -47,14 +47,4 @@ internal sealed class PageForm
             _ when !PageMessage.Fits(text) => T("This text is too large for one page. Move a part of it to another page."),
             _ => null,
         };
-
-    private static string CreateSlug(string title)
-    {
-        var letters = string.Concat(title.EnumerateRunes().Select(rune => Rune.IsLetterOrDigit(rune) ? rune.ToString() : " "))
-            .ToLowerInvariant()
-            .Replace("ß", "ss", StringComparison.Ordinal)
-            .Normalize(NormalizationForm.FormD)
-            .Where(letter => char.IsAsciiLetterOrDigit(letter) || letter == ' ');
-        return string.Join('-', string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries));
-    }
 }

@@ -15,8 +15,14 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
     private const int WindowBits = 19;
     private const int MaxBytesPerCharacter = 3;
 
+    /// <summary>The earlier slugs, which lead to the page. Null if the sender doesn't know them.</summary>
+    public IReadOnlyList<string>? FormerSlugs { get; init; }
+
     public static PageMessage From(StoredPage page) =>
-        new(page.Id, page.Version, page.Slug, page.Title, page.Text is null ? null : Compress(page.Text));
+        new(page.Id, page.Version, page.Slug, page.Title, page.Text is null ? null : Compress(page.Text))
+        {
+            FormerSlugs = page.FormerSlugs,
+        };
 
     /// <summary>Whether a text fits into a message. The limit of characters doesn't ensure that for all scripts.</summary>
     public static bool Fits(string text) => Compress(text).Length <= MaxCompressedBytes;
@@ -26,6 +32,11 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
     public TextPage? ReadContent()
     {
         if (Id is < 1 or > TextPage.MaxCount || !ProductVersions.IsValid(Version))
+            throw Invalid();
+        if (
+            FormerSlugs is { } former
+            && (former.Count > TextPage.MaxFormerSlugs || former.Any(slug => slug is null || !TextPage.IsSlug(slug)))
+        )
             throw Invalid();
         if (Slug is null)
             return null;

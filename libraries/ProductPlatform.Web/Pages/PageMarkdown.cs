@@ -1,33 +1,33 @@
+using System.Globalization;
 using System.Net;
 using Markdig;
+using Markdig.Extensions.Tables;
+using Markdig.Renderers.Html;
 using Markdig.Syntax;
-using Markdig.Syntax.Inlines;
 using Microsoft.AspNetCore.Html;
-using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Web.Pages;
 
 /// <summary>Renders the text of a page. The result has no raw HTML, no pictures, and only links that can't run a script.</summary>
 public static class PageMarkdown
 {
-    /// <summary>References can repeat a long address, so the size of the result needs a limit.</summary>
-    private const int MaxLinks = 1000;
+    /// <summary>Each row of a table is filled up to the longest one, so a short text could have millions of cells.</summary>
+    private const int MaxCells = 5000;
 
-    // People expect the lines of a postal address to stay apart.
-    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
-        .DisableHtml()
-        .UseAutoLinks()
-        .UseSoftlineBreakAsHardlineBreak()
-        .Build();
+    private static readonly MarkdownPipeline WithTables = CreateBuilder().UsePipeTables().Build();
+    private static readonly MarkdownPipeline WithoutTables = CreateBuilder().Build();
 
     public static HtmlString Render(string text)
     {
         try
         {
-            var document = Markdown.Parse(text, Pipeline);
-            RestrictLinks(document);
+            var pipeline = CountPossibleCells(text) is > 0 and <= MaxCells ? WithTables : WithoutTables;
+            var document = Markdown.Parse(MarkdownLinks.EncloseTargets(text), pipeline);
+            MarkdownLinks.Restrict(document);
             NestHeadings(document);
-            return new HtmlString(document.ToHtml(Pipeline));
+            KeepNumbers(document);
+            AlignTables(document);
+            return new HtmlString(document.ToHtml(pipeline));
         }
         catch (ArgumentException)
         {
@@ -36,24 +36,50 @@ public static class PageMarkdown
         }
     }
 
-    private static void RestrictLinks(MarkdownDocument document)
+    private static MarkdownPipelineBuilder CreateBuilder()
     {
-        foreach (var (index, link) in document.Descendants<LinkInline>().ToList().Index())
-        {
-            link.IsImage = false;
-            link.Title = null;
-            if (index >= MaxLinks || !IsSafe(link.Url))
-                link.ReplaceBy(new LiteralInline(""));
-            else if (link.FirstChild is null)
-                link.AppendChild(new LiteralInline(link.Url!));
-        }
-
-        foreach (var link in document.Descendants<AutolinkInline>().Where(link => !link.IsEmail && !IsSafe(link.Url)).ToList())
-            link.ReplaceBy(new LiteralInline(link.Url));
+        // People expect the lines of a postal address to stay apart.
+        var builder = new MarkdownPipelineBuilder().DisableHtml().UseSoftlineBreakAsHardlineBreak();
+        builder.InlineParsers.Insert(0, new AddressParser());
+        builder.InlineParsers.Insert(0, new AsteriskParser());
+        return builder;
     }
 
-    private static bool IsSafe(string? address) =>
-        address is { Length: > 0 and <= ProductDetails.MaxLinkLength } && (address[0] == '/' || ProductDetails.IsLink(address));
+    private static long CountPossibleCells(string text)
+    {
+        var bars = text.Split('\n').Select(line => line.AsSpan().Count('|')).Where(count => count > 0).ToList();
+        return bars.Count == 0 ? 0 : (long)bars.Count * bars.Max();
+    }
+
+    /// <summary>Markdown would count on from the first number, which changes a list of dates such as "3. Mai".</summary>
+    private static void KeepNumbers(MarkdownDocument document)
+    {
+        foreach (var list in document.Descendants<ListBlock>().Where(list => list.IsOrdered))
+        {
+            var items = list.OfType<ListItemBlock>().ToList();
+            foreach (var (previous, item) in items.Zip(items.Skip(1)))
+            {
+                if (item.Order != previous.Order + 1)
+                    item.GetAttributes().AddProperty("value", item.Order.ToString(CultureInfo.InvariantCulture));
+            }
+        }
+    }
+
+    /// <summary>Replaces inline styles, which the content security policy forbids. A wide table scrolls, also with the keyboard.</summary>
+    private static void AlignTables(MarkdownDocument document)
+    {
+        foreach (var table in document.Descendants<Table>())
+        {
+            table.GetAttributes().AddProperty("tabindex", "0");
+            foreach (var (cell, column) in table.OfType<TableRow>().SelectMany(row => row.Zip(table.ColumnDefinitions)))
+            {
+                if (column.Alignment is TableColumnAlign.Center or TableColumnAlign.Right)
+                    cell.GetAttributes().AddClass(column.Alignment == TableColumnAlign.Center ? "centered" : "right");
+            }
+
+            table.ColumnDefinitions.Clear();
+        }
+    }
 
     /// <summary>The title is the only first-level heading, and screen readers expect no level to be left out.</summary>
     private static void NestHeadings(MarkdownDocument document)

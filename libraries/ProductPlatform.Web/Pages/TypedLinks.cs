@@ -1,0 +1,128 @@
+using System.Text.RegularExpressions;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.Web.Pages;
+
+/// <summary>An address in a running text.</summary>
+/// <param name="Address">The address with its scheme.</param>
+public readonly record struct TypedLink(int Index, int Length, string Address);
+
+/// <summary>The rule for the addresses that people type: into a field, as the target of a link, or within a text.</summary>
+public static partial class TypedLinks
+{
+    /// <summary>A character of a word. Scripts from U+0E00 have no spaces, so an address can follow them directly.</summary>
+    private const string Letter = @"[\w-[_\u0E00-\uFFFF]]";
+
+    private const string Label = $"(?:{Letter}|-)";
+    private const string Mailbox = $"(?:{Letter}|_)(?:{Letter}|[_.+'&-]){{0,63}}@(?>{Label}{{1,63}}(?:\\.{Label}{{1,63}}){{1,8}})";
+
+    /// <summary>Spaces, quotation marks, East Asian punctuation, symbols and emoji end an address.</summary>
+    private const string Part = """[^\s<>"`“”„‘’«»‹›…©®™\u200B-\u200D\u2022\u2190-\u2BFF\u3000-\u303F\uD800-\uF8FF\uFE0F\uFF01-\uFF20]""";
+
+    /// <summary>Without www, only a path and a usual ending tell a host from two words without a space after the full stop.</summary>
+    private const string HostWithPath = @"(?:[a-z0-9-]{1,63}\.){1,4}(?:com|org|net|shop|store|io|me|eu|uk|de|at|ch|fr|es|it|nl)/";
+
+    private const string Addresses = $$"""
+        (?<!(?:{{Letter}}|[.%+@/-])_*)
+        (?:
+            (?<mail>(?<!_|{{Letter}}['’&=\#$!~*^])(?:mailto:{{Mailbox}}(?>\?{{Part}}{1,2001})?|{{Mailbox}})(?!_*{{Letter}}|@))
+          | (?<phone>(?-i:tel:)(?>\+?[0-9](?:[ ()./-]{0,3}[0-9]){2,30}))
+          | (?=https?://|www\.|{{HostWithPath}})(?>{{Part}}{1,2001})
+        )
+        """;
+
+    private const RegexOptions Options =
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture;
+
+    private const int MaxLength = 2000;
+    private const int MaxPhoneDigits = 15;
+
+    /// <summary>Adds the scheme that people leave out, as in <c>hello@example.com</c>, <c>example.com/shop</c> or <c>+44 20 7946 0000</c>.</summary>
+    public static string Complete(string input) =>
+        input.Trim() switch
+        {
+            { Length: > MaxLength } => input,
+            var text when WholeMailAddress.IsMatch(text) => "mailto:" + text,
+            var text when WholePhoneNumber.Match(text) is { Success: true } phone => "tel:" + JoinDigits(phone.Groups["number"].Value),
+            // The keyboard of a phone begins with a capital letter.
+            var text when text.StartsWith("mailto:", StringComparison.OrdinalIgnoreCase) => "mailto:"
+                + text["mailto:".Length..].TrimStart(),
+            var text when text.StartsWith("www.", StringComparison.OrdinalIgnoreCase) || WholeWebAddress.IsMatch(text) => "https://" + text,
+            _ => input,
+        };
+
+    /// <summary>Finds the addresses in a text. An address that can't be linked whole isn't found.</summary>
+    public static IEnumerable<TypedLink> Find(string text)
+    {
+        for (var match = Anywhere.Match(text); match.Success; )
+        {
+            var link = Read(text, match);
+            if (link is not null)
+                yield return link.Value;
+
+            match = Anywhere.Match(text, match.Index + (link?.Length ?? match.Length));
+        }
+    }
+
+    /// <summary>Returns the address that begins at a position of a text, or null.</summary>
+    public static TypedLink? FindAt(string text, int index) =>
+        AtPosition.Match(text, index) is { Success: true } match ? Read(text, match) : null;
+
+    private static TypedLink? Read(string text, Match match)
+    {
+        if (match.Length > MaxLength || (match.Groups["phone"].Success && match.Value.Count(char.IsAsciiDigit) > MaxPhoneDigits))
+            return null;
+
+        var typed = TrimPunctuation(CutAtDelimiter(match.ValueSpan), isUnderlined: text.AsSpan(0, match.Index).EndsWith('_')).ToString();
+        var address = Complete(typed);
+        var isHostMissing = typed.Equals("www", StringComparison.OrdinalIgnoreCase);
+        return !isHostMissing && ProductDetails.IsLink(address) ? new TypedLink(match.Index, typed.Length, address) : null;
+    }
+
+    /// <summary>A closing bracket belongs to an address that has the opening one. Before the query, a bar divides the cells of a table.</summary>
+    private static ReadOnlySpan<char> CutAtDelimiter(ReadOnlySpan<char> address)
+    {
+        var open = 0;
+        var isQuery = false;
+        for (var index = 0; index < address.Length; index++)
+        {
+            var character = address[index];
+            isQuery |= character == '?';
+            open += character is '(' or '[' ? 1 : 0;
+            open -= character is ')' or ']' ? 1 : 0;
+            if (open < 0 || (character == '|' && !isQuery))
+                return address[..index];
+        }
+
+        return address;
+    }
+
+    /// <summary>Removes the punctuation of the sentence, and the marks of emphasis. The ID of a video can end with an underscore.</summary>
+    private static ReadOnlySpan<char> TrimPunctuation(ReadOnlySpan<char> address, bool isUnderlined) =>
+        address.TrimEnd(isUnderlined ? ".,;:!?'*|_" : ".,;:!?'*|");
+
+    /// <summary>Callers from abroad don't dial the zero in "+49 (0)30".</summary>
+    private static string JoinDigits(string number) =>
+        string.Concat(
+            (number[0] == '+' ? number.Replace("(0)", "", StringComparison.Ordinal) : number).Where(character =>
+                character != '/' && !char.IsWhiteSpace(character)
+            )
+        );
+
+    [GeneratedRegex(Addresses, Options, 5000)]
+    private static partial Regex Anywhere { get; }
+
+    [GeneratedRegex($@"\G{Addresses}", Options, 5000)]
+    private static partial Regex AtPosition { get; }
+
+    [GeneratedRegex($@"^{Mailbox}(?<!\.[0-9]+)(\?.*)?$", Options, 5000)]
+    private static partial Regex WholeMailAddress { get; }
+
+    /// <summary>Without the scheme, only a plus tells a phone number from other numbers.</summary>
+    [GeneratedRegex(@"^(?:tel:\s*|(?=\+.{7}))(?<number>\+?[0-9(][0-9\s()./-]*)$", Options, 5000)]
+    private static partial Regex WholePhoneNumber { get; }
+
+    /// <summary>The name of a file, such as <c>mug.html</c>, is no host.</summary>
+    [GeneratedRegex($@"^({Label}+\.)+(?!(html?|php|aspx?|pdf|jpe?g|png|webp|gif)\b)[a-z]{{2,}}([/?\#].*)?$", Options, 5000)]
+    private static partial Regex WholeWebAddress { get; }
+}
