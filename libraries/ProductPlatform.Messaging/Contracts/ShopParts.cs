@@ -33,10 +33,7 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
     {
         if (Id is < 1 or > TextPage.MaxCount || !ProductVersions.IsValid(Version))
             throw Invalid();
-        if (
-            FormerSlugs is { } former
-            && (former.Count > TextPage.MaxFormerSlugs || former.Any(slug => slug is null || !TextPage.IsSlug(slug)))
-        )
+        if (FormerSlugs is { Count: > TextPage.MaxFormerSlugs } || FormerSlugs?.Any(slug => slug is null || !TextPage.IsSlug(slug)) == true)
             throw Invalid();
         if (Slug is null)
             return null;
