@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 
 namespace Admin.Data.Insights;
@@ -38,12 +39,17 @@ public static class SearchExport
     {
         foreach (var part in sums.Chunk(TextsPerQuery))
         {
-            var keys = string.Join(" OR ", part.Select((_, index) => $"(day = {{{2 * index}}} AND text_key = {{{2 * index + 1}}})"));
+            // The statement has only dates and numbers. A thousand parameters would take longer than the query.
+            var days = part.GroupBy(sum => sum.LastDay, sum => sum.Key.ToString(CultureInfo.InvariantCulture));
+            var keys = string.Join(
+                " OR ",
+                days.Select(day => $"(day = '{DayRange.ToText(day.Key)}' AND text_key IN ({string.Join(',', day)}))")
+            );
             var rows = await db.InTransactionAsync(
                 token =>
                     db.ReadRowsAsync(
                         $"SELECT text_key, text FROM searches WHERE {keys}",
-                        part.SelectMany(sum => new object[] { sum.LastDay, sum.Key }),
+                        [],
                         row => (Key: row.GetInt64(0), Text: row.IsDBNull(1) ? null : row.GetString(1)),
                         token
                     ),
