@@ -98,7 +98,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
 
     private ProductContent ReadGallery(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
-        // Nobody would notice that a program's further pictures replace those that staff have arranged.
+        // Without a preview, further pictures must not replace a gallery that staff have arranged.
         if (stored is not null && !table.Settings.HasPreview && _map.Find(ProductField.Gallery) is null)
             return content;
 

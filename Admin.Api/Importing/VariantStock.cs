@@ -50,7 +50,7 @@ internal sealed class VariantStock(ColumnMap map)
     private string? GetHandle(SheetRow row) =>
         row[map.Format.HandleColumn].Text.Trim() is { Length: > 0 } handle ? $"handle:{handle}" : null;
 
-    /// <summary>Nobody can buy a variant that isn't published.</summary>
+    /// <summary>An unpublished variant can't be bought, so its stock doesn't count.</summary>
     private bool IsHidden(SheetRow variant) =>
         !map.Format.BeginsWithVariant
         && map.GetColumns(ProductField.Visible)

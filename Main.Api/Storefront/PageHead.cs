@@ -15,7 +15,7 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
 
     internal string? Description { get; init; }
 
-    /// <summary>The URL in link previews; null for a page that nobody can share.</summary>
+    /// <summary>The URL in link previews; null for a personal page or an error page.</summary>
     internal string? SharedAddress { get; init; } = Address;
 
     internal static PageHead From(Item item, ShopIdentity shop) =>
