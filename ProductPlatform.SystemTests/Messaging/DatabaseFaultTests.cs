@@ -126,7 +126,8 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
     public async Task Unacknowledged_messages_are_counted_once_after_the_broker_closed_the_channel()
     {
         var product = await AddProductAsync();
-        await _servers.RabbitMqCtlAsync("eval", "application:set_env(rabbit, consumer_timeout, 1000).");
+        // The broker's own check, once a minute, could close the channel before the test has seen the unacknowledged message.
+        await SetBrokerTimesAsync(consumerTimeout: TimeSpan.FromSeconds(1), checkInterval: TimeSpan.FromHours(1));
         try
         {
             await StartWorkerAsync();
@@ -137,8 +138,8 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
             await _servers.MySql.FreezeAsync();
             await channel.SendAsync("admin", "product_liked", $"{product}");
             await Eventually.IsTrueAsync(async () => await UnacknowledgedAsync() == 1, "the consumer holds the second like");
-            // The broker checks for unacknowledged messages once a minute, so the test starts the check until it finds one. The consumer
-            // may notice only when the database responds, because opening a connection can't be canceled before its timeout.
+            // The test starts the broker's check until it finds the message. The consumer may notice only when the database responds,
+            // because opening a connection can't be canceled before its timeout.
             await Eventually.IsTrueAsync(
                 async () =>
                 {
@@ -156,7 +157,7 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
         }
         finally
         {
-            await _servers.RabbitMqCtlAsync("eval", "application:set_env(rabbit, consumer_timeout, 1800000).");
+            await SetBrokerTimesAsync(consumerTimeout: TimeSpan.FromMinutes(30), checkInterval: TimeSpan.FromMinutes(1));
         }
     }
 
@@ -204,6 +205,16 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
         Eventually.IsTrueAsync(
             () => Task.FromResult(_log.Collector.All().Contains(text, StringComparison.Ordinal)),
             $"the log says '{text}'"
+        );
+
+    private async Task SetBrokerTimesAsync(TimeSpan consumerTimeout, TimeSpan checkInterval) =>
+        await _servers.RabbitMqCtlAsync(
+            "eval",
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"application:set_env(rabbit, consumer_timeout, {consumerTimeout.TotalMilliseconds}), "
+                    + $"application:set_env(rabbit, channel_tick_interval, {checkInterval.TotalMilliseconds})."
+            )
         );
 
     /// <summary>Returns the number of unacknowledged messages in all virtual hosts.</summary>
