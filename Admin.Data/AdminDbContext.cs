@@ -22,6 +22,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<LikePeriod> LikePeriods => Set<LikePeriod>();
     public DbSet<ProductVisits> ProductVisits => Set<ProductVisits>();
     public DbSet<SearchCount> Searches => Set<SearchCount>();
+    public DbSet<ArrivalCount> Arrivals => Set<ArrivalCount>();
     public DbSet<User> Users => Set<User>();
     public DbSet<Group> Groups => Set<Group>();
     public DbSet<UserGrant> UserGrants => Set<UserGrant>();

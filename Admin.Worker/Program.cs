@@ -22,7 +22,7 @@ internal sealed class AdminWorker : IWorker
     public static string Name => "admin-worker";
 
     public static string Description =>
-        "Admin.Worker consumes the queues 'admin', 'admin.unlikes' and 'admin.visits', and maintains Admin's data.";
+        "Admin.Worker consumes the queues 'admin', 'admin.unlikes', 'admin.visits' and 'admin.arrivals', and maintains Admin's data.";
 
     public static string Queue => Topology.AdminQueue;
 
@@ -53,6 +53,7 @@ internal sealed class AdminWorker : IWorker
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Queue);
         builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
         builder.AddConsumer<AdminDbContext, VisitsCounted, VisitCounter>(Topology.VisitQueue);
+        builder.AddConsumer<AdminDbContext, ArrivalsCounted, ArrivalCounter>(Topology.ArrivalQueue);
         builder.AddAdminRetention();
         builder.Services.AddHostedService<LikeTotals>();
         builder.Services.AddHostedService<HiddenProductAnnouncer>();

@@ -26,5 +26,5 @@ public static class MainDataExtensions
         builder.AddProtectionKeys<MainDbContext>("ProductPlatform.Main");
 
     public static void AddMainPublishing(this IHostApplicationBuilder builder) =>
-        builder.AddPublishing<MainDbContext>(Topology.AdminQueue, Topology.UnlikeBinding, Topology.VisitBinding);
+        builder.AddPublishing<MainDbContext>(Topology.AdminQueue, Topology.UnlikeBinding, Topology.VisitBinding, Topology.ArrivalBinding);
 }

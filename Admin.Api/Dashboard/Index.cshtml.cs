@@ -4,6 +4,7 @@ using Admin.Api.Dashboard.Insights;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.SignIn;
+using Admin.Data.Insights;
 using Admin.Data.Seeding;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;
@@ -72,6 +73,9 @@ internal sealed class IndexModel(
     public bool OnlyMine { get; set; }
 
     internal IReadOnlyList<TopProduct> Top { get; private set; } = [];
+
+    /// <summary>Without views, the top products are the most liked ones.</summary>
+    internal bool IsTopByViews => Week is { MostViewed.Count: > 0 };
     internal BarChart Chart { get; private set; } = null!;
 
     internal WeekInsights? Week { get; private set; }
@@ -104,12 +108,17 @@ internal sealed class IndexModel(
 
         LikesToday = await likes.TodayAsync(HttpContext.Zone(), cancellationToken);
         ProductCount = await products.CountAsync();
-        Steps = await NextSteps.FindAsync(HttpContext, db, hasOwnProducts: ProductCount > 0 && !OffersSampleRemoval);
+        Steps = await NextSteps.FindAsync(HttpContext, db, OffersSampleRemoval);
         Edited = await FindEditedAsync(cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);
         Week = await WeekInsights.ReadAsync(db, time, cancellationToken);
-        Top = await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);
+        Top = IsTopByViews ? Week!.MostViewed : await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);
     }
+
+    /// <summary>The first start creates an account and its link. The list of changes has them, but they aren't actions of the staff.</summary>
+    private static bool IsSetup(Change change) =>
+        change.Entry is { Subject: "user admin", Kind: AuditKind.UserAdded or AuditKind.UserChanged }
+        && change.Actor.StartsWith("command line", StringComparison.Ordinal);
 
     private async Task<IReadOnlyList<Product>> FindEditedAsync(CancellationToken cancellationToken)
     {
@@ -132,8 +141,8 @@ internal sealed class IndexModel(
 
         var query = new QueryCollection(new Dictionary<string, StringValues> { ["who"] = OnlyMine ? User.Name() : "" });
         var filter = new ChangeFilter(HttpContext, query, [.. ChangeKind.For(User).Where(kind => kind.Area != ChangeKind.Access)]);
-        var page = await new ChangeReader(db).ReadAsync(filter, before: null, RecentCount, cancellationToken);
-        Recent = [.. page.Changes.Take(RecentCount)];
+        var page = await new ChangeReader(db).ReadAsync(filter, before: null, 2 * RecentCount, cancellationToken);
+        Recent = [.. page.Changes.Where(change => !IsSetup(change)).Take(RecentCount)];
         Links = await SubjectLinks.FindAsync(db, Url, User, Recent, cancellationToken);
     }
 

@@ -13,6 +13,11 @@ internal sealed record ProductInsightResponse(int ProductId, long Views, long Cl
 /// <param name="Found">Whether the searches matched a product. A text with both outcomes is listed twice.</param>
 internal sealed record SearchInsightResponse(string? Text, long Searches, bool Found);
 
+/// <param name="Source">
+/// A host name without <c>www.</c>. It is empty if the browsers named no site, and null for the hosts that exceeded the limit of a day.
+/// </param>
+internal sealed record SourceInsightResponse(string? Source, long Arrivals);
+
 internal static class InsightEndpoints
 {
     private const string AboutDays =
@@ -30,6 +35,11 @@ internal static class InsightEndpoints
             .MapGetAndHead("/searches", ListSearchesAsync)
             .WithName("listSearchInsights")
             .WithSummary("List what visitors searched for")
+            .WithDescription($"The most frequent first. {AboutDays}");
+        insights
+            .MapGetAndHead("/sources", ListSourcesAsync)
+            .WithName("listSourceInsights")
+            .WithSummary("List the sites from which visitors came")
             .WithDescription($"The most frequent first. {AboutDays}");
     }
 
@@ -75,6 +85,24 @@ internal static class InsightEndpoints
         var skip = CountSkipped(after);
         var rows = await db.SumSearchesAsync(days, found, skip, limit + 1, cancellationToken);
         return TypedResults.Ok(rows.ToPage(limit, row => new SearchInsightResponse(row.Text, row.Searches, row.Found), _ => skip + limit));
+    }
+
+    private static async Task<Results<Ok<Page<SourceInsightResponse>>, ValidationProblem>> ListSourcesAsync(
+        AdminDbContext db,
+        TimeProvider time,
+        string? from,
+        string? to,
+        Cursor<int>? after,
+        [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (CheckDays(from, to, time, out var days) is { } problem)
+            return problem;
+
+        var skip = CountSkipped(after);
+        var rows = await db.SumSources(days).Skip(skip).Take(limit + 1).ToListAsync(cancellationToken);
+        return TypedResults.Ok(rows.ToPage(limit, row => new SourceInsightResponse(row.Source, row.Arrivals), _ => skip + limit));
     }
 
     /// <summary>A cursor is the number of rows before it, because a sum doesn't stay the same either.</summary>

@@ -9,8 +9,6 @@ public sealed class VisitCounter : IBatchHandler<AdminDbContext, VisitsCounted>
     /// <summary>Searches for further texts of a day count without their text.</summary>
     public const int MaxTextsPerDay = 2000;
 
-    private const int MaxRowsPerStatement = 1000;
-
     public async Task HandleAsync(AdminDbContext db, IReadOnlyList<VisitsCounted> events, CancellationToken cancellationToken)
     {
         foreach (var day in events.GroupBy(visits => visits.Day).OrderBy(day => day.Key))
@@ -37,7 +35,7 @@ public sealed class VisitCounter : IBatchHandler<AdminDbContext, VisitsCounted>
         IEnumerable<CountedProduct> products,
         CancellationToken cancellationToken
     ) =>
-        AddRowsAsync(
+        SumRows.AddAsync(
             db,
             "product_visits (day, product_id, is_sample, views, clicks)",
             "views = views + VALUES(views), clicks = clicks + VALUES(clicks)",
@@ -74,28 +72,12 @@ public sealed class VisitCounter : IBatchHandler<AdminDbContext, VisitsCounted>
             sums[row] = sums.GetValueOrDefault(row) + count;
         }
 
-        await AddRowsAsync(
+        await SumRows.AddAsync(
             db,
             "searches (day, text_key, found, is_sample, text, searches)",
             "searches = searches + VALUES(searches)",
             sums.Select(sum => new object?[] { day, SearchCount.GetKey(sum.Key.Text), sum.Key.Found, false, sum.Key.Text, sum.Value }),
             cancellationToken
         );
-    }
-
-    private static async Task AddRowsAsync(
-        AdminDbContext db,
-        string table,
-        string additions,
-        IEnumerable<object?[]> rows,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var chunk in rows.Chunk(MaxRowsPerStatement))
-        {
-            var values = chunk.Select((row, number) => string.Join(", ", row.Select((_, column) => $"{{{number * row.Length + column}}}")));
-            var statement = $"INSERT INTO {table} VALUES ({string.Join("), (", values)}) ON DUPLICATE KEY UPDATE {additions}";
-            await db.Database.ExecuteSqlRawAsync(statement, chunk.SelectMany(row => row)!, cancellationToken);
-        }
     }
 }

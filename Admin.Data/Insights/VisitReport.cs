@@ -27,6 +27,9 @@ public sealed record FirstDays(DateOnly? Visits, DateOnly? Any);
 
 public sealed record ProductFigures(int Id, string Title, Figures Figures);
 
+/// <param name="Count">The views or the likes by which the product is ranked.</param>
+public sealed record TopProduct(int Id, string Title, string Image, long Count);
+
 /// <summary>Adds up the views, likes and clicks of all products, of a category or of one product.</summary>
 public sealed class VisitReport(AdminDbContext db, Category? category = null, int? product = null)
 {
@@ -107,6 +110,30 @@ public sealed class VisitReport(AdminDbContext db, Category? category = null, in
             .. visited.Values.OrderByDescending(row => row.Figures.Views).ThenByDescending(row => row.Figures.Likes).ThenBy(row => row.Id),
         ];
     }
+
+    public Task<List<TopProduct>> FindMostViewedAsync(DayRange days, int count, CancellationToken cancellationToken) =>
+        Visits(days)
+            .Where(row => row.Views > 0)
+            .GroupBy(row => row.ProductId)
+            .Select(same => new { Id = same.Key, Views = same.Sum(row => row.Views) })
+            .Join(
+                db.Products,
+                sum => sum.Id,
+                row => row.Id,
+                (sum, row) =>
+                    new
+                    {
+                        sum.Id,
+                        row.Title,
+                        row.Image,
+                        sum.Views,
+                    }
+            )
+            .OrderByDescending(row => row.Views)
+            .ThenBy(row => row.Id)
+            .Take(count)
+            .Select(row => new TopProduct(row.Id, row.Title, row.Image, row.Views))
+            .ToListAsync(cancellationToken);
 
     /// <summary>Returns the views of a few products.</summary>
     public Task<Dictionary<int, long>> ReadViewsAsync(List<int> ids, DayRange days, CancellationToken cancellationToken) =>

@@ -46,7 +46,24 @@ public sealed class SearchCount
         text is null ? OtherKey : BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }
 
-internal sealed class VisitModel : IEntityTypeConfiguration<ProductVisits>, IEntityTypeConfiguration<SearchCount>
+/// <summary>The visitors who came from one site on one day in UTC.</summary>
+public sealed class ArrivalCount
+{
+    /// <summary>The source of the arrivals whose hosts exceeded a limit. No host has this name.</summary>
+    internal const string OtherSource = "*";
+
+    public DateOnly Day { get; init; }
+
+    /// <summary>A host name; empty if the browser named no site.</summary>
+    public string Source { get; init; } = "";
+    public bool IsSample { get; init; }
+    public long Arrivals { get; init; }
+}
+
+internal sealed class VisitModel
+    : IEntityTypeConfiguration<ProductVisits>,
+        IEntityTypeConfiguration<SearchCount>,
+        IEntityTypeConfiguration<ArrivalCount>
 {
     public void Configure(EntityTypeBuilder<ProductVisits> visits)
     {
@@ -72,5 +89,17 @@ internal sealed class VisitModel : IEntityTypeConfiguration<ProductVisits>, IEnt
         });
         searches.Property(s => s.Text).HasMaxLength(VisitsCounted.MaxTextLength);
         searches.HasIndex(s => s.IsSample).HasDatabaseName("ix_searches_is_sample");
+    }
+
+    public void Configure(EntityTypeBuilder<ArrivalCount> arrivals)
+    {
+        arrivals.ToTable("arrivals");
+        arrivals.HasKey(a => new
+        {
+            a.Day,
+            a.Source,
+            a.IsSample,
+        });
+        arrivals.Property(a => a.Source).HasMaxLength(ArrivalsCounted.MaxSourceLength);
     }
 }

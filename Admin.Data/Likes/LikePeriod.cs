@@ -12,6 +12,9 @@ public sealed class LikePeriod
     public DateTime Start { get; init; }
     public ulong Likes { get; set; }
 
+    /// <summary>Sample likes precede the creation of their product, so they never share a period with real ones.</summary>
+    public bool IsSample { get; init; }
+
     /// <summary>Returns the start of the period that contains a UTC time.</summary>
     internal static DateTime GetStart(DateTime time) => new(time.Ticks - time.Ticks % Length.Ticks, DateTimeKind.Utc);
 }

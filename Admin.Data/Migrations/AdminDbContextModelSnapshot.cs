@@ -398,6 +398,30 @@ namespace Admin.Data.Migrations
                     b.ToTable("dead_letter_replay", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Insights.ArrivalCount", b =>
+                {
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<string>("Source")
+                        .HasMaxLength(253)
+                        .HasColumnType("varchar(253)")
+                        .HasColumnName("source");
+
+                    b.Property<bool>("IsSample")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_sample");
+
+                    b.Property<long>("Arrivals")
+                        .HasColumnType("bigint")
+                        .HasColumnName("arrivals");
+
+                    b.HasKey("Day", "Source", "IsSample");
+
+                    b.ToTable("arrivals", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Insights.ProductVisits", b =>
                 {
                     b.Property<DateOnly>("Day")
@@ -473,6 +497,10 @@ namespace Admin.Data.Migrations
                         .HasPrecision(0)
                         .HasColumnType("datetime(0)")
                         .HasColumnName("hour");
+
+                    b.Property<bool>("IsSample")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_sample");
 
                     b.Property<ulong>("Likes")
                         .HasColumnType("bigint unsigned")
@@ -1311,6 +1339,11 @@ namespace Admin.Data.Migrations
                     b.Property<bool>("HidesName")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("hides_name");
+
+                    b.Property<string>("PriceNote")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("price_note");
 
                     b.Property<string>("RenamesJson")
                         .HasColumnType("text")

@@ -5,7 +5,7 @@ namespace Admin.Data.Seeding;
 /// <summary>The number of added users, added products and previously deleted products.</summary>
 public sealed record DemoDataResult(int Users, int Products, int Deleted);
 
-/// <summary>The demonstration data for development: 100 users, and 12 products with a month of visits.</summary>
+/// <summary>The demonstration data for development: 100 users, and a shop with 12 products and two months of visits and likes.</summary>
 public sealed class DemoData(AdminDbContext db, ProductCreator products, ProductBatches batches, TimeProvider time)
 {
     /// <summary>The author of the sample products in the product history.</summary>
@@ -36,6 +36,7 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
         var ids = await db.Products.Select(product => product.Id).ToListAsync(cancellationToken);
         var deletion = await batches.DeleteAsync(ids, Samples.Actor, cancellationToken);
         await SampleVisits.RemoveAsync(db, cancellationToken);
+        await db.LikePeriods.Where(period => period.IsSample).ExecuteDeleteAsync(cancellationToken);
         return await AddMissingAsync(cancellationToken) with { Deleted = deletion.Count };
     }
 
@@ -72,9 +73,22 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
         var missing = Samples
             .Products.Where(sample => !present.Contains(sample.Title) && !taken.Contains(Skus.GetKey(sample.Sku)))
             .ToList();
+        Dictionary<int, SampleProduct> added = [];
         foreach (var sample in missing)
-            await products.CreateAsync(new ProductCreation(sample.Content, InitialLikes: 0, Samples.Actor), cancellationToken);
+        {
+            var creation = new ProductCreation(sample.Content, InitialLikes: 0, Samples.Actor);
+            added[(await products.CreateAsync(creation, cancellationToken)).Id] = sample;
+        }
 
+        await db.InTransactionAsync(
+            async token =>
+            {
+                await SampleLikes.AddAsync(db, added, time.GetUtcNow().UtcDateTime, token);
+                return true;
+            },
+            cancellationToken
+        );
+        await SampleShop.AddAsync(db, time, cancellationToken);
         await SampleVisits.AddAsync(db, DayRange.Today(time), cancellationToken);
         return missing.Count;
     }

@@ -6,17 +6,23 @@ namespace Admin.Data.Seeding;
 public sealed record UnchangedSamples(IReadOnlyList<Product> Products, IReadOnlyList<int> UserIds, bool HasVisits)
 {
     public bool IsEmpty => Products.Count == 0 && UserIds.Count == 0 && !HasVisits;
+
+    /// <summary>Whether the shop still has a setting or the page of the sample shop. Without other samples, the owner has chosen them.</summary>
+    public bool HasShop { get; init; }
 }
 
 /// <summary>Finds and removes the data of <see cref="DemoData"/>. Everything that a person has added or changed stays.</summary>
-public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, AuditLog audit)
+public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, AuditLog audit, TimeProvider time)
 {
-    public async Task<UnchangedSamples> FindAsync(CancellationToken cancellationToken) =>
-        new(
+    public async Task<UnchangedSamples> FindAsync(CancellationToken cancellationToken)
+    {
+        var samples = new UnchangedSamples(
             await FindProductsAsync(cancellationToken),
             await FindUsersAsync(cancellationToken),
             await SampleVisits.ExistAsync(db, cancellationToken)
         );
+        return samples with { HasShop = !samples.IsEmpty && await SampleShop.ExistsAsync(db, cancellationToken) };
+    }
 
     /// <summary>Removes the samples in one transaction and returns them. Likes that sample users gave to other products stay.</summary>
     /// <param name="address">The client's IP address, for the audit log.</param>
@@ -25,6 +31,13 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
             async token =>
             {
                 var users = await RemoveUsersAsync(token);
+                if (users.Count > 0 || !(await FindAsync(token)).IsEmpty)
+                {
+                    var now = time.GetUtcNow().UtcDateTime;
+                    await SampleShop.RemoveAsync(db, now, token);
+                    await SampleLikes.RemoveAsync(db, now, token);
+                }
+
                 var products = await RemoveProductsAsync(actor, token);
                 if (users.Count > 0)
                 {

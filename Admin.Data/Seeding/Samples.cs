@@ -7,6 +7,15 @@ internal sealed record SampleProduct(int Id, string Title, string Image, string 
 {
     internal string Sku => $"SAMPLE-{Id:00}";
 
+    internal ProductDisplay Display { get; init; } = ProductDisplay.None;
+
+    /// <summary>The views on an average day.</summary>
+    internal int Views { get; init; } = 6;
+
+    internal double LikesPerView { get; init; } = 0.05;
+
+    internal double ClicksPerView { get; init; } = 0.08;
+
     internal ProductContent Content =>
         new(Title, Image)
         {
@@ -14,10 +23,10 @@ internal sealed record SampleProduct(int Id, string Title, string Image, string 
             {
                 Description = Description,
                 Price = Price,
-                Link = $"https://example.com/products/{Id}",
                 Sku = Sku,
                 Category = Category,
             },
+            Display = Display,
         };
 }
 
@@ -26,26 +35,93 @@ internal sealed record SampleUser(string Name, string UserName)
     internal string Email => $"{UserName}@example.com";
 }
 
-/// <summary>The sample products and users. Don't change IDs, titles, images and names: they identify the samples in existing databases.</summary>
+/// <summary>The sample data. Don't change IDs, titles, images and names: they identify the samples in existing databases.</summary>
 internal static class Samples
 {
     /// <summary>The author of the sample products in the product history.</summary>
     internal const string Actor = "seed";
 
+    internal static readonly ShopIdentity Shop = ShopIdentity.Default with
+    {
+        Name = "Oak & Ember",
+        Tagline = "A sample shop of things that last",
+        DefaultLink = "mailto:hello@example.com?subject={title}",
+        PriceNote = "plus shipping",
+    };
+
+    internal static readonly TextPage About = new(
+        "about",
+        "About",
+        """
+        Oak & Ember is a sample shop. Its products, visits and likes are invented, and **Remove sample data** in the dashboard removes them.
+
+        # What we stand for
+
+        We choose a few things for the kitchen, the desk and the road, and keep those that can be repaired.
+
+        # How to order
+
+        Select the heart of everything you like. Then open **My likes**, and ask about all of it in one mail to hello@example.com.
+
+        | day | the workshop is open |
+        |---|---|
+        | Thursday and Friday | 12:00 to 18:00 |
+        | Saturday | 10:00 to 16:00 |
+        """.ReplaceLineEndings("\n")
+    );
+
     internal static readonly IReadOnlyList<SampleProduct> Products =
     [
-        new(1, "Stoneware mug", "/pictures/mug.svg", "Kitchen", 14.50m, "Holds 350 ml and keeps coffee warm.\nSafe in the dishwasher."),
-        new(2, "Desk lamp", "/pictures/lamp.svg", "Office", 49.00m, "Warm light on an arm that stays where you put it."),
-        new(3, "Oak chair", "/pictures/chair.svg", "Home", 189.00m, "Solid oak with an oiled finish.\nThe seat is 45 cm high."),
+        new(1, "Stoneware mug", "/pictures/mug.svg", "Kitchen", 14.50m, "Holds 350 ml and keeps coffee warm.\nSafe in the dishwasher.")
+        {
+            Display = Feature(1, "mug-glazes", "mug-detail"),
+            Views = 26,
+            LikesPerView = 0.07,
+            ClicksPerView = 0.11,
+        },
+        new(2, "Desk lamp", "/pictures/lamp.svg", "Office", 49.00m, "Warm light on an arm that stays where you put it.")
+        {
+            Display = Feature(2, "lamp-evening", "lamp-detail"),
+            Views = 20,
+            ClicksPerView = 0.02,
+        },
+        new(3, "Oak chair", "/pictures/chair.svg", "Living", 189.00m, "Solid oak with an oiled finish.\nThe seat is 45 cm high.")
+        {
+            Display = Feature(3, "chair-pair", "chair-detail"),
+            Views = 16,
+        },
         new(4, "Dotted notebook", "/pictures/notebook.svg", "Office", 9.90m, "192 numbered pages in A5. It lies flat when open."),
-        new(5, "Studio headphones", "/pictures/headphones.svg", "Music", 129.00m, "Closed headphones with replaceable pads and cable."),
+        new(5, "Studio headphones", "/pictures/headphones.svg", "Music", 129.00m, "Closed headphones with replaceable pads and cable.")
+        {
+            Views = 11,
+        },
         new(6, "City bicycle", "/pictures/bicycle.svg", "Travel", 649.00m, "Seven gears, lights and mudguards for every day."),
-        new(7, "Rubber plant", "/pictures/plant.svg", "Home", 24.00m, "About 60 cm tall. Water it once a week."),
-        new(8, "Film camera", "/pictures/camera.svg", "Travel", 219.00m, "A manual camera for 35 mm film, with a 50 mm lens."),
-        new(9, "Wall clock", "/pictures/clock.svg", "Home", 39.00m, "A silent clock, 30 cm wide."),
-        new(10, "Canvas backpack", "/pictures/backpack.svg", "Travel", 79.00m, "Waxed canvas with a padded pocket for a laptop."),
-        new(11, "Cast-iron teapot", "/pictures/teapot.svg", "Kitchen", 44.90m, "Holds one litre and has a removable strainer."),
-        new(12, "Travel guitar", "/pictures/guitar.svg", "Music", 259.00m, "A small guitar with steel strings and a padded bag."),
+        new(7, "Rubber plant", "/pictures/plant.svg", "Living", 24.00m, "About 60 cm tall. Water it once a week.")
+        {
+            Views = 9,
+            LikesPerView = 0.1,
+        },
+        new(8, "Film camera", "/pictures/camera.svg", "Travel", 219.00m, "A manual camera for 35 mm film, with a 50 mm lens.")
+        {
+            Views = 4,
+            ClicksPerView = 0.24,
+        },
+        new(9, "Wall clock", "/pictures/clock.svg", "Living", 39.00m, "A silent clock, 30 cm wide."),
+        new(10, "Canvas backpack", "/pictures/backpack.svg", "Travel", 79.00m, "Waxed canvas with a padded pocket for a laptop.")
+        {
+            Views = 8,
+        },
+        new(11, "Cast-iron teapot", "/pictures/teapot.svg", "Kitchen", 44.90m, "Holds one litre and has a removable strainer.")
+        {
+            Views = 12,
+        },
+        new(12, "Travel guitar", "/pictures/guitar.svg", "Music", 259.00m, "A small guitar with steel strings and a padded bag.")
+        {
+            Display = new() { SoldOut = true },
+            Views = 9,
+            LikesPerView = 0.12,
+            ClicksPerView = 0.03,
+        },
     ];
 
     internal static readonly IReadOnlyList<SampleUser> Users =
@@ -54,4 +130,7 @@ internal static class Samples
         from first in "Ada Alan Barbara Donald Edsger Frances Grace John Katherine Tim".Split(' ')
         select new SampleUser($"{first} {last}", $"{first}.{last}".ToLowerInvariant()),
     ];
+
+    private static ProductDisplay Feature(int place, params string[] pictures) =>
+        new() { Featured = place, Gallery = new Gallery(pictures.Select(name => $"/pictures/{name}.svg")) };
 }

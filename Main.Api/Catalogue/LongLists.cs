@@ -28,16 +28,16 @@ internal sealed class LongLists(VersionReader<MainDbContext> versions, TimeProvi
     internal static bool IsWorthReading(long reads, int length) => Math.Min(reads, length) > Math.Max(MinReads, length / MaxReadFactor);
 
     /// <summary>Returns the IDs of all visible products, or of those in a category.</summary>
-    internal ValueTask<List<int>> GetAsync(Sorting sort, string? category)
+    internal ValueTask<List<int>> GetAsync(Sorting sort, string? category, bool endsWithSoldOut)
     {
         var copy = _lists.GetOrCreate(
-            (sort, category),
+            (sort, category, endsWithSoldOut),
             entry =>
             {
                 entry.SlidingExpiration = MaxAge;
                 return new VersionedCopy<List<int>>(
                     versions.ReadAsync,
-                    () => versions.ReadWithVersionAsync(db => ReadAsync(db, sort, category)),
+                    () => versions.ReadWithVersionAsync(db => ReadAsync(db, sort, category, endsWithSoldOut)),
                     time
                 )
                 {
@@ -50,10 +50,11 @@ internal sealed class LongLists(VersionReader<MainDbContext> versions, TimeProvi
 
     public void Dispose() => _lists.Dispose();
 
-    private static async Task<List<int>> ReadAsync(MainDbContext db, Sorting sort, string? name)
+    private static async Task<List<int>> ReadAsync(MainDbContext db, Sorting sort, string? name, bool endsWithSoldOut)
     {
         // The spellings of the category can change while its list is in use.
         var category = name is null ? null : await CatalogueSummary.ByCategory(db).ReadCategoryAsync(name, CancellationToken.None);
-        return await new ProductSelection(db, sort, category).ListAsync(0, int.MaxValue, CancellationToken.None);
+        var selection = new ProductSelection(db, sort, category) { EndsWithSoldOut = endsWithSoldOut };
+        return await selection.ListAsync(0, int.MaxValue, CancellationToken.None);
     }
 }

@@ -3,12 +3,15 @@ using Main.Api.Catalogue;
 namespace Main.Api.Likes;
 
 /// <summary>The hidden fields of a like button's form, which describe the page that contains it.</summary>
-/// <param name="Alone">Whether the button is on the page of the product.</param>
+/// <param name="Alone">Whether the button is on the page of a product.</param>
 /// <param name="Mine">Whether the button is on the page "My likes".</param>
 internal sealed record LikeButtonFields(string? Q, string? Category, string? Sort, int Page, bool Alone, bool Mine)
 {
     /// <summary>The products of the shared list that contains the button.</summary>
     internal string? Products { get; private init; }
+
+    /// <summary>The other product on whose page the button is.</summary>
+    internal int? Beside { get; private init; }
 
     /// <summary>Whether a first like counts only after the cookie has come back. Programs that post without this field get one answer.</summary>
     internal bool ChecksCookie { get; private init; }
@@ -36,6 +39,7 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         )
         {
             Products = Read("products"),
+            Beside = int.TryParse(Read("beside"), NumberStyles.None, CultureInfo.InvariantCulture, out var beside) ? beside : null,
             ChecksCookie = IsTrue("check"),
         };
 
@@ -47,7 +51,7 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
     internal string GetReturnUrl(int product)
     {
         if (Alone)
-            return $"/products/{product}";
+            return Beside is { } other ? $"/products/{other}#p{product}" : $"/products/{product}";
 
         return (Mine ? CatalogueQuery.MyLikes(Products, Sort, Page) : CatalogueQuery.From(Q, Category, Sort, Page)).GetUrl(product);
     }

@@ -41,5 +41,9 @@ internal sealed record LikeMessage(int Product, string Kind, string Text)
 }
 
 /// <summary>The model of the fragment <c>_LikeForm</c>, which shows a like button.</summary>
-/// <param name="List">The list that contains the button; null on the page of the product.</param>
-internal sealed record LikeForm(Item Item, bool IsLiked, LikeMessage? Message, CatalogueQuery? List);
+/// <param name="List">The list that contains the button; null on the page of a product.</param>
+internal sealed record LikeForm(Item Item, bool IsLiked, LikeMessage? Message, CatalogueQuery? List)
+{
+    /// <summary>The other product on whose page the button is.</summary>
+    internal int? Beside { get; init; }
+}

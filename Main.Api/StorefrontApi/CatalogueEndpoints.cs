@@ -13,7 +13,8 @@ namespace Main.Api.StorefrontApi;
 
 /// <param name="Currency">The ISO 4217 code of all prices.</param>
 /// <param name="Categories">The categories of the visible products, sorted by name.</param>
-internal sealed record ShopResponse(string Name, string Currency, IReadOnlyList<string> Categories);
+/// <param name="PriceNote">The text that belongs beneath each price, such as "incl. VAT, plus shipping".</param>
+internal sealed record ShopResponse(string Name, string Currency, IReadOnlyList<string> Categories, string? PriceNote);
 
 internal static class CatalogueEndpoints
 {
@@ -41,7 +42,9 @@ internal static class CatalogueEndpoints
     {
         var identity = await shop.GetAsync();
         var categories = (await summary.GetAsync()).Categories;
-        return TypedResults.Ok(new ShopResponse(identity.Name, identity.Currency, [.. categories.Select(category => category.Name)]));
+        return TypedResults.Ok(
+            new ShopResponse(identity.Name, identity.Currency, [.. categories.Select(category => category.Name)], identity.PriceNote)
+        );
     }
 
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(

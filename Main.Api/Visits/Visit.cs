@@ -8,10 +8,11 @@ internal enum VisitKind
     View,
     Click,
     Search,
+    Arrival,
 }
 
-/// <summary>What a browser reports: a view of a product, a click on its button, or a search.</summary>
-/// <param name="Product">0 for a search.</param>
+/// <summary>What a browser reports: a view of a product, a click on its button, a search, or the arrival of a visitor.</summary>
+/// <param name="Product">0 for a search and an arrival.</param>
 internal readonly record struct Visit(VisitKind Kind, int Product, string Text = "", bool Found = false)
 {
     /// <returns>Null unless the body has exactly the members of one report.</returns>
@@ -23,7 +24,9 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
             var report = document.RootElement;
             return report.GetPropertyCount() switch
             {
-                1 => ReadProduct(report, "view"u8, VisitKind.View) ?? ReadProduct(report, "click"u8, VisitKind.Click),
+                1 => ReadProduct(report, "view"u8, VisitKind.View)
+                    ?? ReadProduct(report, "click"u8, VisitKind.Click)
+                    ?? ReadArrival(report),
                 2 => ReadSearch(report),
                 _ => null,
             };
@@ -43,5 +46,10 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
         && search.GetString() is { } text
         && report.TryGetProperty("found"u8, out var found)
             ? new Visit(VisitKind.Search, Product: 0, text, found.GetBoolean())
+            : null;
+
+    private static Visit? ReadArrival(JsonElement report) =>
+        report.TryGetProperty("arrival"u8, out var arrival) && arrival.GetString() is { } source
+            ? new Visit(VisitKind.Arrival, Product: 0, source)
             : null;
 }

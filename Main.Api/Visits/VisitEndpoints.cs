@@ -6,7 +6,7 @@ using ProductPlatform.Database.Transactions;
 
 namespace Main.Api.Visits;
 
-/// <summary>Receives the views, clicks and searches that the shop's script reports. The pages themselves are shared and cached.</summary>
+/// <summary>Receives the views, clicks, searches and arrivals that the shop's script reports, because pages are cached.</summary>
 internal static class VisitEndpoints
 {
     /// <summary>Enough for the longest search with all characters escaped.</summary>
@@ -14,7 +14,7 @@ internal static class VisitEndpoints
 
     private static readonly ProblemResponse Invalid = ApiErrors.Create(
         StatusCodes.Status400BadRequest,
-        """Send one of {"view":1}, {"click":1} and {"search":"mug","found":false}, with at most 8 KiB."""
+        """Send one of {"view":1}, {"click":1}, {"search":"mug","found":false} and {"arrival":"example.com"}, with at most 8 KiB."""
     );
 
     private static readonly ProblemResponse Foreign = ApiErrors.Create(StatusCodes.Status403Forbidden, ApiErrors.OtherSite);
@@ -71,10 +71,13 @@ internal static class VisitEndpoints
 
     private static Visit? Normalize(Visit visit)
     {
-        if (visit.Kind != VisitKind.Search)
-            return visit;
-
-        return SearchedText.Normalize(visit.Text) is { } text ? visit with { Text = text } : null;
+        var text = visit.Kind switch
+        {
+            VisitKind.Search => SearchedText.Normalize(visit.Text),
+            VisitKind.Arrival => ArrivalSource.Normalize(visit.Text),
+            _ => visit.Text,
+        };
+        return text is null ? null : visit with { Text = text };
     }
 
     /// <summary>Reads the setting, because another replica can have rendered the page. It is read again before sums are stored.</summary>

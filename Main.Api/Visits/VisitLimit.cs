@@ -14,7 +14,7 @@ internal sealed class VisitLimit(IOptions<VisitOptions> options, TimeProvider ti
     private readonly Lock _lock = new();
     private long _started = time.GetTimestamp();
 
-    /// <summary>Counts a report, unless a limit is reached. All searches of an address count as the same report.</summary>
+    /// <summary>Counts a report, unless a limit is reached. An address has one count for its searches and one for its arrivals.</summary>
     internal bool TryAdd(string address, Visit visit)
     {
         var limits = options.Value;

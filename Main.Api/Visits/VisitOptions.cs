@@ -10,7 +10,7 @@ internal sealed class VisitOptions
     [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The views of one product, the clicks on it, and the searches that count from one client address; 0 means no limit.</summary>
+    /// <summary>How many views of a product, clicks on it, searches and arrivals count from one address; 0 means no limit.</summary>
     [Range(0, 60_000)]
     public int SamePerHour { get; set; } = 60;
 

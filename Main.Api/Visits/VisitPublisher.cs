@@ -1,5 +1,4 @@
 using Main.Data.Visits;
-using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 
 namespace Main.Api.Visits;
@@ -18,7 +17,7 @@ internal sealed partial class VisitPublisher(
 {
     private static readonly TimeSpan MaxStopTime = TimeSpan.FromSeconds(5);
 
-    private List<VisitsCounted> _taken = [];
+    private VisitSums _taken = new();
     private List<OutboxMessage> _unstored = [];
     private bool _hasFailed;
 
@@ -56,15 +55,15 @@ internal sealed partial class VisitPublisher(
 
     private async Task StoreAsync()
     {
-        if (_taken.Count == 0 && _unstored.Count == 0)
+        if (_taken.IsEmpty && _unstored.Count == 0)
             return;
 
         await using var scope = scopes.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
-        if (_taken.Count > 0)
+        if (!_taken.IsEmpty)
         {
             _unstored = await VisitOutbox.CreateEventsAsync(db, _taken, time.GetUtcNow().UtcDateTime);
-            _taken = [];
+            _taken = new();
         }
 
         if (_unstored.Count > 0)

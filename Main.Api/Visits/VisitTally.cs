@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Main.Data.Visits;
 using ProductPlatform.Messaging.Contracts;
 
 namespace Main.Api.Visits;
@@ -9,14 +10,15 @@ internal sealed class VisitTally(TimeProvider time)
     /// <summary>Reports of further products are dropped until the sums are taken.</summary>
     internal const int MaxProducts = 50_000;
 
-    /// <summary>Searches for further texts count without their text.</summary>
+    /// <summary>Searches for further texts count without their text, and arrivals from further hosts without their host.</summary>
     internal const int MaxTexts = 2000;
 
     private readonly Lock _lock = new();
     private Dictionary<(DateOnly Day, int Id), (int Views, int Clicks)> _products = [];
     private Dictionary<(DateOnly Day, string? Text, bool Found), int> _searches = [];
+    private Dictionary<(DateOnly Day, string? Source), int> _arrivals = [];
 
-    /// <param name="visit">A search must have a text of <see cref="SearchedText"/>.</param>
+    /// <param name="visit">A search must have a text of <see cref="SearchedText"/>, and an arrival one of <see cref="ArrivalSource"/>.</param>
     internal void Add(Visit visit)
     {
         var day = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
@@ -24,22 +26,30 @@ internal sealed class VisitTally(TimeProvider time)
         {
             if (visit.Kind == VisitKind.Search)
                 AddSearch(day, visit);
+            else if (visit.Kind == VisitKind.Arrival)
+                AddArrival(day, visit.Text);
             else
                 AddProduct(day, visit);
         }
     }
 
     /// <summary>Returns the sums of each day, and starts again.</summary>
-    internal List<VisitsCounted> Take()
+    internal VisitSums Take()
     {
         lock (_lock)
         {
             var products = _products.ToLookup(sum => sum.Key.Day, sum => new CountedProduct(sum.Key.Id, sum.Value.Views, sum.Value.Clicks));
             var searches = _searches.ToLookup(sum => sum.Key.Day, sum => new CountedSearch(sum.Key.Text, sum.Key.Found, sum.Value));
+            var arrivals = _arrivals.ToLookup(sum => sum.Key.Day, sum => new CountedSource(sum.Key.Source, sum.Value));
             _products = [];
             _searches = [];
+            _arrivals = [];
             var days = products.Select(day => day.Key).Union(searches.Select(day => day.Key));
-            return [.. days.Select(day => new VisitsCounted(day, [.. products[day]], [.. searches[day]]))];
+            return new VisitSums
+            {
+                Visits = [.. days.Select(day => new VisitsCounted(day, [.. products[day]], [.. searches[day]]))],
+                Arrivals = [.. arrivals.Select(day => new ArrivalsCounted(day.Key, [.. day]))],
+            };
         }
     }
 
@@ -59,5 +69,11 @@ internal sealed class VisitTally(TimeProvider time)
     {
         var hasRoom = _searches.Count < MaxTexts || _searches.ContainsKey((day, visit.Text, visit.Found));
         CollectionsMarshal.GetValueRefOrAddDefault(_searches, (day, hasRoom ? visit.Text : null, visit.Found), out _)++;
+    }
+
+    private void AddArrival(DateOnly day, string source)
+    {
+        var hasRoom = source.Length == 0 || _arrivals.Count < MaxTexts || _arrivals.ContainsKey((day, source));
+        CollectionsMarshal.GetValueRefOrAddDefault(_arrivals, (day, hasRoom ? source : null), out _)++;
     }
 }

@@ -25,6 +25,8 @@ public sealed class CatalogueSummary
 
     public bool HasFeatured { get; }
 
+    public bool HasSoldOut { get; private init; }
+
     /// <summary>All categories, sorted by name.</summary>
     public IReadOnlyList<Category> Categories { get; }
 
@@ -46,7 +48,13 @@ public sealed class CatalogueSummary
         var hasFeatured = await db
             .Products.FromSql($"SELECT * FROM product FORCE INDEX (ix_product_featured)")
             .AnyAsync(product => product.DeletedAt == null && product.Featured != null);
-        return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, hasFeatured, categories);
+        var soldOut = db.Products.FromSql(
+            $"SELECT * FROM product FORCE INDEX (ix_product_sold_out) WHERE deleted_at IS NULL AND sold_out = 1"
+        );
+        return new CatalogueSummary(withoutCategory + categories.Sum(category => category.Products), hasPrices, hasFeatured, categories)
+        {
+            HasSoldOut = await soldOut.AnyAsync(),
+        };
     }
 
     /// <summary>Returns the visible products, for queries by category.</summary>

@@ -26,6 +26,7 @@ public sealed record ProductPosition(int Id, int Likes, decimal? Price)
 public static class ProductOrder
 {
     internal const string FeaturedIndex = "ix_product_featured";
+    internal const string SoldOutIndex = "ix_product_sold_out";
 
     /// <summary>Returns the value of the URL parameter <c>sort</c>.</summary>
     public static string ToKey(this Sorting sort) =>

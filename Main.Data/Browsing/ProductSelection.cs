@@ -23,6 +23,13 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
         ScanForMatches,
     }
 
+    /// <summary>Whether <see cref="ListAsync"/> lists sold-out products last. Only for <see cref="Sorting.Featured"/>.</summary>
+    public bool EndsWithSoldOut
+    {
+        get => field && sort == Sorting.Featured;
+        init;
+    }
+
     private QueryPlan Plan =>
         matches is null ? QueryPlan.ReadIndex
         : matches.AreFew ? QueryPlan.LookUpMatches
@@ -50,16 +57,17 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
         {
             QueryPlan.ReadIndex => listed,
             QueryPlan.ScanForMatches when category is not null => category.Products,
-            _ when sort is Sorting.Newest or Sorting.Featured => 0,
+            _ when sort is Sorting.Newest or Sorting.Featured && !EndsWithSoldOut => 0,
             _ => Matches.EstimateReads(listed),
         };
 
     /// <summary>Returns the IDs of a page. The time grows with <paramref name="skip"/>.</summary>
     public async Task<List<int>> ListAsync(int skip, int take, CancellationToken cancellationToken)
     {
-        var ids = SearchesWholeCatalogue
-            ? await SortLastPartInMemoryAsync(skip + take, cancellationToken)
-            : await SortInDatabaseAsync(skip + take, cancellationToken);
+        var ids =
+            SearchesWholeCatalogue && !EndsWithSoldOut
+                ? await SortLastPartInMemoryAsync(skip + take, cancellationToken)
+                : await SortInDatabaseAsync(skip + take, cancellationToken);
         return [.. ids.Skip(skip).Take(take)];
     }
 
@@ -71,16 +79,31 @@ public sealed class ProductSelection(MainDbContext db, Sorting sort, Category? c
             cancellationToken
         );
 
-    private Task<List<int>> SortInDatabaseAsync(int take, CancellationToken cancellationToken)
+    private Task<List<int>> SortInDatabaseAsync(int take, CancellationToken cancellationToken) =>
+        TakeAsync(
+            EndsWithSoldOut
+                ? [.. DivideByStock(isSoldOut: false), .. DivideByStock(isSoldOut: true)]
+                : DivideForPages(Filter(), Filter(ProductOrder.FeaturedIndex)),
+            take,
+            cancellationToken
+        );
+
+    private IQueryable<Product>[] DivideByStock(bool isSoldOut)
     {
-        var parts = Divide();
+        var byPlace = Filter(ProductOrder.SoldOutIndex).Where(product => product.SoldOut == isSoldOut);
+        return DivideForPages(category is null ? byPlace : Filter().Where(product => product.SoldOut == isSoldOut), byPlace);
+    }
+
+    private IQueryable<Product>[] DivideForPages(IQueryable<Product> products, IQueryable<Product> byPlace)
+    {
+        var parts = ProductOrder.Divide(products, byPlace, sort);
         if (sort == Sorting.Featured && category is not null)
         {
             // The index of the category lacks the places. Reading the featured products twice is faster than reading each row for its place.
-            parts[^1] = Filter().OrderByDescending(product => product.Id);
+            parts[^1] = products.OrderByDescending(product => product.Id);
         }
 
-        return TakeAsync(parts, take, cancellationToken);
+        return parts;
     }
 
     /// <summary>The last part of each order is sorted by ID, as the matches are, so it needs no query.</summary>

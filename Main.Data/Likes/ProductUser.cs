@@ -16,7 +16,7 @@ public sealed class ProductUser
     /// <summary>The product's ID in Admin.</summary>
     public int ProductId { get; init; }
 
-    /// <summary>The ID of the event for Admin, which <c>reconcile</c> compares; null for an imported like, which has no event.</summary>
+    /// <summary>The ID of the event for Admin, which <c>reconcile</c> compares; null for imported and sample likes, which have none.</summary>
     public Guid? MessageId { get; init; }
 }
 

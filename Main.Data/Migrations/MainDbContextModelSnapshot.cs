@@ -197,6 +197,9 @@ namespace Main.Data.Migrations
                     b.HasIndex("DeletedAt", "Category", "Price")
                         .HasDatabaseName("ix_product_category_price");
 
+                    b.HasIndex("DeletedAt", "SoldOut", "Featured")
+                        .HasDatabaseName("ix_product_sold_out");
+
                     b.ToTable("product", (string)null);
                 });
 
@@ -257,6 +260,11 @@ namespace Main.Data.Migrations
                     b.Property<bool>("HidesName")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("hides_name");
+
+                    b.Property<string>("PriceNote")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("price_note");
 
                     b.Property<string>("RenamesJson")
                         .HasColumnType("text")

@@ -35,6 +35,14 @@ internal sealed class ProductModel : IEntityTypeConfiguration<Product>
         product.HasIndex(p => p.ChangedAt).HasDatabaseName("ix_product_changed_at");
         product.HasIndex(p => new { p.DeletedAt, p.Likes }).HasDatabaseName("ix_product_likes");
         product.HasIndex(p => new { p.DeletedAt, p.Featured }).HasDatabaseName("ix_product_featured");
+        product
+            .HasIndex(p => new
+            {
+                p.DeletedAt,
+                p.SoldOut,
+                p.Featured,
+            })
+            .HasDatabaseName("ix_product_sold_out");
         product.HasIndex(p => new { p.DeletedAt, p.Price }).HasDatabaseName("ix_product_price");
         product.HasIndex(p => new { p.DeletedAt, p.Category }).HasDatabaseName("ix_product_category");
         product

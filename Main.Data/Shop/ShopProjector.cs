@@ -1,3 +1,4 @@
+using Main.Data.Likes;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
@@ -34,6 +35,9 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             }
         }
 
+        foreach (var count in events.OrderBy(change => change.Version).SelectMany(change => change.SampleLikes))
+            await SampleLikeRows.ReplaceAsync(db, count, cancellationToken);
+
         // Makes every Main.Api read the shop again.
         if (db.ChangeTracker.HasChanges())
             await db.CountChangeAsync(cancellationToken);
@@ -42,7 +46,11 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
     /// <summary>Keeps the stored values of the members that the sender doesn't know.</summary>
     private static ShopIdentity Complete(ShopChanged change, ShopIdentity stored)
     {
-        var sent = change.KnowsVisits ? change.Identity : change.Identity with { CountsVisits = stored.CountsVisits };
+        var sent = change.Identity with
+        {
+            CountsVisits = change.KnowsVisits ? change.Identity.CountsVisits : stored.CountsVisits,
+            PriceNote = change.KnowsPriceNote ? change.Identity.PriceNote : stored.PriceNote,
+        };
         return change.IsComplete
             ? sent
             : sent with

@@ -11,7 +11,7 @@ public sealed class QueueAlarmTests
     private readonly JsonNode _resources = Deployments.Stack()["Resources"]!;
 
     [Theory]
-    [InlineData("Admin.Worker", Topology.AdminQueue, "adminDeadLetters adminBacklog UnlikesBacklog VisitsBacklog")]
+    [InlineData("Admin.Worker", Topology.AdminQueue, "adminDeadLetters adminBacklog UnlikesBacklog VisitsBacklog ArrivalsBacklog")]
     [InlineData("Main.Worker", Topology.MainQueue, "mainDeadLetters mainBacklog")]
     public async Task A_worker_prints_the_length_of_each_queue_with_an_alarm(string project, string queue, string alarms)
     {

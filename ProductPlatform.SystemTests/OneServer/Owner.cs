@@ -41,7 +41,7 @@ internal sealed partial class Owner(IPlaywright playwright, IBrowser browser, IP
         await page.GotoAsync("/admin/products/add");
         await page.FillAsync("[name=title]", ShownProduct.Title);
         await page.SetInputFilesAsync(
-            "[name=file]",
+            "#id_photos",
             new FilePayload
             {
                 Name = "vase.jpg",

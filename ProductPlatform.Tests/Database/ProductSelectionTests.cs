@@ -70,6 +70,36 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
         }
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("Mugs")]
+    public async Task The_pages_of_the_shop_end_with_the_sold_out_products(string? category)
+    {
+        foreach (var search in (string[])["", "1", "77"])
+        {
+            var expected = Sort(Sorting.Featured, category)
+                .Where(product => product.Title.Contains(search, StringComparison.Ordinal))
+                .OrderBy(product => product.SoldOut)
+                .ToList();
+            var matches = search == "" ? null : await SearchAsync(search);
+            var selection = new ProductSelection(shop.Db, Sorting.Featured, await FindAsync(category), matches) { EndsWithSoldOut = true };
+
+            Assert.True(expected[^1].SoldOut);
+            foreach (var (number, page) in expected.Chunk(expected.Count / 7).Index())
+            {
+                Assert.Equal(
+                    page.Select(product => product.Id),
+                    await selection.ListAsync(number * (expected.Count / 7), page.Length, default)
+                );
+            }
+        }
+
+        var first = new ProductSelection(shop.Db, Sorting.Featured, await FindAsync(category)) { EndsWithSoldOut = true };
+        var before = await CountReadRowsAsync();
+        await first.ListAsync(0, 24, default);
+        Assert.InRange(await CountReadRowsAsync() - before, 24, 99);
+    }
+
     [Fact]
     public async Task The_server_reads_few_rows_for_the_featured_results_of_a_search()
     {
@@ -164,6 +194,7 @@ public sealed class ProductSelectionTests(ProductSelectionTests.Shop shop) : ICl
                 SELECT id, id, '', 1, id % 5, NULLIF(id % 3, 2) * 9.5, IF(id % 2, ELT(id % 7 + 1, 'Mugs', 'Mugs', 'Mugs', 'Mugs', 'MUGS', 'mugs', 'Mügs'), NULL), IF(id % 13, NULL, NOW())
                 FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids;
                 UPDATE product SET featured = id % 4 + 1 WHERE id % 777 = 0;
+                UPDATE product SET sold_out = TRUE WHERE id % 21 = 0 AND id % 9 > 0;
                 ANALYZE TABLE product
                 """
             );

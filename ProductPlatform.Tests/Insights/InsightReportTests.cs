@@ -33,8 +33,12 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var product = await ReadTextAsync($"/admin/likes?from=2001-03-05&to=2001-03-07&product={lamp}");
 
         Assert.Matches(@"150 views \+219% 47 in the period before.* 5 likes none in the period before.* 5 clicks −3[78]% 8 in", all);
-        Assert.Contains("Lamp 100 – 0 1 0.0% 1.0% Mug 50 +25% 5 4 10.0% 8.0% 2 products", all, StringComparison.Ordinal);
-        Assert.Matches(@"50 views \+25% 40 in.* Mug 50 \+25% 5 4 10.0% 8.0% 1 product", kitchen);
+        Assert.Contains(
+            "Lamp No button 100 – 0 1 0.0% 1.0% Mug No button 50 +25% 5 4 10.0% 8.0% 2 products",
+            all,
+            StringComparison.Ordinal
+        );
+        Assert.Matches(@"50 views \+25% 40 in.* Mug No button 50 \+25% 5 4 10.0% 8.0% 1 product", kitchen);
         Assert.Matches(@"100 views .* 0 likes .* 1 click .* Clicks per view 1.0%", product);
     }
 
@@ -146,6 +150,41 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         Assert.Equal("""[{"text":"next day","searches":2,"found":true}]""", found["items"]!.ToJsonString());
     }
 
+    [Fact]
+    public async Task Several_workers_keep_the_limit_of_hosts_and_the_page_and_its_export_list_the_sources()
+    {
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 3)
+                .Select(worker =>
+                    CountArrivalsAsync([.. Enumerable.Range(0, 900).Select(host => new CountedSource($"{worker}-{host}.example", 1))])
+                )
+        );
+        await CountArrivalsAsync([new("", 5)]);
+
+        var page = await ReadTextAsync("/admin/likes?to=2007-01-01");
+        var export = (await catalogue.Staff.ReadAsync("/admin/likes/export?table=sources&to=2007-01-01"))
+            .Trim()
+            .ReplaceLineEndings("\n")
+            .Split('\n');
+
+        Assert.Contains("Where visitors come from other 700 direct or unknown 5 ", page, StringComparison.Ordinal);
+        Assert.Equal(["source,arrivals", "(other),700", ",5"], export[..3]);
+        Assert.Equal(ArrivalCounter.MaxHostsPerDay, export[3..].Length);
+
+        Task<bool> CountArrivalsAsync(CountedSource[] sources) =>
+            catalogue.Dashboard.QueryAsync(db =>
+                db.InTransactionAsync(
+                    async token =>
+                    {
+                        await new ArrivalCounter().HandleAsync(db, [new(new(2007, 1, 1), sources)], token);
+                        return true;
+                    },
+                    CancellationToken.None
+                )
+            );
+    }
+
     [Theory]
     [InlineData("from=26.12.2026", "from")]
     [InlineData("to=2026-02-30", "to")]
@@ -173,7 +212,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         await catalogue.SubmitAsync("/admin/sample-data/remove");
 
         Assert.Matches(
-            "2 views .* 1 click .* My lamp 2 .* 1 product .* not found gift card 1 Searched",
+            "2 views .* 1 click .* My lamp No button 2 .* 1 product .* No arrivals .* not found gift card 1 Searched",
             await ReadTextAsync("/admin/likes")
         );
         Assert.Contains("Views 2 Clicks 1", await ReadTextAsync($"/admin/products/{sample.Id}"), StringComparison.Ordinal);

@@ -55,6 +55,23 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
     }
 
     [Fact]
+    public async Task Arrivals_reach_Admin_as_host_names()
+    {
+        await using var shop = Start(Slow);
+        using var http = shop.NewClient();
+        string[] sources = ["WWW.Instagram.com", "https://instagram.com/p/ann", "instagram.com", "", "", "192.0.2.1", "a.example"];
+        foreach (var source in sources)
+            await ReportAsync(http, $$"""{"arrival":"{{source}}"}""");
+        await ReportAsync(http, """{"arrival":"a.example"}""", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"));
+        await shop.DisposeAsync();
+
+        await WaitForAsync(
+            "sources",
+            """[{"source":"instagram.com","arrivals":3},{"source":"","arrivals":2},{"source":"a.example","arrivals":1}]"""
+        );
+    }
+
+    [Fact]
     public async Task Another_body_or_site_is_refused()
     {
         string[] bodies =
@@ -70,6 +87,8 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
             """{"view":1,"click":1}""",
             """{"view":1,"view":2}""",
             """{"search":"a"}""",
+            """{"arrival":null}""",
+            """{"arrival":1}""",
             """{"search":null,"found":true}""",
             """{"search":"a","found":1}""",
             """{"search":"\ud800","found":true}""",
@@ -104,9 +123,10 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
     [Fact]
     public async Task Sums_that_wait_when_the_switch_is_turned_off_become_no_event()
     {
-        VisitsCounted[] waiting = [new(new(2026, 12, 26), [], [new("mug", true, 1)])];
+        var day = new DateOnly(2026, 12, 26);
+        var waiting = new VisitSums { Visits = [new(day, [], [new("mug", true, 1)])], Arrivals = [new(day, [new("", 1)])] };
         await using var main = apis.Scenario.OpenMain();
-        Assert.Single(await VisitOutbox.CreateEventsAsync(main, waiting, DateTime.UtcNow));
+        Assert.Equal(2, (await VisitOutbox.CreateEventsAsync(main, waiting, DateTime.UtcNow)).Count);
 
         await SetCountingAsync(false);
 
@@ -131,7 +151,7 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
         await connection.ExecuteAsync("DROP TRIGGER refuse");
 
         await WaitForAsync("products", $$"""{"productId":{{mug}},"views":2,"clicks":0,"likes":0}""");
-        Assert.Empty(shop.Services.GetRequiredService<VisitTally>().Take());
+        Assert.True(shop.Services.GetRequiredService<VisitTally>().Take().IsEmpty);
     }
 
     [Fact]
@@ -151,7 +171,7 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
         await WaitForAsync("products", $$"""{"productId":{{mug}},"views":5,"clicks":1,"likes":0}""");
 
         Task<List<OutboxMessage>> CreateAsync(CountedProduct sum) =>
-            VisitOutbox.CreateEventsAsync(main, [new(day, [sum], [])], DateTime.UtcNow);
+            VisitOutbox.CreateEventsAsync(main, new() { Visits = [new(day, [sum], [])] }, DateTime.UtcNow);
     }
 
     private static string View(int product) => $$"""{"view":{{product}}}""";

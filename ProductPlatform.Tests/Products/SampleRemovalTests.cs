@@ -4,8 +4,14 @@ using Admin.Data.Audit;
 using Admin.Data.Likes;
 using Admin.Data.Products;
 using Admin.Data.Seeding;
+using Admin.Data.Shop;
+using Main.Data;
+using Main.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Messaging;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Products;
@@ -133,7 +139,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         await platform.LikeAsync(own, user: 1);
         await platform.LikeAsync(product: 1, user: 1);
         await using var admin = platform.Scenario.OpenAdmin();
-        await Eventually.IsTrueAsync(async () => await admin.Products.CountAsync(product => product.Likes == 1) == 2, "both likes count");
+        await Eventually.IsTrueAsync(async () => await admin.LikePeriods.CountAsync(period => !period.IsSample) == 2, "both likes count");
 
         await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
 
@@ -141,6 +147,95 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         Assert.Equal(1UL, (await admin.Products.SingleAsync()).Likes);
         await using var main = platform.Scenario.OpenMain();
         Assert.Equal(1, await main.Likes.CountAsync(like => like.ProductId == own));
+    }
+
+    [Fact]
+    public async Task Both_services_agree_on_the_sample_likes_and_a_product_that_stays_keeps_only_real_ones()
+    {
+        await using var platform = await FullPlatform.StartAsync();
+        await using var app = AdminApp.Start(platform.Scenario.AdminDatabase, platform.Scenario.Broker);
+        await using var scope = app.Services.CreateAsyncScope();
+        await using var admin = platform.Scenario.OpenAdmin();
+        await using var main = platform.Scenario.OpenMain();
+        await scope.ServiceProvider.GetRequiredService<DemoData>().SeedEmptyAsync(default);
+        await scope.ServiceProvider.GetRequiredService<DemoData>().AddMissingAsync(default);
+        await platform.WaitUntilProductsMatchAsync();
+        var invented = await admin.LikePeriods.SumAsync(period => (long)period.Likes);
+        await WaitForAsync(invented, "Oak & Ember", pages: 1);
+        Assert.False(await main.Products.AnyAsync(product => product.Likes == 0));
+
+        await platform.LikeAsync(product: 1, user: 1);
+        await platform.ChangeAsync(store => store.UpdateAsync(1, new(content => content with { Title = "My mug" }, "ann"), null, default));
+        await WaitForAsync(invented + 1, "Oak & Ember", pages: 1);
+        await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
+
+        await WaitForAsync(1, ShopIdentity.Default.Name, pages: 0);
+        Assert.Equal(1, await admin.LikePeriods.SumAsync(period => (long)period.Likes));
+        Assert.False(await admin.Arrivals.AnyAsync());
+        var shop = (await StoredShop.ReadAsync(main, default)).Identity;
+        Assert.Equal((null, null, null), (shop.Tagline, shop.DefaultLink, shop.PriceNote));
+
+        async Task WaitForAsync(long likes, string name, int pages)
+        {
+            await Eventually.IsTrueAsync(
+                async () =>
+                    await main.Likes.CountAsync() == likes
+                    && await admin.Products.SumAsync(product => (long)product.Likes) == likes
+                    && await main.Pages.CountAsync(page => page.Slug != null) == pages
+                    && (await StoredShop.ReadAsync(main, default)).Identity.Name == name,
+                $"both services have {likes} likes, and the shop is {name}"
+            );
+            var report = await platform.ReconcileAsync(repair: false, Eventually.Timeout);
+            Assert.Equal((likes, 0), (report.Likes, report.WrongProducts));
+        }
+    }
+
+    [Fact]
+    public async Task The_sample_likes_may_reach_Main_before_their_products()
+    {
+        await _scenario.StartAdminApiAsync();
+        await _scenario.StartAsync(
+            "Main.Worker",
+            builder =>
+            {
+                builder.AddMainData();
+                builder.AddConsumer<MainDbContext, ShopChanged, ShopProjector>(Topology.ShopQueue);
+            }
+        );
+        await using var main = _scenario.OpenMain();
+        await Eventually.IsTrueAsync(() => main.Likes.AnyAsync(), "Main has the likes");
+        Assert.False(await main.Products.AnyAsync(product => product.DeletedAt == null));
+
+        await _scenario.StartMainWorkerAsync();
+
+        await Eventually.IsTrueAsync(
+            async () => await main.Products.CountAsync(product => product.DeletedAt == null) == 12,
+            "Main has the products"
+        );
+        Assert.Equal(
+            await _dashboard.QueryAsync(db =>
+                db.Products.OrderBy(product => product.Id).Select(product => (int)product.Likes).ToListAsync()
+            ),
+            await main.Products.OrderBy(product => product.Id).Select(product => product.Likes).ToListAsync()
+        );
+    }
+
+    [Fact]
+    public async Task The_settings_that_the_owner_has_changed_stay()
+    {
+        await _dashboard.WithAsync(async services =>
+        {
+            var stored = await StoredShop.ReadAsync(services.GetRequiredService<AdminDbContext>(), default);
+            await services
+                .GetRequiredService<ShopStore>()
+                .TrySaveAsync(stored.Identity with { Name = "Clay", Currency = "EUR" }, stored.Version, _ => { }, default);
+        });
+        using var staff = await _dashboard.VisitAsSuperuserAsync();
+
+        Assert.Equal(302, await staff.PostStatusAsync(Page));
+
+        var shop = (await _dashboard.QueryAsync(db => StoredShop.ReadAsync(db, default))).Identity;
+        Assert.Equal(("Clay", "EUR", null, null), (shop.Name, shop.Currency, shop.Tagline, shop.DefaultLink));
     }
 
     [Fact]

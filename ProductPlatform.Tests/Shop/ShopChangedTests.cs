@@ -34,6 +34,20 @@ public sealed class ShopChangedTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_sender_that_does_not_know_the_note_on_prices_keeps_it_and_null_removes_it()
+    {
+        await using var main = _scenario.OpenMain();
+        (string Member, string? Note)[] steps = [(""","priceNote":"net" """, "net"), ("", "net"), (""","priceNote":null""", null)];
+        foreach (var (index, (member, note)) in steps.Index())
+        {
+            await SendAsync($$"""{"name":"a","currency":"EUR"{{member}}}""", index + 1);
+
+            var shop = await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), stored => stored.Version > index);
+            Assert.Equal(note, shop.Identity.PriceNote);
+        }
+    }
+
+    [Fact]
     public async Task An_identity_that_pages_cannot_show_becomes_a_dead_letter()
     {
         string[] bodies =
@@ -43,6 +57,8 @@ public sealed class ShopChangedTests : IAsyncLifetime
             """{"name":"a","currency":"euro"}""",
             """{"name":"a","currency":"EUR","accent":"red;}"}""",
             """{"name":"a","currency":"EUR","logo":{"picture":"a","width":1,"height":0}}""",
+            """{"name":"a","currency":"EUR","priceNote":""}""",
+            """{"name":"a","currency":"EUR","sampleLikes":[{"id":1,"likes":1001}]}""",
             """{"name":"a","currency":"EUR","footerLinks":[null]}""",
             """{"name":"a","currency":"EUR","footerLinks":[{"text":"a","address":"javascript:0"}]}""",
         ];

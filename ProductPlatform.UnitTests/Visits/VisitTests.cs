@@ -97,9 +97,9 @@ public sealed class VisitTests
 
         Assert.Equal(
             [(26, new CountedProduct(1, 1, 0)), (27, new CountedProduct(1, 1, 1))],
-            tally.Take().Select(day => (day.Day.Day, day.Products.Single()))
+            tally.Take().Visits.Select(day => (day.Day.Day, day.Products.Single()))
         );
-        Assert.Empty(tally.Take());
+        Assert.True(tally.Take().IsEmpty);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class VisitTests
         foreach (var number in Enumerable.Range(0, VisitTally.MaxProducts + 7))
             tally.Add(View with { Product = int.MaxValue - number });
 
-        var day = Assert.Single(tally.Take());
+        var day = Assert.Single(tally.Take().Visits);
         var largest = day with { Products = [.. day.Products.Select(sum => sum with { Views = int.MaxValue, Clicks = int.MaxValue })] };
         var received = largest.Split().Select(part => Read(OutgoingEvents.VisitsCounted(part, default).Body)).ToList();
 

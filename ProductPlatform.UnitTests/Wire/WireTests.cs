@@ -20,7 +20,16 @@ public sealed class WireTests
     };
 
     public static TheoryData<string> Events =>
-        ["product_created", "product_updated", "product_deleted", "product_liked", "product_unliked", "shop_changed", "visits_counted"];
+        [
+            "product_created",
+            "product_updated",
+            "product_deleted",
+            "product_liked",
+            "product_unliked",
+            "shop_changed",
+            "visits_counted",
+            "arrivals_counted",
+        ];
 
     [Theory]
     [MemberData(nameof(Events))]
@@ -76,6 +85,7 @@ public sealed class WireTests
                 Occurred
             ),
             "visits_counted" => OutgoingEvents.VisitsCounted(new(new(2026, 1, 2), [new(1, 3, 1)], [new("größe", false, 2)]), Occurred),
+            "arrivals_counted" => OutgoingEvents.ArrivalsCounted(new(new(2026, 1, 2), [new("example.org", 2), new("", 1)]), Occurred),
             _ => OutgoingEvents.ProductLiked(1, 42, Occurred),
         };
     }

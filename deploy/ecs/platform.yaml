@@ -427,6 +427,22 @@ Resources:
       ComparisonOperator: GreaterThanThreshold
       Threshold: 1000
       TreatMissingData: breaching
+  ArrivalsBacklog:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn: [QueueLengths, mainworkerService, adminworkerService]
+    Properties:
+      AlarmDescription: More than 1,000 messages have waited in admin.arrivals for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog
+      ActionsEnabled: !If [IsRunning, true, false]
+      AlarmActions: [!Ref Alarms]
+      Namespace: !Sub "ProductPlatform/${AWS::StackName}"
+      MetricName: QueueLength
+      Dimensions: [{ Name: Queue, Value: admin.arrivals }]
+      Statistic: Minimum
+      Period: 60
+      EvaluationPeriods: 10
+      ComparisonOperator: GreaterThanThreshold
+      Threshold: 1000
+      TreatMissingData: breaching
   NoConsumers:
     Condition: HasBrokerName
     Type: AWS::CloudWatch::Alarm

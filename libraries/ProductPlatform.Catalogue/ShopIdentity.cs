@@ -14,6 +14,7 @@ public sealed record ShopIdentity(string Name, string Currency)
     public const int MaxLabelLength = 40;
     public const int MaxAddressLength = 500;
     public const int MaxFooterLinks = 5;
+    public const int MaxPriceNoteLength = 100;
 
     /// <summary>The identity until an administrator saves one.</summary>
     public static readonly ShopIdentity Default = new("ProductPlatform", "USD");
@@ -41,28 +42,41 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>The link of products that have none. It can contain <c>{title}</c> and <c>{sku}</c>.</summary>
     public string? DefaultLink { get; init; }
 
-    /// <summary>Whether the shop counts views, clicks and searches.</summary>
+    /// <summary>Whether the shop counts views, clicks, searches and arrivals.</summary>
     public bool CountsVisits { get; init; }
+
+    /// <summary>The text beneath each price, such as "incl. VAT, plus shipping".</summary>
+    public string? PriceNote { get; init; }
 
     public static bool IsDefaultLink(string text) => ProductDetails.IsLink(Fill(text, "title", "sku"));
 
     /// <summary>Returns the address of a product's button, or null if it has no button.</summary>
-    public string? GetLink(ProductContent product)
-    {
-        if (product.Display.SoldOut)
-            return null;
-        if (product.Details.Link is { } own)
-            return own;
-        if (DefaultLink is null || (product.Details.Sku is null && DefaultLink.Contains("{sku}", StringComparison.Ordinal)))
-            return null;
+    public string? GetLink(ProductContent product) => product.Display.SoldOut ? null : product.Details.Link ?? FillDefaultLink(product);
 
-        return Fill(DefaultLink, product.Title, product.Details.Sku ?? "");
+    /// <summary>Returns a mailto or tel link for a question about these products, or null. Links of the whole shop come first.</summary>
+    public string? FindContact(IEnumerable<ProductContent> products)
+    {
+        IEnumerable<string?> links =
+        [
+            DefaultLink,
+            .. FooterLinks.Select(link => link.Address),
+            .. products.Select(product => product.Details.Link),
+        ];
+        return links
+            .Where(ProductDetails.IsContactLink)
+            .OrderBy(link => link!.StartsWith("tel:", StringComparison.Ordinal))
+            .FirstOrDefault();
     }
 
     public static bool IsColor(string text) => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit);
 
     /// <summary>Whether a text has the form of an ISO 4217 code.</summary>
     public static bool IsCurrency(string text) => text.Length == 3 && text.All(char.IsAsciiLetterUpper);
+
+    private string? FillDefaultLink(ProductContent product) =>
+        DefaultLink is null || (product.Details.Sku is null && DefaultLink.Contains("{sku}", StringComparison.Ordinal))
+            ? null
+            : Fill(DefaultLink, product.Title, product.Details.Sku ?? "");
 
     private static string Fill(string link, string title, string sku) =>
         link.Replace("{title}", Uri.EscapeDataString(title), StringComparison.Ordinal)

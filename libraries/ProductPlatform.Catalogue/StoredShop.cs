@@ -15,14 +15,23 @@ public sealed class StoredShop
 
     public ShopIdentity Identity
     {
-        get => Basics with { HidesName = HidesName, TileShape = TileShape, DefaultLink = DefaultLink, CountsVisits = CountsVisits };
+        get =>
+            Basics with
+            {
+                HidesName = HidesName,
+                TileShape = TileShape,
+                DefaultLink = DefaultLink,
+                CountsVisits = CountsVisits,
+                PriceNote = PriceNote,
+            };
         set
         {
-            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null, CountsVisits = false };
+            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null, CountsVisits = false, PriceNote = null };
             HidesName = value.HidesName;
             TileShape = value.TileShape;
             DefaultLink = value.DefaultLink;
             CountsVisits = value.CountsVisits;
+            PriceNote = value.PriceNote;
         }
     }
 
@@ -41,6 +50,7 @@ public sealed class StoredShop
     internal string? TileShape { get; private set; }
     internal string? DefaultLink { get; private set; }
     internal bool CountsVisits { get; private set; }
+    internal string? PriceNote { get; private set; }
     internal string? RenamesJson { get; private set; }
 
     /// <summary>Returns the row without tracking it, or the default identity.</summary>
@@ -76,6 +86,7 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
         builder.Property(shop => shop.TileShape).HasMaxLength(20);
         builder.Property(shop => shop.DefaultLink).HasMaxLength(ShopIdentity.MaxAddressLength);
         builder.Property(shop => shop.CountsVisits);
+        builder.Property(shop => shop.PriceNote).HasMaxLength(ShopIdentity.MaxPriceNoteLength);
         builder.Property(shop => shop.RenamesJson).HasColumnName("renames").HasColumnType("text");
     }
 

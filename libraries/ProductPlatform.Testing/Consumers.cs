@@ -22,6 +22,7 @@ internal static class Consumers
         builder.AddConsumer<AdminDbContext, ProductLiked, LikeCounter>(Topology.AdminQueue);
         builder.AddConsumer<AdminDbContext, ProductUnliked, LikeRemover>(Topology.UnlikeQueue);
         builder.AddConsumer<AdminDbContext, VisitsCounted, VisitCounter>(Topology.VisitQueue);
+        builder.AddConsumer<AdminDbContext, ArrivalsCounted, ArrivalCounter>(Topology.ArrivalQueue);
         builder.AddAdminRetention();
     }
 

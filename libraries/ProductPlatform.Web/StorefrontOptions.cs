@@ -14,5 +14,8 @@ public sealed class StorefrontOptions
     /// <summary>The keys with which the servers of other sites manage the likes of their users, separated by commas.</summary>
     public string? ApiKeys { get; set; }
 
-    public string? Find(int id) => Address is null ? null : $"{Address.TrimEnd('/')}/products/{id}";
+    public string? Find(int id) => Find($"/products/{id}");
+
+    /// <summary>Returns the URL of a path of the shop; null without <see cref="Address"/>.</summary>
+    public string? Find(string path) => Address is null ? null : Address.TrimEnd('/') + path;
 }

@@ -3,12 +3,13 @@ using Admin.Data.Insights;
 
 namespace Admin.Api.Dashboard.Insights;
 
-/// <summary>Exports all products or all searches of a period. Both writers keep a visitor's text from becoming a formula.</summary>
+/// <summary>Exports all products, searches or sources of a period. Both writers keep a visitor's text from becoming a formula.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvider time) : PageModel
 {
     private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
     private static readonly string[] SearchColumns = ["text", "searches", "found"];
+    private static readonly string[] SourceColumns = ["source", "arrivals"];
 
     public async Task<IActionResult> OnGetAsync(
         int days,
@@ -17,15 +18,17 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         CancellationToken cancellationToken = default
     )
     {
-        if (table is not ("products" or "searches") || format is not ("csv" or "xlsx"))
+        if (table is not ("products" or "searches" or "sources") || format is not ("csv" or "xlsx"))
             return NotFound();
 
         var filter = await InsightFilter.ReadAsync(Request.Query, days, db, time, cancellationToken);
         await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Insights, $"{format}{Request.QueryString}");
-        var (columns, rows) =
-            table == "products"
-                ? (ProductColumns, (await ReadProductsAsync(filter, cancellationToken)).ToAsyncEnumerable())
-                : (SearchColumns, await ReadSearchesAsync(filter, cancellationToken));
+        var (columns, rows) = table switch
+        {
+            "products" => (ProductColumns, (await ReadProductsAsync(filter, cancellationToken)).ToAsyncEnumerable()),
+            "searches" => (SearchColumns, await ReadSearchesAsync(filter, cancellationToken)),
+            _ => (SourceColumns, await ReadSourcesAsync(filter, cancellationToken)),
+        };
         Response.StartDownload($"insights-{table}", format);
         if (format == "xlsx")
             await WorkbookWriter.SendAsync(Response, table, columns, rows);
@@ -59,5 +62,11 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
     {
         var searches = await SearchExport.ReadAsync(db, filter.Days, cancellationToken);
         return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found });
+    }
+
+    private async Task<IAsyncEnumerable<object[]>> ReadSourcesAsync(InsightFilter filter, CancellationToken cancellationToken)
+    {
+        var sources = await db.SumSources(filter.Days).ToListAsync(cancellationToken);
+        return sources.Select(sum => new object[] { sum.Source ?? "(other)", sum.Arrivals }).ToAsyncEnumerable();
     }
 }

@@ -6,16 +6,17 @@ namespace Admin.Api.Dashboard.Insights;
 
 /// <summary>A card with a sum, its change and its chart.</summary>
 /// <param name="Chart">Null for a single day.</param>
-internal sealed record Metric(string Heading, Trend Trend, BarChart? Chart);
+internal sealed record Metric(string Name, long Total, string Heading, Trend Trend, BarChart? Chart);
 
 /// <param name="Views">The views, compared with the period before.</param>
-internal sealed record RankedProduct(ProductFigures Product, string Image, Trend Views);
+internal sealed record RankedProduct(ObservedProduct Observed, Trend Views);
 
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimeProvider time) : PageModel
+internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOptions<StorefrontOptions> storefront, TimeProvider time)
+    : PageModel
 {
     private const int PageSize = 25;
-    private const int ListedSearches = 10;
+    private const int ListLength = 10;
 
     internal InsightFilter Filter { get; private set; } = null!;
 
@@ -36,6 +37,11 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
     internal IReadOnlyList<RankedProduct> Rows { get; private set; } = [];
     internal IReadOnlyList<SearchSum> NotFoundSearches { get; private set; } = [];
     internal IReadOnlyList<SearchSum> FoundSearches { get; private set; } = [];
+    internal IReadOnlyList<SourceSum> Sources { get; private set; } = [];
+    internal IReadOnlyList<Finding> Notable { get; private set; } = [];
+
+    /// <summary>The page of the shop on which staff leave their browser out.</summary>
+    internal string? OwnVisitsUrl => CountsVisits ? storefront.Value.Find("/own-visits") : null;
 
     public async Task<IActionResult> OnGetAsync(int days, int? product, CancellationToken cancellationToken)
     {
@@ -51,16 +57,18 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         }
 
         var report = Filter.CreateReport(db);
-        CountsVisits = (await StoredShop.ReadAsync(db, cancellationToken)).Identity.CountsVisits;
+        var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
+        CountsVisits = shop.CountsVisits;
         await ReadMetricsAsync(report, cancellationToken);
         if (Filter is { Span: 1, Category: null })
             Hours = await likes.ChartAsync(days: 1, Filter.Product, HttpContext.Zone(), cancellationToken);
         if (Filter.Product is not null)
             return Page();
 
-        await ReadProductsAsync(report, cancellationToken);
-        NotFoundSearches = await db.SumSearchesAsync(Filter.Days, found: false, skip: 0, ListedSearches, cancellationToken);
-        FoundSearches = await db.SumSearchesAsync(Filter.Days, found: true, skip: 0, ListedSearches, cancellationToken);
+        NotFoundSearches = await db.SumSearchesAsync(Filter.Days, found: false, skip: 0, ListLength, cancellationToken);
+        FoundSearches = await db.SumSearchesAsync(Filter.Days, found: true, skip: 0, ListLength, cancellationToken);
+        Sources = await db.SumSources(Filter.Days).Take(ListLength).ToListAsync(cancellationToken);
+        await ReadProductsAsync(report, shop, cancellationToken);
         return Page();
     }
 
@@ -111,10 +119,16 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         ];
 
         Metric Create(Trend trend, Func<Figures, long> figure, string name, string total, string emptyText) =>
-            new(total, trend, Filter.Days.Length == 1 ? null : new BarChart(days.CreateBars(figure), name, total, emptyText));
+            new(
+                name,
+                figure(Total),
+                total,
+                trend,
+                Filter.Days.Length == 1 ? null : new BarChart(days.CreateBars(figure), name, total, emptyText)
+            );
     }
 
-    private async Task ReadProductsAsync(VisitReport report, CancellationToken cancellationToken)
+    private async Task ReadProductsAsync(VisitReport report, ShopIdentity shop, CancellationToken cancellationToken)
     {
         var products = await report.ByProductAsync(Filter.Days, cancellationToken);
         Order = ProductRanking.ReadOrder(Request.Query);
@@ -123,14 +137,30 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, TimePro
         var ids = shown.ConvertAll(row => row.Id);
         var views = await report.ReadViewsAsync(ids, Periods.Current, cancellationToken);
         var viewsBefore = await report.ReadViewsAsync(ids, Periods.Before, cancellationToken);
-        var images = await db
-            .Products.Where(product => ids.Contains(product.Id))
-            .Select(product => new { product.Id, product.Image })
-            .ToDictionaryAsync(product => product.Id, product => product.Image, cancellationToken);
-        Rows = shown.ConvertAll(row => new RankedProduct(
+        Rows = (await ObserveAsync(shown, shop, cancellationToken)).ConvertAll(row => new RankedProduct(
             row,
-            images.GetValueOrDefault(row.Id, ""),
-            new Trend(views.GetValueOrDefault(row.Id), viewsBefore.GetValueOrDefault(row.Id), Periods, CountedSince)
+            new Trend(views.GetValueOrDefault(row.Product.Id), viewsBefore.GetValueOrDefault(row.Product.Id), Periods, CountedSince)
         ));
+
+        // Searches have no category.
+        var mostViewed = await ObserveAsync([.. products.Take(Findings.MaxCandidates)], shop, cancellationToken);
+        Notable = Findings.Find(mostViewed, Filter.Category is null ? NotFoundSearches : []);
+    }
+
+    private async Task<List<ObservedProduct>> ObserveAsync(
+        List<ProductFigures> rows,
+        ShopIdentity shop,
+        CancellationToken cancellationToken
+    )
+    {
+        var ids = rows.ConvertAll(row => row.Id);
+        var products = await db.Products.AsNoTracking().Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken);
+        return
+        [
+            .. from row in rows
+            join product in products on row.Id equals product.Id
+            let hasButton = shop.GetLink(product.Content) is not null
+            select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null),
+        ];
     }
 }

@@ -4,11 +4,17 @@ using ProductPlatform.Catalogue;
 namespace Admin.Api.Dashboard.Insights;
 
 /// <summary>What the overview shows of the past seven days.</summary>
-internal sealed record WeekInsights(Figures Total, Trend Views, Trend Clicks, IReadOnlyList<SearchSum> NotFound)
+internal sealed record WeekInsights(
+    Figures Total,
+    Trend Views,
+    Trend Clicks,
+    IReadOnlyList<SearchSum> NotFound,
+    IReadOnlyList<TopProduct> MostViewed
+)
 {
     internal const int Days = 7;
 
-    private const int ListedSearches = 5;
+    private const int Listed = 5;
 
     /// <returns>Null if the shop doesn't count visits.</returns>
     internal static async Task<WeekInsights?> ReadAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
@@ -17,12 +23,14 @@ internal sealed record WeekInsights(Figures Total, Trend Views, Trend Clicks, IR
             return null;
 
         var week = DayRange.EndingOn(DayRange.Today(time), Days);
-        var days = await ComparedDays.ReadAsync(new VisitReport(db), week, today: week.To, cancellationToken);
+        var report = new VisitReport(db);
+        var days = await ComparedDays.ReadAsync(report, week, today: week.To, cancellationToken);
         return new WeekInsights(
             days.Total,
             days.Views,
             days.Clicks,
-            await db.SumSearchesAsync(week, found: false, skip: 0, ListedSearches, cancellationToken)
+            await db.SumSearchesAsync(week, found: false, skip: 0, Listed, cancellationToken),
+            await report.FindMostViewedAsync(week, Listed, cancellationToken)
         );
     }
 }

@@ -1,6 +1,6 @@
-namespace Admin.Api.Dashboard.Likes;
+using Admin.Data.Insights;
 
-internal sealed record TopProduct(int Id, string Title, string Image, ulong Likes);
+namespace Admin.Api.Dashboard.Likes;
 
 /// <summary>Adds up the stored likes per quarter of an hour to hours or days in the time zone of the user.</summary>
 internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
@@ -48,7 +48,7 @@ internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
             .OrderByDescending(row => row.Likes)
             .ThenBy(row => row.product.Id)
             .Take(count)
-            .Select(row => new TopProduct(row.product.Id, row.product.Title, row.product.Image, (ulong)row.Likes))
+            .Select(row => new TopProduct(row.product.Id, row.product.Title, row.product.Image, row.Likes))
             .ToListAsync(cancellationToken);
     }
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Admin.Api.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
@@ -28,6 +29,10 @@ internal sealed class ShopForm
 
     /// <summary>Null if an earlier version has rendered the form.</summary>
     public bool? CountsVisits { get; set; }
+
+    /// <summary>Null if an earlier version has rendered the form.</summary>
+    [DisplayFormat(ConvertEmptyStringToNull = false)]
+    public string? PriceNote { get; set; }
     public List<FooterLinkForm> Links { get; set; } = [];
 
     /// <summary>The name of the picture. It keeps an upload while the user corrects other fields.</summary>
@@ -48,6 +53,7 @@ internal sealed class ShopForm
             DefaultLink = shop.DefaultLink,
             TileShape = shop.TileShape ?? Square,
             CountsVisits = shop.CountsVisits,
+            PriceNote = shop.PriceNote,
             Links = [.. shop.FooterLinks.Select(link => new FooterLinkForm { Text = link.Text, Address = link.Address })],
             Logo = shop.Logo?.Picture,
         };
@@ -56,6 +62,7 @@ internal sealed class ShopForm
     internal void Complete(ShopIdentity stored)
     {
         CountsVisits ??= stored.CountsVisits;
+        PriceNote ??= stored.PriceNote;
         if (TileShape is not null)
             return;
 
@@ -84,6 +91,7 @@ internal sealed class ShopForm
             TileShape = TileShape,
             DefaultLink = CheckDefaultLink(state),
             CountsVisits = CountsVisits is true,
+            PriceNote = CheckOptional(state, "priceNote", T("Note beneath prices"), PriceNote, ShopIdentity.MaxPriceNoteLength),
             FooterLinks = [.. Links.Select((link, index) => CheckLink(state, link, index)).OfType<FooterLink>()],
         };
     }

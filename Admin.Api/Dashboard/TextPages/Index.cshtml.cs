@@ -9,6 +9,5 @@ internal sealed class IndexModel(AdminDbContext db, IOptions<StorefrontOptions> 
 
     public async Task OnGetAsync(CancellationToken cancellationToken) => Pages = await StoredPage.ListAsync(db, cancellationToken);
 
-    internal string? FindAddress(PageSummary page) =>
-        storefront.Value.Address is { } shop ? shop.TrimEnd('/') + TextPage.GetPath(page.Slug) : null;
+    internal string? FindAddress(PageSummary page) => storefront.Value.Find(TextPage.GetPath(page.Slug));
 }

@@ -41,7 +41,7 @@ internal static class PrivacyText
         [
             "# " + T("What we count"),
             T(
-                "Your browser tells us which product you open, whether you select its button, and what you search for. We keep only sums for each day, without a cookie, your IP address or the time. Searches that look like an email address or a phone number are dropped."
+                "Your browser tells us from which site you come, which product you open, whether you select its button, and what you search for. We keep only sums for each day, without a cookie, your IP address or the time. Searches that look like an email address or a phone number are dropped."
             ),
             T("To limit abuse, the server counts these reports by a hash of the IP address in its memory for one hour."),
         ];

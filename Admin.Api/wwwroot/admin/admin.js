@@ -15,6 +15,7 @@ import './photos.js';
 import './pictures.js';
 import { remember } from './remember.js';
 import './search.js';
+import './shop-links.js';
 import './side.js';
 import { T } from './texts.js';
 

@@ -3,8 +3,10 @@ import { makeSortable } from './sortable.js';
 import { T } from './texts.js';
 import { say, upload } from './uploads.js';
 
+const uploaded = /\/pictures\/[0-9a-f]{32}(?=(-small|-medium)?\.webp$)/;
+
 /** @type {(address: string) => string} */
-const thumbnailOf = address => /\/pictures\/[0-9a-f]{32}(?=(-small|-medium)?\.webp$)/.exec(address)?.[0].concat('-small.webp') ?? address;
+const thumbnailOf = address => uploaded.exec(address)?.[0].concat('-small.webp') ?? address;
 
 export class Gallery {
   /** The uploads run one after another, so that the pictures keep the order of their files. */
@@ -20,11 +22,11 @@ export class Gallery {
     this.image = image;
     this.uploadAddress = uploadAddress;
     this.form = /** @type {HTMLFormElement} */ (image.form);
-    this.limit = Number(field.dataset.gallery);
+    this.limit = Number(field.dataset.limitPictures);
     this.placeholder = field.dataset.placeholder ?? '';
     this.list = /** @type {HTMLElement} */ (field.querySelector('.sortable'));
     this.others = /** @type {HTMLTextAreaElement} */ (field.querySelector('textarea'));
-    this.status = /** @type {HTMLElement} */ (field.querySelector('[role=status]'));
+    this.status = /** @type {HTMLElement} */ (field.querySelector('[data-photo-status]'));
 
     const files = /** @type {HTMLInputElement} */ (field.querySelector('input[type=file]'));
     files.addEventListener('change', () => {
@@ -77,6 +79,8 @@ export class Gallery {
   #set([first, ...others]) {
     this.image.value = first ?? this.placeholder;
     this.others.value = others.join('\n');
+    // The server would take the chosen picture for the first one.
+    for (const choice of this.form.querySelectorAll('input')) if (choice.name === 'existing') choice.checked = false;
     this.image.dispatchEvent(new Event('input', { bubbles: true }));
     this.image.dispatchEvent(new Event('change', { bubbles: true }));
   }
@@ -112,10 +116,10 @@ export class Gallery {
 
   #show() {
     const { pictures } = this;
-    this.list.hidden = pictures.length < 2;
-    this.list.replaceChildren(
-      ...(this.list.hidden ? [] : pictures).map((address, place) => this.#createItem(address, place, pictures.length)),
-    );
+    // A single typed address stays in its field. A list that appeared when the user leaves the field would move the Save button away.
+    const listed = pictures.length > 1 || pictures.some(address => uploaded.test(address)) ? pictures : [];
+    this.list.hidden = listed.length === 0;
+    this.list.replaceChildren(...listed.map((address, place) => this.#createItem(address, place, listed.length)));
   }
 
   /**

@@ -1,4 +1,5 @@
-// Shows one photo of a batch with its thumbnail, its progress and its title.
+// Shows one photo of a batch with its thumbnail, its progress, and the title and price of its product.
+import { suggestTitle } from './photo-groups.js';
 
 const thumbnailWidth = 400;
 // Decoding a larger photo can exhaust the memory of a phone.
@@ -16,18 +17,6 @@ export const find = (parent, selector, type) => {
   throw new Error(`The page has no ${selector}.`);
 };
 
-/**
- * Returns a title such as "Oak chair 2" for "oak-chair_2.jpg", as the server does for a form without scripts.
- * @param {string} fileName
- */
-const suggestTitle = fileName =>
-  fileName
-    .normalize()
-    .replace(/\.[^.]*$/, '')
-    .replace(/[-_\s]+/g, ' ')
-    .trim()
-    .replace(/^./u, letter => letter.toUpperCase());
-
 export class PhotoCard {
   /** @type {'waiting' | 'stored' | 'failed'} */
   state = 'waiting';
@@ -44,7 +33,11 @@ export class PhotoCard {
     this.element = find(document.importNode(template.content, true), 'li', HTMLElement);
     this.thumbnail = find(this.element, '.picture', HTMLElement);
     this.progress = find(this.element, 'progress', HTMLProgressElement);
-    this.title = find(this.element, 'input', HTMLInputElement);
+    this.title = find(this.element, '[data-title]', HTMLInputElement);
+    this.price = find(this.element, '[data-price]', HTMLInputElement);
+    this.fields = find(this.element, '.fields', HTMLElement);
+    this.joins = find(this.element, '[type=checkbox]', HTMLInputElement);
+    this.joinsLabel = find(this.element, '.joins', HTMLElement);
     this.error = find(this.element, '.errors', HTMLElement);
     this.retryButton = find(this.element, '[data-retry]', HTMLButtonElement);
     this.removeButton = find(this.element, '[data-remove]', HTMLButtonElement);
@@ -52,10 +45,25 @@ export class PhotoCard {
     find(this.element, 'bdi', HTMLElement).textContent = file.name;
     this.progress.setAttribute('aria-label', file.name);
     this.removeButton.setAttribute('aria-label', `${this.removeButton.textContent}: ${file.name}`);
+    for (const input of [this.title, this.price, this.joins]) {
+      input.setAttribute('aria-label', `${input.closest('label')?.textContent?.trim()} ${file.name}`);
+    }
     this.title.value = suggestTitle(file.name);
-    this.title.addEventListener('input', () => {
-      this.error.textContent = '';
+    this.fields.addEventListener('input', () => {
+      if (this.state !== 'failed') this.error.textContent = '';
     });
+  }
+
+  /**
+   * @param {PhotoCard[]} product The cards of the product to which the photo belongs.
+   * @param {boolean} canJoin Whether a product with room for the photo precedes it.
+   */
+  showPlace(product, canJoin) {
+    const isJoined = product[0] !== this;
+    this.element.classList.toggle('joined', isJoined);
+    this.fields.hidden = isJoined || product.every(card => card.state === 'failed');
+    this.joins.checked = isJoined;
+    this.joinsLabel.hidden = !canJoin || (this.state === 'failed' && !isJoined);
   }
 
   /** Shows the local file until the server has made a thumbnail. */
@@ -83,8 +91,7 @@ export class PhotoCard {
     this.state = 'waiting';
     this.error.textContent = '';
     this.retryButton.hidden = true;
-    this.title.disabled = false;
-    this.title.focus();
+    this.removeButton.focus();
   }
 
   /** @param {import('./uploads.js').Upload} upload */
@@ -92,7 +99,6 @@ export class PhotoCard {
     this.state = name ? 'stored' : 'failed';
     this.picture = name ?? '';
     this.progress.value = name ? 1 : 0;
-    this.title.disabled = !name;
     this.error.textContent = error ?? '';
     this.retryButton.hidden = !canRetry;
     if (small) this.thumbnail.replaceChildren(Object.assign(new Image(), { src: small, alt: '' }));

@@ -42,8 +42,11 @@ async function loadLibrary() {
  * PhotoSwipe needs the size of each photo, which is known only after loading it.
  * @param {HTMLImageElement} image
  */
-function describe({ src, alt, naturalWidth, naturalHeight }) {
-  const scale = Math.max(1, minSide / Math.max(naturalWidth, naturalHeight, 1));
+function describe({ src, srcset, alt, naturalWidth, naturalHeight }) {
+  const loadedSide = Math.max(naturalWidth, naturalHeight, 1);
+  // The page can have loaded a smaller file, which has the same shape. The last source is the one for the large view.
+  const largeSide = Number(/(\d+)w$/.exec(srcset)?.[1] ?? loadedSide);
+  const scale = Math.max(largeSide, minSide) / loadedSide;
   return { src, alt, width: naturalWidth * scale, height: naturalHeight * scale };
 }
 

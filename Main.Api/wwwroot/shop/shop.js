@@ -25,3 +25,14 @@ menu?.addEventListener('keydown', event => {
   menu.open = false;
   menu.querySelector('summary').focus();
 });
+
+// The dashboard marks its links, so that the visits of this tab don't count. The mark leaves the address, which staff may pass on.
+if (location.hash === '#own-visit') {
+  document.documentElement.dataset.ownVisit = '';
+  history.replaceState(history.state, '', location.pathname + location.search);
+  try {
+    sessionStorage.setItem('own-visit', 'true');
+  } catch {
+    // If the site may not store data, only this page is left out.
+  }
+}

@@ -1,7 +1,7 @@
-// Reports views, clicks on the button and searches. A report has no cookie, and the script stores nothing in the browser.
+// Reports arrivals, views, clicks on the button and searches. A report has no cookie, and the script stores nothing in the browser.
 const endpoint = new URL('../visits', import.meta.url);
 
-/** @param {{ view: number } | { click: number } | { search: string, found: boolean }} visit */
+/** @param {{ view: number } | { click: number } | { search: string, found: boolean } | { arrival: string }} visit */
 function report(visit) {
   fetch(endpoint, {
     method: 'POST',
@@ -14,7 +14,7 @@ function report(visit) {
   });
 }
 
-/** Whether the visitor has just come here: not by a reload or the Back button, and not from this product or search itself. */
+/** Whether the visitor has just come here: not by a reload or the Back button, and not from this page or search itself. */
 function hasArrived() {
   const [navigation] = performance.getEntriesByType('navigation');
   if (navigation instanceof PerformanceNavigationTiming && ['reload', 'back_forward'].includes(navigation.type)) return false;
@@ -33,18 +33,51 @@ function whenVisible(action) {
   else document.addEventListener('visibilitychange', () => whenVisible(action), { once: true });
 }
 
-const subject = document.querySelector('[data-view], [data-search]');
-if (subject instanceof HTMLElement) {
-  const { view, search, found } = subject.dataset;
-  if (hasArrived()) whenVisible(() => report(search ? { search, found: found === 'true' } : { view: Number(view) }));
+/** Whether staff have come from the dashboard (shop.js), or have left this browser out (own-visits.js). */
+function isOwnVisit() {
+  try {
+    return (
+      'ownVisit' in document.documentElement.dataset || Boolean(sessionStorage.getItem('own-visit') ?? localStorage.getItem('own-visit'))
+    );
+  } catch {
+    return false;
+  }
+}
 
+/** @param {string} name */
+const findData = name => document.querySelector(`[data-${name}]`)?.getAttribute(`data-${name}`);
+
+function reportPage() {
+  const referrer = document.referrer ? new URL(document.referrer) : undefined;
+  if (referrer?.host !== location.host) report({ arrival: referrer?.hostname ?? '' });
+
+  const [view, search] = [findData('view'), findData('search')];
+  if (view) report({ view: Number(view) });
+  if (search) report({ search, found: findData('found') === 'true' });
+}
+
+/** The page of a product asks about that product, and My likes about those that have a heart. */
+function findAskedProducts() {
+  const view = findData('view');
+  const liked = [...document.querySelectorAll('.products [aria-pressed=true]')].map(heart => heart.closest('li')?.id.slice(1));
+  return (view ? [view] : liked).map(Number);
+}
+
+function watchClicks() {
   // A double click counts once. The middle button opens the link in a new tab.
   let isClicked = false;
   /** @param {Event} event */
   const click = event => {
     if (isClicked || (event instanceof MouseEvent && event.button > 1)) return;
     isClicked = true;
-    report({ click: Number(view) });
+    for (const product of findAskedProducts()) report({ click: product });
   };
-  for (const type of ['click', 'auxclick']) subject.querySelector('a.buy')?.addEventListener(type, click);
+  for (const control of document.querySelectorAll('[data-enquiry]')) {
+    for (const type of ['click', 'auxclick']) control.addEventListener(type, click);
+  }
+}
+
+if (!isOwnVisit()) {
+  if (hasArrived()) whenVisible(reportPage);
+  watchClicks();
 }

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using ProductPlatform.Testing;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Dashboard.Browser;
@@ -62,6 +63,31 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         // On a small phone, the name on the sign-in page uses the padding of its card.
         if (path != "/admin/login")
             Assert.Empty(await tab.Page.EvaluateAsync<string[]>(Overflowing));
+    }
+
+    [Theory]
+    [InlineData("/admin")]
+    [InlineData("/admin/products")]
+    [InlineData("/admin/products/add")]
+    [InlineData("/admin/products/{product}")]
+    [InlineData("/admin/likes")]
+    [InlineData("/admin/changes")]
+    public async Task Nothing_moves_on_a_phone_that_gets_the_scripts_after_the_page(string path)
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await tab.Page.RouteAsync(
+            "**/admin/photos.*",
+            async route =>
+            {
+                await Eventually.IsTrueAsync(() => tab.Page.EvaluateAsync<bool>("document.readyState !== 'loading'"), "the page is parsed");
+                await route.ContinueAsync();
+            }
+        );
+
+        await tab.GoAsync(await dashboard.FillAsync(path));
+
+        Assert.InRange(await tab.MeasureLayoutShiftAsync(), 0, 0.05);
+        await tab.AssertAccessibleAsync();
     }
 
     [Theory]

@@ -68,7 +68,7 @@ public sealed partial class LanguageTests(BrowserFixture dashboard) : IClassFixt
         await tab.GoAsync("/admin/products/add");
         await tab.Button("Enregistrer").ClickAsync();
 
-        await Expect(tab.Page.Locator(".errors").First).ToHaveTextAsync("Image\u202f: ce champ est obligatoire.");
+        await Expect(tab.Page.Locator(".errors").Last).ToHaveTextAsync("Image\u202f: ce champ est obligatoire.");
         tab.AssertNoErrors();
     }
 

@@ -28,7 +28,7 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         );
 
         await tab.GoAsync("/?q=zzzz");
-        await tab.GoAsync("/?q=mug");
+        await tab.Page.GotoAsync("/?q=mug", new() { Referer = "http://social.example/posts/1" });
         await tab.Page.Locator(".sort summary").ClickAsync();
         await FollowAsync(tab.Link("Most liked"), "/?q=mug&sort=likes");
         await FollowAsync(tab.Link("Blue mug"), $"/products/{mug}");
@@ -41,7 +41,9 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         Assert.Equal("POST", answer.Method);
         Assert.Equal(
             [
+                """{"arrival":""} omit""",
                 """{"search":"zzzz","found":false} omit""",
+                """{"arrival":"social.example"} omit""",
                 """{"search":"mug","found":true} omit""",
                 $$"""{"view":{{mug}}} omit""",
                 $$"""{"click":{{mug}}} omit""",
@@ -56,5 +58,28 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
             await Assertions.Expect(tab.Page).ToHaveURLAsync(address);
             await tab.WaitForLoadAsync();
         }
+    }
+
+    [Fact]
+    public async Task Staff_leave_out_the_tab_of_a_link_from_the_dashboard_or_their_whole_browser()
+    {
+        await shop.SetIdentityAsync(ShopIdentity.Default with { CountsVisits = true });
+        var vase = $"/products/{await shop.AddAsync("Vase")}";
+        await using var tab = await shop.OpenAsync();
+        await tab.AddInitScriptAsync(RecordReports);
+
+        await tab.GoAsync(vase + "#own-visit");
+        await Assertions.Expect(tab.Page).ToHaveURLAsync(vase);
+        await tab.GoAsync("/own-visits");
+        await tab.Field("Don’t count this browser").CheckAsync();
+        await tab.AssertAccessibleAsync();
+        await tab.Page.EvaluateAsync("sessionStorage.removeItem('own-visit')");
+        await tab.GoAsync(vase);
+        await tab.GoAsync("/own-visits");
+        Assert.Null(await tab.Page.EvaluateAsync<string?>("sessionStorage.reports"));
+
+        await tab.Field("Don’t count this browser").UncheckAsync();
+        await tab.GoAsync(vase);
+        Assert.Contains("view", await tab.Page.EvaluateAsync<string>("sessionStorage.reports"), StringComparison.Ordinal);
     }
 }

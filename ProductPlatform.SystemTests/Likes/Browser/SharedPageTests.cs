@@ -11,7 +11,7 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
     {
         await using var tab = await shop.OpenAsync();
         var path = await LikeAsync(tab);
-        var heart = tab.Page.Locator(".like button");
+        var heart = tab.Page.Locator(".product .like button");
 
         await tab.GoAsync(path);
         await Expect(tab.Page.Locator("html")).ToHaveAttributeAsync("data-hearts", "missing");
@@ -35,7 +35,9 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
     {
         await using var scripted = await shop.OpenAsync();
         var path = await LikeAsync(scripted);
-        var filled = await scripted.Page.Locator(".like button svg").EvaluateAsync<string>("heart => getComputedStyle(heart).fill");
+        var filled = await scripted
+            .Page.Locator(".product .like button svg")
+            .EvaluateAsync<string>("heart => getComputedStyle(heart).fill");
         await using var plain = await shop.OpenAsync(new TabOptions { Script = false });
         var cookies = await scripted.Page.Context.CookiesAsync();
         await plain.Page.Context.AddCookiesAsync(
@@ -49,10 +51,10 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
         );
 
         await plain.GoAsync(path);
-        await Expect(plain.Page.Locator(".like button svg")).ToHaveCSSAsync("fill", filled);
+        await Expect(plain.Page.Locator(".product .like button svg")).ToHaveCSSAsync("fill", filled);
 
         await plain.GoAsync(path);
-        await Expect(plain.Page.Locator(".like button")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(plain.Page.Locator(".product .like button")).ToHaveAttributeAsync("aria-pressed", "true");
     }
 
     /// <summary>Likes a new product, and waits until the browser has its copy of the hearts.</summary>
@@ -60,7 +62,7 @@ public sealed class SharedPageTests(StorefrontFixture shop) : IClassFixture<Stor
     {
         var path = $"/products/{await shop.AddAsync("Mug")}";
         await tab.GoAsync(path);
-        await tab.Page.Locator(".like button").ClickAsync();
+        await tab.Page.Locator(".product .like button").ClickAsync();
         await tab.Page.WaitForFunctionAsync("() => JSON.parse(localStorage.hearts ?? '{}').stamp");
         return path;
     }

@@ -57,7 +57,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         var image = tab.Page.Locator("[name=image]");
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("[name=title]", _word);
-        await tab.Page.SetInputFilesAsync("[name=file]", Photo("chair.png", 1));
+        await tab.Page.SetInputFilesAsync("[name=photos]", Photo("chair.png", 1));
         await Expect(image).ToHaveValueAsync(Uploaded());
         var first = await image.InputValueAsync();
         await Expect(picture).ToHaveAttributeAsync("src", first);
@@ -65,7 +65,10 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         await Expect(tab.Heading).ToHaveTextAsync(_word);
         await Expect(picture).ToHaveAttributeAsync("src", first);
 
-        await tab.Page.SetInputFilesAsync("[name=file]", Photo("table.png", 2));
+        await tab.Page.SetInputFilesAsync("[name=photos]", Photo("table.png", 2));
+        await Expect(tab.Page.Locator(".sortable li")).ToHaveCountAsync(2);
+        await Expect(image).ToHaveValueAsync(first);
+        await tab.Button("Remove picture 1").ClickAsync();
         await Expect(image).Not.ToHaveValueAsync(first);
         var second = await image.InputValueAsync();
         await SendAsync(tab, "paste", Photo("lamp.png", 3));
@@ -141,6 +144,59 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         Assert.Equal(
             [($"{_word} T-shirt no. 1", true), ($"{_word} vase", true)],
             products.Select(product => (product.Title, product.IsHidden))
+        );
+        tab.AssertNoErrors();
+    }
+
+    [Theory]
+    [InlineData("mug-2.png vase.png Mug_1.png mug(3).png", "Mug|Vase")]
+    [InlineData("bowl.png bowl-2.png cup1.png cup2.png", "Bowl|Cup")]
+    [InlineData("IMG_1.png IMG_2.png DSC01.png DSC02.png 1.png 2.png", "IMG 1|IMG 2|DSC01|DSC02|1|2")]
+    [InlineData("poster-50.png poster-70.png vase-1.png vase-9.png", "Poster 50|Poster 70|Vase 1|Vase 9")]
+    public async Task Only_the_numbered_photos_of_one_product_are_proposed_as_a_group(string files, string titles)
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });
+        await tab.GoAsync("/admin/products/photos");
+
+        await SendAsync(tab, "drop", [.. files.Split(' ').Select(name => Photo(name, 7))]);
+
+        var shown = await tab.Page.Locator("[data-title]:visible").EvaluateAllAsync<string[]>("all => all.map(input => input.value)");
+        Assert.Equal(titles, string.Join('|', shown));
+    }
+
+    [Fact]
+    public async Task Photos_are_grouped_and_separated_and_a_product_outlasts_its_first_photo()
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await tab.GoAsync("/admin/products/photos");
+        string[] files = ["mug-1.png", "mug-2.png", "mug-3.png", "mug-4.png", "IMG_5.png"];
+        await SendAsync(tab, "drop", [.. files.Select((name, index) => Photo(name, 0x103050 * index))]);
+        await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 5 of 5. Products: 2.");
+        var pictures = await tab
+            .Page.Locator(".photo-cards img")
+            .EvaluateAllAsync<string[]>("all => all.map(image => /[0-9a-f]{32}/.exec(image.src)[0])");
+
+        await tab.Field("Title mug-1.png").FillAsync($"{_word} mug");
+        await tab.Field("Price (USD) mug-1.png").FillAsync("twelve");
+        await tab.Button("Remove: mug-1.png").ClickAsync();
+        await tab.Field("Add to the previous product mug-4.png").UncheckAsync();
+        await tab.Field("Add to the previous product IMG_5.png").CheckAsync();
+        await tab.Field("Title mug-4.png").FillAsync($"{_word} jug");
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+        await tab.Button("Publish").ClickAsync();
+        await Expect(tab.Field("Price (USD) mug-2.png")).ToBeFocusedAsync();
+        await tab.Field("Price (USD) mug-2.png").FillAsync("12,50");
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("2 products were added.");
+        var products = await dashboard.WithAsync(
+            (AdminDbContext db) => db.Products.Where(found => found.Title.Contains(_word)).OrderBy(found => found.Id).ToListAsync()
+        );
+        Assert.Equal([($"{_word} mug", 12.50m), ($"{_word} jug", null)], products.Select(product => (product.Title, product.Price)));
+        Assert.Equal(
+            [pictures[1..3], pictures[3..]],
+            products.Select(product => product.Content.GetPictures().Select(address => Path.GetFileNameWithoutExtension(address)).ToArray())
         );
         tab.AssertNoErrors();
     }
@@ -221,7 +277,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         await Expect(tab.Page.Locator(".errors")).ToContainTextAsync("x.png: This file isn’t a picture.");
 
         await tab.GoAsync("/admin/products/add");
-        await tab.Page.SetInputFilesAsync("[name=file]", Photo("chair.png", 6));
+        await tab.Page.SetInputFilesAsync("[name=photos]", Photo("chair.png", 6));
         await tab.Button("Save").ClickAsync();
         await Expect(tab.Page.Locator(".field .errors")).ToHaveTextAsync("Title is missing.");
         await Expect(tab.Page.Locator("[name=image]")).ToHaveValueAsync(Uploaded());

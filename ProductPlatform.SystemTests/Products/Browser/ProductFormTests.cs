@@ -37,7 +37,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Page.Locator(".field .errors"))
-            .ToHaveTextAsync(["Picture is missing.", "Title is too long: 201 of 200 characters.", "Initial likes cannot be less than 0."]);
+            .ToHaveTextAsync(["Title is too long: 201 of 200 characters.", "Initial likes cannot be less than 0.", "Picture is missing."]);
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(new string('t', 201));
     }
 

@@ -17,7 +17,7 @@ public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<B
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
         await tab.GoAsync("/admin");
-        await tab.Link("Add a legal page").ClickAsync();
+        await tab.Link("Add a page, such as a legal notice").ClickAsync();
         await tab.Link("Start a privacy page").ClickAsync();
         await tab.Page.FillAsync("#id_title", "Größe & Café");
         await tab.Button("Preview").ClickAsync();
@@ -28,7 +28,7 @@ public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<B
 
         await Expect(tab.Page.Locator("tbody td")).ToHaveTextAsync(["Größe & Café", "/pages/grosse-cafe"]);
         await tab.GoAsync("/admin");
-        await Expect(tab.Page.Locator(".next-steps a")).ToHaveTextAsync(["Name the shop", "Add photos of your work"]);
+        await Expect(tab.Page.Locator(".next-steps .done + a")).ToHaveTextAsync(["Add a page, such as a legal notice"]);
         await tab.Button("Hide these steps").ClickAsync();
         await Expect(tab.Page.Locator(".next-steps")).ToHaveCountAsync(0);
 

@@ -18,16 +18,6 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
         }
         """;
 
-    /// <summary>Measures the Cumulative Layout Shift.</summary>
-    private const string LayoutShift = """
-        () => new Promise(resolve => {
-            let shift = 0;
-            const observer = new PerformanceObserver(list => list.getEntries().forEach(entry => shift += entry.value));
-            observer.observe({ type: "layout-shift", buffered: true });
-            requestAnimationFrame(() => requestAnimationFrame(() => resolve(shift)));
-        })
-        """;
-
     private const string Bytes = """
         () => [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
             .reduce((sum, entry) => sum + entry.transferSize, 0)
@@ -90,9 +80,9 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
         await tab.GoAsync($"/products/{id}");
 
         await Expect(tab.Page.Locator("header button")).ToHaveCSSAsync("background-color", "rgb(11, 110, 110)");
-        await Expect(tab.Page.Locator(".like button")).ToHaveCSSAsync("border-top-color", "rgb(133, 127, 115)");
-        await tab.Page.Locator(".like button").ClickAsync();
-        await Expect(tab.Page.Locator("[data-word]")).ToHaveTextAsync("Liked");
+        await Expect(tab.Page.Locator(".product .like button")).ToHaveCSSAsync("border-top-color", "rgb(133, 127, 115)");
+        await tab.Page.Locator(".product .like button").ClickAsync();
+        await Expect(tab.Page.Locator(".product [data-word]")).ToHaveTextAsync("Liked");
         tab.AssertNoErrors();
     }
 
@@ -155,7 +145,7 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
             "the last picture has loaded"
         );
 
-        Assert.Equal(0, await tab.Page.EvaluateAsync<double>(LayoutShift));
+        Assert.Equal(0, await tab.MeasureLayoutShiftAsync());
         Assert.InRange(await tab.Page.EvaluateAsync<int>(Bytes), 1, MaxBytes);
         Assert.True(await tab.Page.EvaluateAsync<bool>("[...document.images].every(image => image.width && image.hasAttribute('height'))"));
         tab.AssertNoErrors();
@@ -171,7 +161,7 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
 
         Assert.InRange(
             await tab.Page.EvaluateAsync<double>(
-                "document.querySelector('.products li').getBoundingClientRect().bottom - document.querySelector('.like button').getBoundingClientRect().bottom"
+                "document.querySelector('.products li').getBoundingClientRect().bottom - document.querySelector('.products h2').getBoundingClientRect().bottom"
             ),
             0,
             16

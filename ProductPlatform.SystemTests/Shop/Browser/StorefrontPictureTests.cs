@@ -44,7 +44,7 @@ public sealed class StorefrontPictureTests(StorefrontFixture storefront) : IClas
 
         await tab.GoAsync($"/products/{id}");
         await Expect(photo).ToHaveCSSAsync("object-fit", "contain");
-        Assert.Equal(1600, await photo.EvaluateAsync<int>(FileHeight));
+        Assert.Equal(density == 1 ? 800 : 1600, await photo.EvaluateAsync<int>(FileHeight));
         tab.AssertNoErrors();
     }
 

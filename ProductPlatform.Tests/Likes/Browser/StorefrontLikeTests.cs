@@ -26,7 +26,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await tab.Page.ReloadAsync();
         await Expect(tab.Page.Locator(".empty h2")).ToHaveTextAsync("No likes yet");
         await tab.GoAsync($"/products/{id}");
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
+        await Expect(tab.Page.Locator(".product .count")).ToHaveTextAsync("0 likes");
     }
 
     [Theory]
@@ -88,26 +88,26 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
 
         await tab.Button("Like Mug").ClickAsync();
         await second.ClickAsync(".like [aria-pressed=true]");
-        await Expect(second.Locator(".message")).ToHaveTextAsync("You no longer like this.");
+        await Expect(second.Locator(".product .message")).ToHaveTextAsync("You no longer like this.");
 
         await Expect(tab.Button("Like Mug")).ToBeVisibleAsync();
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
+        await Expect(tab.Page.Locator(".product .count")).ToHaveTextAsync("0 likes");
         await Expect(tab.Link("My likes")).ToHaveTextAsync("");
     }
 
     [Fact]
     public async Task A_browser_that_blocks_cookies_adds_no_like_and_says_why()
     {
-        var id = await storefront.AddAsync("Mug");
+        var id = await storefront.AddAsync("Jug");
         await using var tab = await storefront.OpenAsync(new TabOptions { Width = 390 });
         var session = await tab.Page.Context.NewCDPSessionAsync(tab.Page);
         await session.SendAsync("Emulation.setDocumentCookieDisabled", new Dictionary<string, object> { ["disabled"] = true });
         await tab.GoAsync($"/products/{id}");
 
-        await tab.Button("Like Mug").ClickAsync();
+        await tab.Button("Like Jug").ClickAsync();
 
         await Expect(tab.Page.Locator(".message.bad")).ToContainTextAsync("Hearts need cookies.");
-        await Expect(tab.Button("Like Mug")).ToBeVisibleAsync();
+        await Expect(tab.Button("Like Jug")).ToBeVisibleAsync();
         Assert.Equal(
             0,
             (await (await tab.Http.GetAsync($"/storefront/v1/products/{id}")).JsonAsync())!.Value.GetProperty("likes").GetInt32()
@@ -144,8 +144,8 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await Expect(tab.Heading).ToHaveTextAsync(word);
         await tab.Button($"Like {word}").ClickAsync();
 
-        await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You like this.");
-        await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
+        await Expect(tab.Page.Locator(".product .message")).ToHaveTextAsync("You like this.");
+        await Expect(tab.Page.Locator(".product .count")).ToHaveTextAsync("1 like");
         await Expect(tab.Button($"Liked {word}")).ToBeVisibleAsync();
         Assert.EndsWith($"/products/{id}", tab.Page.Url, StringComparison.Ordinal);
         tab.AssertNoErrors();

@@ -47,8 +47,8 @@ public sealed class ProductEditingTests(BrowserFixture dashboard) : IClassFixtur
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("[name=title]", "A title");
         await tab.Button("Save").ClickAsync();
-        await Expect(tab.Page.Locator(".photo.live #id_file_status")).ToHaveTextAsync("Picture is missing.");
-        await Expect(tab.Page.Locator("#id_file")).ToBeFocusedAsync();
+        await Expect(tab.Page.Locator(".photo.live #id_photos_status")).ToHaveTextAsync("Picture is missing.");
+        await Expect(tab.Page.Locator("#id_photos")).ToBeFocusedAsync();
         await AssertMessageIsVisibleAsync(tab);
 
         // On a slow device, the browser focuses the field after the script has changed its layout.
@@ -117,7 +117,7 @@ public sealed class ProductEditingTests(BrowserFixture dashboard) : IClassFixtur
                 tab.Page.EvaluateAsync<bool>(
                     """
                     () => {
-                        const [text, bar] = ['#id_file_status', '.actions.bottom'].map(name => document.querySelector(name).getBoundingClientRect());
+                        const [text, bar] = ['#id_photos_status', '.actions.bottom'].map(name => document.querySelector(name).getBoundingClientRect());
                         return text.top >= 0 && text.bottom <= bar.top;
                     }
                     """

@@ -20,7 +20,7 @@ internal static class Backlog
         try
         {
             await using var channel = await scenario.OpenChannelAsync();
-            foreach (var queue in Poison.Queues.Append(Topology.UnlikeQueue).Append(Topology.VisitQueue))
+            foreach (var queue in Poison.Queues.Union(Topology.WorkerQueues(Topology.AdminQueue)))
                 pending[$"waiting in the queue {queue}"] = (int)await channel.CountAsync(queue);
             await poison.CollectAsync(channel);
         }

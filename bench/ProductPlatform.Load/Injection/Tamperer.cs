@@ -40,6 +40,7 @@ internal sealed class Tamperer(Scenario scenario, ChaosOptions options)
                     await ShuffleAsync(channel, queue, random);
                     await ShuffleAsync(channel, Topology.UnlikeQueue, random);
                     await ShuffleAsync(channel, Topology.VisitQueue, random);
+                    await ShuffleAsync(channel, Topology.ArrivalQueue, random);
                     await Poison.SendAsync(channel, queue, random);
                     await Task.Delay(random.Next(250), CancellationToken.None);
                 }

@@ -14,8 +14,8 @@ namespace ProductPlatform.Load.Traffic;
 internal sealed record VisitBalance(long Accepted, long Lost, long LostByKill, long TooMany);
 
 /// <summary>
-/// Reports views, clicks and searches. Each start of a Main.Api gets a product and a search text of its own, so the sums show which
-/// process has lost or repeated a report.
+/// Reports views, clicks, searches and arrivals. Each start of a Main.Api gets a product, a search text and a host of its own, so the sums
+/// show which process has lost or repeated a report.
 /// </summary>
 internal sealed class ReportedVisits(Fleet fleet, ChaosOptions options)
 {
@@ -32,6 +32,7 @@ internal sealed class ReportedVisits(Fleet fleet, ChaosOptions options)
         View,
         Click,
         Search,
+        Arrival,
     }
 
     /// <summary>Adds the products to both databases, and turns on the counting.</summary>
@@ -51,7 +52,7 @@ internal sealed class ReportedVisits(Fleet fleet, ChaosOptions options)
         {
             await Task.Delay(random.Next(40), CancellationToken.None);
             var replica = random.Next(fleet.MainApi.Length);
-            var kind = (Kind)random.Next(3);
+            var kind = (Kind)random.Next(Enum.GetValues<Kind>().Length);
             var product = GetProduct(replica);
             var isAccepted = await SendAsync(http, fleet.MainApi[replica].Address, kind, product);
             var sums = isAccepted && GetProduct(replica) == product ? _accepted : _doubtful;
@@ -82,11 +83,13 @@ internal sealed class ReportedVisits(Fleet fleet, ChaosOptions options)
         await using var admin = scenario.OpenAdmin();
         var products = await admin.ProductVisits.AsNoTracking().ToListAsync();
         var searches = await admin.Searches.AsNoTracking().Where(row => row.Text != null).ToListAsync();
+        var arrivals = await admin.Arrivals.AsNoTracking().Where(row => row.Arrivals > 0).ToListAsync();
         return products
             .SelectMany(row =>
                 new[] { (Key: (row.ProductId, Kind.View), Count: row.Views), (Key: (row.ProductId, Kind.Click), Count: row.Clicks) }
             )
             .Concat(searches.Select(row => (Key: (int.Parse(row.Text!, provider: null), Kind.Search), Count: row.Searches)))
+            .Concat(arrivals.Select(row => (Key: (int.Parse(row.Source.Split('.')[0], provider: null), Kind.Arrival), Count: row.Arrivals)))
             .AggregateBy(sum => sum.Key, 0L, (total, sum) => total + sum.Count)
             .ToDictionary();
     }
@@ -97,6 +100,7 @@ internal sealed class ReportedVisits(Fleet fleet, ChaosOptions options)
         {
             Kind.View => new { view = product },
             Kind.Click => new { click = product },
+            Kind.Arrival => new { arrival = $"{product}.example" },
             _ => new { search = $"{product}", found = false },
         };
         try

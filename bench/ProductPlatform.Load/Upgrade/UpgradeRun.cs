@@ -117,6 +117,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
         ReportProgress("Checking that the details survive a change by the last release");
         var earlier = await StartAsync(old, cancellationToken);
         var product = await DetailsCheck.AddAsync(_scenario, running, earlier);
+        await ArrivalCheck.ReportAsync(_scenario, running);
         if (knowsShop)
             await PageCheck.AddAsync(_scenario);
         foreach (var process in earlier.All)
@@ -125,6 +126,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
         var upgraded = await StartAsync(ReleaseBuild.Current, cancellationToken);
         await ReleaseBuild.Current.ResyncAsync(_scenario, upgraded.MainWorker[0].Address, _fleet.Password, cancellationToken);
         await DetailsCheck.WaitForDetailsAsync(_scenario, product);
+        await ArrivalCheck.WaitForArrivalAsync(_scenario);
         if (knowsShop)
             await PageCheck.WaitForPageAsync(_scenario);
     }

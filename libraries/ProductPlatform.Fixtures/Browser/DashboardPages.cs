@@ -36,6 +36,7 @@ internal static class DashboardPages
         "/admin/likes?days=365",
         "/admin/likes?product={product}",
         "/admin/shop",
+        "/admin/shop/contact",
         "/admin/pages",
         "/admin/pages/edit?privacy=true",
         "/admin/products/featured",

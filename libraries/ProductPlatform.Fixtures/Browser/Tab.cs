@@ -16,7 +16,6 @@ internal sealed class Tab : IAsyncDisposable
     /// </summary>
     private const string RunAxe = """
         options => axe.run({ ...options, resultTypes: ["violations"] }).then(result => result.violations
-            .filter(({ impact }) => impact === "serious" || impact === "critical")
             .map(({ id, help, nodes }) => `${id}: ${help} at ${nodes.slice(0, 3).map(node => node.html).join(", ")}`))
         """;
 
@@ -110,7 +109,7 @@ internal sealed class Tab : IAsyncDisposable
     /// <remarks>Assert.Empty would shorten the messages.</remarks>
     internal void AssertNoErrors() => Assert.True(_errors.IsEmpty, $"The browser has reported errors:\n{string.Join('\n', _errors)}");
 
-    /// <summary>Asserts that axe finds no serious accessibility problem. It requires a tab with scripts enabled.</summary>
+    /// <summary>Asserts that axe finds no accessibility problem. It requires a tab with scripts enabled.</summary>
     internal Task AssertAccessibleAsync() => AssertAccessibleAsync(new { });
 
     /// <summary>Asserts that the contrast is sufficient.</summary>
@@ -123,6 +122,19 @@ internal sealed class Tab : IAsyncDisposable
             await Page.EvaluateAsync(Axe);
         Assert.Empty(await Page.EvaluateAsync<string[]>(RunAxe, options));
     }
+
+    /// <summary>Returns the Cumulative Layout Shift of the page since it was opened.</summary>
+    internal Task<double> MeasureLayoutShiftAsync() =>
+        Page.EvaluateAsync<double>(
+            """
+            () => new Promise(resolve => {
+                let shift = 0;
+                const observer = new PerformanceObserver(list => list.getEntries().forEach(entry => shift += entry.value));
+                observer.observe({ type: "layout-shift", buffered: true });
+                requestAnimationFrame(() => requestAnimationFrame(() => resolve(shift)));
+            })
+            """
+        );
 
     /// <summary>Asserts that no element is wider than the window.</summary>
     internal async Task AssertFitsAsync() =>

@@ -54,12 +54,13 @@ public sealed class MainApiFixture : IAsyncLifetime
         string image = "i",
         DateTime? deletedAt = null,
         ProductDetails? details = null,
-        ProductDisplay? display = null
+        ProductDisplay? display = null,
+        int? id = null
     )
     {
         var product = new Product
         {
-            Id = RandomNumberGenerator.GetInt32(1, int.MaxValue),
+            Id = id ?? RandomNumberGenerator.GetInt32(1, int.MaxValue),
             Content = new(title, image) { Details = details ?? ProductDetails.None, Display = display ?? ProductDisplay.None },
             Version = 1,
             DeletedAt = deletedAt,

@@ -7,7 +7,7 @@ namespace ProductPlatform.Fixtures.Messages;
 /// <summary>Workers that receive malformed messages.</summary>
 public abstract class PoisonScenario : IAsyncLifetime
 {
-    protected const int AdminQueues = 3;
+    protected const int AdminQueues = 4;
     private const int Seed = 20261125;
     private const int MainQueues = 2;
 

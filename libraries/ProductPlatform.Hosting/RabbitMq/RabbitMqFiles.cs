@@ -126,7 +126,7 @@ internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string dire
                     {
                         vhost = "/",
                         name = "no-delivery-limit",
-                        pattern = @"^(main|admin)(\.dead|\.unlikes|\.visits|\.shop)?$",
+                        pattern = @"^(main|admin)(\.dead|\.unlikes|\.visits|\.arrivals|\.shop)?$",
                         priority = 0,
                         definition = new Dictionary<string, int> { ["delivery-limit"] = 1_000_000_000 },
                     },

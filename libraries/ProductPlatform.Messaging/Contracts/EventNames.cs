@@ -22,4 +22,7 @@ public static class EventNames
 
     /// <summary>Visitors viewed products, clicked their buttons or searched.</summary>
     public const string VisitsCounted = "visits_counted";
+
+    /// <summary>Visitors came to the shop, from another site or directly.</summary>
+    public const string ArrivalsCounted = "arrivals_counted";
 }

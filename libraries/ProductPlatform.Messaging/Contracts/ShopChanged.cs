@@ -5,7 +5,7 @@ namespace ProductPlatform.Messaging.Contracts;
 
 /// <summary>
 /// The whole identity of the shop at a version. The event can also carry one text page or the renamed categories, each with a version of
-/// its own. Earlier workers ignore these members, whereas they would reject a new event.
+/// its own, or the likes of the sample data. Earlier workers ignore these members, whereas they would reject a new event.
 /// </summary>
 public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomingEvent<ShopChanged>
 {
@@ -23,9 +23,14 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
     /// <summary>False if the sender doesn't know <see cref="ShopIdentity.CountsVisits"/>, which then keeps its value.</summary>
     public bool KnowsVisits { get; private init; }
 
+    /// <summary>False if the sender doesn't know <see cref="ShopIdentity.PriceNote"/>, which then keeps its value.</summary>
+    public bool KnowsPriceNote { get; private init; }
+
     public PageMessage? Page { get; private init; }
 
     public RenamesMessage? Renames { get; private init; }
+
+    public IReadOnlyList<SampleLikeCount> SampleLikes { get; private init; } = [];
 
     public static ShopChanged? Read(string? name, IncomingMessage message)
     {
@@ -41,12 +46,15 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
             Check(identity);
             _ = parts.Page?.ReadContent();
             Require("renamedCategories", parts.RenamedCategories is null || IsValid(parts.RenamedCategories));
+            Require("sampleLikes", parts.SampleLikes?.All(SampleLikeCount.IsValid) != false);
             return new ShopChanged(identity, version)
             {
                 IsComplete = body.TryGetProperty("hidesName", out _) || identity.TileShape is not null || identity.DefaultLink is not null,
                 KnowsVisits = body.TryGetProperty("countsVisits", out _),
+                KnowsPriceNote = body.TryGetProperty("priceNote", out _),
                 Page = parts.Page,
                 Renames = parts.RenamedCategories,
+                SampleLikes = parts.SampleLikes ?? [],
             };
         }
         catch (JsonException)
@@ -64,6 +72,7 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         Require("accent", shop.Accent is null || ShopIdentity.IsColor(shop.Accent));
         Require("linkText", Fits(shop.LinkText, ShopIdentity.MaxLabelLength));
         Require("footerLinks", shop.FooterLinks.Count <= ShopIdentity.MaxFooterLinks && shop.FooterLinks.All(IsValid));
+        Require("priceNote", Fits(shop.PriceNote, ShopIdentity.MaxPriceNoteLength));
         Require("tileShape", shop.TileShape is null || ShopIdentity.TileShapes.Contains(shop.TileShape));
         Require("defaultLink", Fits(shop.DefaultLink, ShopIdentity.MaxAddressLength));
         Require("defaultLink", shop.DefaultLink is null || ShopIdentity.IsDefaultLink(shop.DefaultLink));
@@ -93,5 +102,9 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
             throw new InvalidMessageException($"'{member}' is empty, too long or has the wrong form. See docs/shop.md#identity.");
     }
 
-    private sealed record Parts(PageMessage? Page = null, RenamesMessage? RenamedCategories = null);
+    private sealed record Parts(
+        PageMessage? Page = null,
+        RenamesMessage? RenamedCategories = null,
+        IReadOnlyList<SampleLikeCount>? SampleLikes = null
+    );
 }

@@ -62,3 +62,12 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
 
 /// <summary>The member <c>renamedCategories</c> of <c>shop_changed</c>. It replaces the whole list.</summary>
 public sealed record RenamesMessage(long Version, IReadOnlyList<CategoryRename> Names);
+
+/// <summary>An entry of the member <c>sampleLikes</c> of <c>shop_changed</c>. It replaces the invented likes of a product.</summary>
+/// <param name="Id">The ID of the product.</param>
+public sealed record SampleLikeCount(int Id, int Likes)
+{
+    private const int MaxLikes = 1000;
+
+    internal static bool IsValid(SampleLikeCount? count) => count is { Id: > 0, Likes: >= 0 and <= MaxLikes };
+}

@@ -23,6 +23,9 @@ public static class Topology
     /// <summary>The topic exchange for the sums of views, clicks and searches.</summary>
     public const string VisitExchange = "main.visits_counted";
 
+    /// <summary>The topic exchange for the sums of arrivals. An earlier consumer of <see cref="VisitExchange"/> would discard them.</summary>
+    public const string ArrivalExchange = "main.arrivals_counted";
+
     /// <summary>The direct exchange for dead letters. The routing key is the name of the dead-letter queue.</summary>
     public const string DeadLetterExchange = "dead-letters";
 
@@ -38,6 +41,9 @@ public static class Topology
     /// <summary>The queue with sums of visits for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
     public const string VisitQueue = "admin.visits";
 
+    /// <summary>The queue with sums of arrivals for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    public const string ArrivalQueue = "admin.arrivals";
+
     /// <summary>The queue with the shop's identity for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
     public const string ShopQueue = "main.shop";
 
@@ -50,6 +56,9 @@ public static class Topology
     /// <inheritdoc cref="UnlikeBinding"/>
     public static readonly QueueBinding VisitBinding = new(VisitQueue, VisitExchange, "#");
 
+    /// <inheritdoc cref="UnlikeBinding"/>
+    public static readonly QueueBinding ArrivalBinding = new(ArrivalQueue, ArrivalExchange, "#");
+
     /// <summary>Only Admin declares this binding, because Main's broker account may not read from the exchange.</summary>
     public static readonly QueueBinding ShopBinding = new(ShopQueue, ShopExchange, "#");
 
@@ -59,6 +68,7 @@ public static class Topology
         LikeExchange,
         UnlikeExchange,
         VisitExchange,
+        ArrivalExchange,
         ShopExchange,
         DeadLetterExchange,
     ];
@@ -67,6 +77,7 @@ public static class Topology
     [
         UnlikeQueue,
         VisitQueue,
+        ArrivalQueue,
         ShopQueue,
         MainQueue,
         AdminQueue,
@@ -86,7 +97,7 @@ public static class Topology
     public static string DeadQueue(string queue) =>
         queue switch
         {
-            UnlikeQueue or VisitQueue => DeadQueue(AdminQueue),
+            UnlikeQueue or VisitQueue or ArrivalQueue => DeadQueue(AdminQueue),
             ShopQueue => DeadQueue(MainQueue),
             _ => queue + ".dead",
         };
@@ -95,7 +106,7 @@ public static class Topology
     public static IReadOnlyList<string> WorkerQueues(string queue) =>
         queue switch
         {
-            AdminQueue => [AdminQueue, UnlikeQueue, VisitQueue],
+            AdminQueue => [AdminQueue, UnlikeQueue, VisitQueue, ArrivalQueue],
             MainQueue => [MainQueue, ShopQueue],
             _ => [queue],
         };
@@ -106,6 +117,7 @@ public static class Topology
         {
             (AdminQueue, EventNames.ProductUnliked) => UnlikeQueue,
             (AdminQueue, EventNames.VisitsCounted) => VisitQueue,
+            (AdminQueue, EventNames.ArrivalsCounted) => ArrivalQueue,
             (MainQueue, EventNames.ShopChanged) => ShopQueue,
             _ => queue,
         };

@@ -61,6 +61,10 @@ public static class OutgoingEvents
     public static OutboxMessage VisitsCounted(VisitsCounted visits, DateTime occurredAt) =>
         new(Topology.VisitExchange, EventNames.VisitsCounted, JsonSerializer.SerializeToUtf8Bytes(visits, DetailedJson), occurredAt);
 
+    /// <param name="arrivals">A result of <see cref="Contracts.ArrivalsCounted.Split"/>.</param>
+    public static OutboxMessage ArrivalsCounted(ArrivalsCounted arrivals, DateTime occurredAt) =>
+        new(Topology.ArrivalExchange, EventNames.ArrivalsCounted, JsonSerializer.SerializeToUtf8Bytes(arrivals, DetailedJson), occurredAt);
+
     public static OutboxMessage ShopChanged(ShopIdentity identity, long version, DateTime occurredAt) =>
         new(Topology.ShopExchange, EventNames.ShopChanged, JsonSerializer.SerializeToUtf8Bytes(identity, DetailedJson), occurredAt)
         {
@@ -72,6 +76,9 @@ public static class OutgoingEvents
 
     public static OutboxMessage CategoriesRenamed(StoredShop shop, DateTime occurredAt) =>
         CreateShopEvent(shop, "renamedCategories", new RenamesMessage(shop.RenamesVersion, shop.Renames), occurredAt);
+
+    public static OutboxMessage SampleLikesChanged(StoredShop shop, IReadOnlyList<SampleLikeCount> likes, DateTime occurredAt) =>
+        CreateShopEvent(shop, "sampleLikes", likes, occurredAt);
 
     /// <summary>Repeats the current identity, which all workers require, and adds one member.</summary>
     private static OutboxMessage CreateShopEvent(StoredShop shop, string member, object value, DateTime occurredAt)

@@ -30,7 +30,7 @@ internal sealed class ProductForm
     /// <summary>Whether the shop shows the product; null, in a form without this field, keeps it as it is.</summary>
     public bool? Visible { get; set; }
 
-    /// <summary>A new picture, which replaces the image.</summary>
+    /// <summary>A new picture, which replaces the image. Only the forms of earlier versions send it.</summary>
     public IFormFile? File { get; set; }
 
     /// <summary>New pictures, which are added after the others.</summary>

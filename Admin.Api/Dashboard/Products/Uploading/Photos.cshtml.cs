@@ -1,16 +1,17 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Api.Fields;
+using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace Admin.Api.Dashboard.Products.Uploading;
 
-/// <summary>Adds a product for each photo. Scripts upload the photos one by one; without scripts, the form has all of them.</summary>
+/// <summary>Adds products from photos. Scripts upload and group the photos; without scripts, each photo of the form becomes a product.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
 [RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes)]
-internal sealed class PhotosModel(PictureUploads pictures, ProductImporter importer, AuditLog audit) : PageModel
+internal sealed class PhotosModel(PictureUploads pictures, ProductImporter importer, ShopStore shop, AuditLog audit) : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
     internal const int MaxPhotos = 200;
@@ -70,10 +71,14 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
         return ModelState.IsValid ? RedirectToPage("/Products/Index") : Page();
     }
 
-    /// <summary>Adds products with uploaded pictures and typed titles for a script, which keeps them on the page if this fails.</summary>
+    /// <summary>Adds products with uploaded pictures and typed texts for a script, which keeps them on the page if this fails.</summary>
+    /// <param name="picture">The name of the first picture of each product.</param>
+    /// <param name="others">The names of its other pictures, separated by spaces. Like the prices, this list can be missing.</param>
     public async Task<IActionResult> OnPostAddAsync(
         List<string> picture,
+        List<string?> others,
         List<string?> title,
+        List<string?> price,
         bool hidden,
         CancellationToken cancellationToken
     )
@@ -83,24 +88,34 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
             return Forbid();
         }
 
-        if (picture.Count is 0 or > MaxPhotos || picture.Count != title.Count || !picture.All(IsPictureName))
+        var galleries = picture.Select((first, index) => $"{first} {others.ElementAtOrDefault(index)}".TrimEnd().Split(' ')).ToList();
+        if (picture.Count is 0 or > MaxPhotos || picture.Count != title.Count || !galleries.SelectMany(names => names).All(IsPictureName))
         {
             return BadRequest();
         }
 
+        var currency = (await shop.ReadAsync(cancellationToken)).Currency;
         List<ProductDraft> drafts = [];
-        foreach (var (index, name) in picture.Index())
+        foreach (var (index, names) in galleries.Index())
         {
-            var input = CheckedContent.From(new ProductContent(title[index] ?? "", pictures.GetAddress(name)), stored: null);
+            var input = Check(names, title[index] ?? "", PriceField.Resolve(price.ElementAtOrDefault(index) ?? "", currency));
             if (input.Errors.Count > 0)
             {
-                return new JsonResult(new { index, error = string.Join(' ', input.AllErrors) });
+                return new JsonResult(
+                    new
+                    {
+                        index,
+                        field = input.Errors.Keys.First(),
+                        error = string.Join(' ', input.AllErrors),
+                    }
+                );
             }
 
             drafts.Add(new ProductDraft(null, input.Content, 0));
         }
 
         await AddAsync(drafts, hidden, cancellationToken);
+        WarnAboutCurrency(price, currency);
         return new JsonResult(new { next = Url.Page("/Products/Index") });
     }
 
@@ -135,6 +150,28 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
     }
 
     private static bool IsPictureName(string name) => PictureName.FromFile(PictureName.LargeFile(name)) is not null;
+
+    private CheckedContent Check(string[] names, string title, string price)
+    {
+        var addresses = names.Distinct().Select(pictures.GetAddress).ToList();
+        Dictionary<ContentField, string> texts = new()
+        {
+            [ProductField.Title] = title,
+            [ProductField.Price] = price,
+            [ProductField.Image] = addresses[0],
+            [ProductField.Gallery] = string.Join('\n', addresses.Skip(1)),
+        };
+        return CheckedContent.Parse(texts, stored: null);
+    }
+
+    private void WarnAboutCurrency(List<string?> prices, string currency)
+    {
+        var warnings = prices.Select(price =>
+            PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price ?? "").Currency, currency)
+        );
+        if (warnings.FirstOrDefault(warning => warning is not null) is { } first)
+            TempData.Add(Flash.Warn(first));
+    }
 
     private async Task AddAsync(List<ProductDraft> drafts, bool hidden, CancellationToken cancellationToken)
     {

@@ -36,6 +36,7 @@ tests:
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin.unlikes"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin.visits"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="admin.arrivals"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin.dead"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_consumers{job="rabbitmq-queues", queue="main"}', values: "1x30" }
       - { series: 'messaging_outbox_oldest_age_seconds{job="main-api"}', values: "0x30" }

@@ -1,0 +1,93 @@
+using Admin.Data.Insights;
+
+namespace Admin.Api.Dashboard.Insights;
+
+/// <summary>A product with its figures and with what the shop offers for it.</summary>
+internal sealed record ObservedProduct(ProductFigures Product, string Image, bool IsHidden, bool IsSoldOut, bool HasButton, bool IsFeatured)
+{
+    internal Figures Figures => Product.Figures;
+
+    internal bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
+}
+
+/// <summary>A sentence about something that stands out.</summary>
+/// <param name="Product">Null if the subject is the text of a search.</param>
+internal sealed record Finding(FindingKind Kind, string Subject, int? Product, long Count)
+{
+    internal double Rate { get; init; }
+
+    internal double OtherRate { get; init; }
+}
+
+internal enum FindingKind
+{
+    NoButton,
+    LikedButSoldOut,
+    RarelyClicked,
+    NotFound,
+    OftenClicked,
+}
+
+/// <summary>Finds what an owner can act on. Each kind needs so many events that chance is an unlikely cause.</summary>
+internal static class Findings
+{
+    /// <summary>The number of the most viewed products that the page passes in.</summary>
+    internal const int MaxCandidates = 100;
+
+    private const int MaxFindings = 3;
+    private const int MinViews = 100;
+    private const int MinEvents = 5;
+
+    /// <summary>Of a product that is as good as the others, a few more or fewer clicks than expected say nothing.</summary>
+    private const int MinClickDifference = 8;
+
+    /// <param name="products">The most viewed first.</param>
+    /// <param name="notFound">The most frequent first.</param>
+    internal static List<Finding> Find(IReadOnlyList<ObservedProduct> products, IReadOnlyList<SearchSum> notFound)
+    {
+        if (products.Sum(product => product.Figures.Views) < MinViews)
+            return [];
+
+        var viewed = products.Where(product => !product.IsHidden && product.Figures.Views >= Figures.MinViewsForRates).ToList();
+        var offered = viewed.FindAll(product => product.HasButton);
+        var total = Figures.Sum(offered.Select(product => product.Figures));
+        var rates = offered.Select(product => CompareClicks(product, total)).OfType<Finding>().ToList();
+        Finding?[] findings =
+        [
+            viewed
+                .Where(product => product.LacksButton)
+                .Select(product => Create(FindingKind.NoButton, product, product.Figures.Views))
+                .FirstOrDefault(),
+            viewed
+                .Where(product => product is { IsSoldOut: true, Figures.Likes: >= MinEvents })
+                .Select(product => Create(FindingKind.LikedButSoldOut, product, product.Figures.Likes))
+                .MaxBy(finding => finding.Count),
+            rates.Find(finding => finding.Kind == FindingKind.RarelyClicked),
+            notFound
+                .Where(search => search is { Text: not null, Searches: >= MinEvents })
+                .Select(search => new Finding(FindingKind.NotFound, search.Text!, Product: null, search.Searches))
+                .FirstOrDefault(),
+            rates.Where(finding => finding.Kind == FindingKind.OftenClicked).MaxBy(finding => finding.Rate),
+        ];
+        return [.. findings.OfType<Finding>().Take(MaxFindings)];
+    }
+
+    /// <returns>Null unless the rate of clicks is at most half or at least twice that of the other products.</returns>
+    private static Finding? CompareClicks(ObservedProduct product, Figures total)
+    {
+        var (views, _, clicks) = product.Figures;
+        if (new Figures(total.Views - views, Likes: 0, total.Clicks - clicks).ClicksPerView is not { } otherRate)
+            return null;
+
+        var expected = otherRate * views;
+        FindingKind? kind =
+            Math.Abs(clicks - expected) < MinClickDifference ? null
+            : clicks <= expected / 2 ? FindingKind.RarelyClicked
+            : clicks >= expected * 2 && !product.IsFeatured ? FindingKind.OftenClicked
+            : null;
+        return kind is null ? null : Create(kind.Value, product, views) with { Rate = (double)clicks / views, OtherRate = otherRate };
+    }
+
+    private static Finding Create(FindingKind kind, ObservedProduct product, long count) =>
+        new(kind, product.Product.Title, product.Product.Id, count);
+}

@@ -1,0 +1,54 @@
+using Main.Api.Catalogue;
+using ProductPlatform.Catalogue;
+
+namespace Main.Api.Storefront;
+
+/// <summary>A link with which a visitor writes to the shop or calls it. The page also shows its address, because not every device opens it.</summary>
+/// <param name="Link">A mailto or tel address.</param>
+internal sealed record Enquiry(string Link)
+{
+    private const string MailScheme = "mailto:";
+
+    /// <summary>Some mail programs ignore a longer link.</summary>
+    private const int MaxLinkLength = 1900;
+
+    internal bool IsMail => Link.StartsWith(MailScheme, StringComparison.Ordinal);
+
+    /// <summary>The email address or the phone number.</summary>
+    internal string Address => Uri.UnescapeDataString(Target[(Target.IndexOf(':') + 1)..]);
+
+    private string Target => Link.Split('?')[0];
+
+    /// <returns>Null for a link to a web page.</returns>
+    internal static Enquiry? From(string? link) => ProductDetails.IsContactLink(link) ? new Enquiry(link!) : null;
+
+    /// <summary>Returns the way to ask about a product that has no button because it is sold out.</summary>
+    internal static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>
+        From(shop.GetLink(item.Content with { Display = ProductDisplay.None })) ?? From(shop.FindContact([]))?.WithMail(item.Content.Title);
+
+    /// <summary>Returns a mail that has a line for each product. If they don't fit, it ends with the address of the whole list.</summary>
+    /// <param name="listUrl">The relative address of the whole list.</param>
+    internal static Enquiry? ForList(CataloguePage list, string listUrl, ShopIdentity shop, HttpRequest request)
+    {
+        if (From(shop.FindContact(list.Items.Select(item => item.Content))) is not { } contact)
+            return null;
+
+        var subject = T("My likes");
+        var lines = list.Items.Select(item => $"{item.Content.Title}: {AbsoluteUrl.Create(request, item.Address)}").ToList();
+        var complete = contact.WithMail(subject, lines);
+        if (lines.Count == list.Total && complete.Link.Length <= MaxLinkLength)
+            return complete;
+
+        var whole = AbsoluteUrl.Create(request, listUrl);
+        while (lines.Count > 0 && contact.WithMail(subject, [.. lines, "…", whole]).Link.Length > MaxLinkLength)
+            lines.RemoveAt(lines.Count - 1);
+
+        return contact.WithMail(subject, [.. lines, "…", whole]);
+    }
+
+    private Enquiry WithMail(string subject, List<string>? lines = null)
+    {
+        var body = lines is null ? "" : "&body=" + Uri.EscapeDataString(string.Join("\r\n", lines));
+        return IsMail ? new Enquiry($"{Target}?subject={Uri.EscapeDataString(subject)}{body}") : this;
+    }
+}

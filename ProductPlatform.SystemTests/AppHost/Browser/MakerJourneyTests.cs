@@ -1,0 +1,167 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using ProductPlatform.Hosting;
+using ProductPlatform.Testing;
+using static Microsoft.Playwright.Assertions;
+
+namespace ProductPlatform.SystemTests.AppHost.Browser;
+
+/// <summary>Follows a maker from an empty shop in Production to the enquiry of a visitor, and to its trace in Insights.</summary>
+public sealed partial class MakerJourneyTests : IDisposable
+{
+    /// <summary>The browser has no mail program, so the page records the link instead.</summary>
+    private const string RecordMail = """
+        addEventListener('click', event => {
+            if (event.target.protocol !== 'mailto:') return;
+            event.preventDefault();
+            window.mail = decodeURIComponent(event.target.href);
+        });
+        """;
+
+    private static readonly string[] Pieces = "Mug Bowl Plate Vase Jug Cup Pot Dish Tile Lamp Jar Tray Urn Bell Spoon".Split(' ');
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-").FullName;
+    private readonly Uri _admin = new($"http://localhost:{LoopbackPort.Find()}");
+    private readonly Uri _shop = new($"http://localhost:{LoopbackPort.Find()}");
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task A_maker_gets_from_photos_to_an_enquiry_and_sees_where_it_came_from()
+    {
+        await using var chrome = await Chrome.StartAsync(_admin, "/admin/icon.svg");
+        await using var platform = PlatformProcess.Start(
+            new() { ["APPDATA"] = _folder, ["Parameters__admin-password"] = null },
+            [
+                "--production",
+                $"--DataDirectory={_folder}/data",
+                $"--Ports:AdminApi={_admin.Port}",
+                $"--Ports:MainApi={_shop.Port}",
+                $"--Ports:Dashboard={LoopbackPort.Find()}",
+            ]
+        );
+        await platform.WaitUntilReadyAsync();
+        await using var maker = await chrome.OpenOtherAsync(_admin, TabOptions.Usual);
+        await using var visitor = await chrome.OpenOtherAsync(_shop, TabOptions.Usual with { Width = 390 });
+        await maker.GoAsync(SignInLink.Match(platform.Output).Value);
+        await Expect(maker.Page.Locator(".next-steps .mark:not(.done)")).ToHaveCountAsync(5);
+
+        await NameShopAsync(maker);
+        await AddPiecesAsync(maker);
+        await maker.Link("Tell visitors how to buy or ask").ClickAsync();
+        await maker.Field("Email address").FillAsync("ann@example.org");
+        await maker.Button("Save").ClickAsync();
+        await Expect(maker.Page.Locator(".next-steps .done")).ToHaveCountAsync(3);
+        await WaitForShopAsync(visitor, "/", "15 products");
+        await WaitForShopAsync(visitor, "/products/1", "ann@example.org");
+        await TryOwnShopAsync(maker);
+
+        await AskAsync(visitor);
+
+        await Eventually.IsTrueAsync(
+            async () =>
+            {
+                await maker.GoAsync("/admin/likes");
+                var totals = await maker.Page.Locator(".metrics h2").AllTextContentsAsync();
+                return totals is ["1 view", "1 like", "2 clicks"] && await maker.Page.Locator(".sources li").CountAsync() > 0;
+            },
+            "Insights has the arrival, view, like and clicks of the visitor, and none of the maker"
+        );
+        await Expect(maker.Page.Locator(".sources li")).ToHaveTextAsync(["social.example 1"]);
+        await Expect(maker.Page.Locator(".ranking tbody tr").First).ToHaveTextAsync("Mug 1 – 1 2 – –");
+    }
+
+    private static async Task NameShopAsync(Tab maker)
+    {
+        await maker.Link("Name the shop").ClickAsync();
+        await maker.Page.FillAsync("[name=name]", "Ann’s clay");
+        await maker.Field("Note beneath prices").FillAsync("incl. VAT");
+        await maker.Button("Save").ClickAsync();
+        await Expect(maker.Message).ToContainTextAsync("The shop was changed.");
+        await maker.GoAsync("/admin");
+    }
+
+    private static async Task AddPiecesAsync(Tab maker)
+    {
+        await maker.Link("Add photos of your work").ClickAsync();
+        await Expect(maker.Page.Locator("form.live")).ToBeVisibleAsync();
+        var names = Pieces.SelectMany(piece => new[] { $"{piece}-1.png", $"{piece}-2.png", $"{piece}-3.png" });
+        await maker.Page.SetInputFilesAsync(
+            "[name=files]",
+            names.Select(
+                (name, index) =>
+                    new FilePayload
+                    {
+                        Name = name,
+                        MimeType = "image/png",
+                        Buffer = TestPictures.Png(60, 40, index * 0x050301),
+                    }
+            )
+        );
+        await maker.Field("Price (USD) Mug-1.png").FocusAsync();
+        foreach (var price in Enumerable.Range(10, Pieces.Length))
+        {
+            await maker.Page.Keyboard.InsertTextAsync($"{price}");
+            await maker.Page.Keyboard.PressAsync("Enter");
+        }
+
+        await maker.Button("Publish").ClickAsync();
+        await Expect(maker.Message).ToContainTextAsync("15 products were added.");
+        await maker.GoAsync("/admin");
+    }
+
+    /// <summary>These requests run no scripts, so they don't count.</summary>
+    private static Task WaitForShopAsync(Tab visitor, string path, string text) =>
+        Eventually.IsTrueAsync(
+            async () => (await (await visitor.Http.GetAsync(path)).TextAsync()).Contains(text, StringComparison.Ordinal),
+            $"the shop shows '{text}'"
+        );
+
+    private static async Task TryOwnShopAsync(Tab maker)
+    {
+        await maker.AddInitScriptAsync(RecordMail);
+        await maker.GoAsync("/admin/products/1");
+        await maker.Link("View in shop").ClickAsync();
+        await Expect(maker.Page.Locator("html")).ToHaveAttributeAsync("data-own-visit", "");
+        await maker.Link("Ask about this").ClickAsync();
+    }
+
+    private async Task AskAsync(Tab visitor)
+    {
+        await visitor.AddInitScriptAsync(RecordMail);
+        await visitor.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
+        await visitor.Page.GotoAsync("/products/1", new() { Referer = "http://www.social.example/posts/7" });
+        await Expect(visitor.Page.Locator(".thumbnails a")).ToHaveCountAsync(3);
+        await Expect(visitor.Page.Locator(".about :is(.price, .price-note)")).ToHaveTextAsync(["US$10.00", "incl. VAT"]);
+        Assert.Equal(0, await visitor.MeasureLayoutShiftAsync());
+        Assert.EndsWith(
+            "-small.webp",
+            await visitor.Page.Locator(".slides img").First.EvaluateAsync<string>("image => image.currentSrc"),
+            StringComparison.Ordinal
+        );
+        await visitor.AssertAccessibleAsync();
+        await visitor.Link("Ask about this").ClickAsync();
+        Assert.Equal("mailto:ann@example.org?subject=Mug", await visitor.Page.EvaluateAsync<string>("mail"));
+        await visitor.Button("Copy").ClickAsync();
+        await Expect(visitor.Page.Locator(".contact [role=status]")).ToHaveTextAsync("Copied.");
+        Assert.Equal("ann@example.org", await visitor.Page.EvaluateAsync<string>("navigator.clipboard.readText()"));
+
+        await visitor.Button("Like Mug").ClickAsync();
+        await visitor.Button("Like Spoon").ClickAsync();
+        await Expect(visitor.Page.Locator("#heart-count")).ToHaveTextAsync("2");
+        await visitor.Link("My likes").ClickAsync();
+        await Expect(visitor.Heading).ToHaveTextAsync("My likes");
+        await visitor.WaitForLoadAsync();
+        await visitor.Button("Liked Spoon").ClickAsync();
+        await Expect(visitor.Page.Locator("#heart-count")).ToHaveTextAsync("1");
+        await visitor.Link("Ask about these").ClickAsync();
+        Assert.Equal(
+            $"mailto:ann@example.org?subject=My likes&body=Mug: {_shop}products/1",
+            await visitor.Page.EvaluateAsync<string>("mail")
+        );
+        await visitor.AssertAccessibleAsync();
+    }
+
+    [GeneratedRegex(@"/admin/welcome\?key=\w+")]
+    private static partial Regex SignInLink { get; }
+}

@@ -1,0 +1,145 @@
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.Tests.Shop;
+
+/// <summary>Tests how visitors ask about products, and where sold-out products stand.</summary>
+public sealed class EnquiryTests : IAsyncLifetime
+{
+    private static readonly ProductDisplay SoldOut = new() { SoldOut = true };
+
+    private readonly MainApiFixture _main = new();
+
+    public Task InitializeAsync() => _main.InitializeAsync();
+
+    public Task DisposeAsync() => _main.DisposeAsync();
+
+    [Theory]
+    [InlineData(
+        "mailto:ann%2Bshop@example.org?subject={title}",
+        "mailto:ann%2Bshop@example.org?subject=Mug%20%26%20jug",
+        "Ask about this",
+        "ann+shop@example.org"
+    )]
+    [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+442079460000")]
+    [InlineData("https://shop.example/", "https://shop.example/", "Buy", null)]
+    public async Task A_button_for_a_mail_or_a_call_also_shows_its_address(string defaultLink, string link, string text, string? address)
+    {
+        await _main.SetIdentityAsync(ShopIdentity.Default with { DefaultLink = defaultLink });
+
+        var page = await ReadAsync($"/products/{await _main.AddProductAsync("Mug & jug")}");
+
+        var button = page.QuerySelector(".buy")!;
+        Assert.Equal(
+            (link, text, address),
+            (button.GetAttribute("href"), button.TextContent, page.QuerySelector(".contact bdi")?.TextContent)
+        );
+    }
+
+    [Theory]
+    [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org")]
+    [InlineData("https://shop.example/mug", "mailto:shop@example.org?subject={title}", null, "mailto:shop@example.org?subject=Mug")]
+    [InlineData(null, "https://shop.example/", "tel:+442079460000", "tel:+442079460000")]
+    [InlineData("https://shop.example/mug", null, "https://social.example/", null)]
+    public async Task A_sold_out_product_keeps_a_quiet_way_to_ask(string? own, string? defaultLink, string? footerLink, string? expected)
+    {
+        await _main.SetIdentityAsync(
+            ShopIdentity.Default with
+            {
+                DefaultLink = defaultLink,
+                FooterLinks = footerLink is null ? [] : [new("Contact", footerLink)],
+            }
+        );
+
+        var page = await ReadAsync($"/products/{await _main.AddProductAsync("Mug", details: new() { Link = own }, display: SoldOut)}");
+
+        Assert.Null(page.QuerySelector(".buy"));
+        Assert.Equal(expected, page.QuerySelector(".ask")?.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task Sold_out_products_come_last_in_the_default_order_of_the_pages_but_not_in_the_API()
+    {
+        var first = await _main.AddProductAsync("Mug a", id: 1);
+        await _main.AddProductAsync("Mug b", display: SoldOut with { Featured = 1 }, id: 2);
+        await _main.AddProductAsync("Mug c", id: 3);
+        await _main.AddProductAsync("Mug d", display: SoldOut, id: 4);
+
+        Assert.Equal("c a b d", await ListAsync("/"));
+        Assert.Equal("c a b d", await ListAsync("/?q=mug"));
+        Assert.Equal("d c b a", await ListAsync("/?sort=newest"));
+        Assert.Equal("c d b", await ListAsync($"/products/{first}"));
+        Assert.Equal(["Mug b", "Mug d", "Mug c", "Mug a"], await _main.Http.ListTitlesAsync("/storefront/v1/products?sort=featured"));
+
+        async Task<string> ListAsync(string path) =>
+            string.Join(' ', (await ReadAsync(path)).QuerySelectorAll(".products :is(h2, h3)").Select(title => title.TextContent[^1]));
+    }
+
+    [Fact]
+    public async Task The_note_stands_beneath_each_price_as_text()
+    {
+        const string note = "incl. <b>VAT</b>";
+        await _main.SetIdentityAsync(ShopIdentity.Default with { PriceNote = note });
+        await _main.AddProductAsync("Without a price");
+        var priced = await _main.AddProductAsync("Mug", details: new() { Price = 12 });
+
+        foreach (var path in (string[])["/", $"/products/{priced}"])
+            Assert.Equal(note, Assert.Single((await ReadAsync(path)).QuerySelectorAll(".price + .price-note")).TextContent);
+        Assert.Equal(note, (string?)(await _main.Http.ExpectAsync(200, "GET", "/storefront/v1/shop"))["priceNote"]);
+    }
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(20, true)]
+    public async Task The_mail_about_my_likes_names_the_products_or_ends_with_the_whole_list(int count, bool isShortened)
+    {
+        await _main.SetIdentityAsync(
+            ShopIdentity.Default with
+            {
+                DefaultLink = "tel:+442079460000",
+                FooterLinks = [new("Mail", "mailto:shop@example.org")],
+            }
+        );
+        using var visitor = new HttpClient { BaseAddress = _main.Http.BaseAddress };
+        List<string> lines = [];
+        for (var number = 0; number < count; number++)
+        {
+            var title = $"Größe {number} & a title of some length, with more words";
+            var id = await _main.AddProductAsync(title);
+            (await visitor.PostAsync($"/products/{id}/like", null)).EnsureSuccessStatusCode().Dispose();
+            lines.Insert(0, $"{title}: {visitor.BaseAddress}products/{id}");
+        }
+
+        var page = await new HtmlParser().ParseDocumentAsync(await visitor.GetStringAsync("/likes"));
+
+        var link = page.QuerySelector(".list-enquiry a")!.GetAttribute("href")!;
+        var body = Uri.UnescapeDataString(link.Split("&body=")[1]).Split("\r\n");
+        Assert.StartsWith("mailto:shop@example.org?subject=My%20likes&body=", link, StringComparison.Ordinal);
+        Assert.InRange(link.Length, 1, 2000);
+        Assert.Equal(
+            isShortened ? [.. lines.Take(body.Length - 2), "…", page.QuerySelector("a.share")!.GetAttribute("href")!] : lines,
+            body
+        );
+    }
+
+    [Fact]
+    public async Task A_heart_beneath_another_product_leads_back_to_that_page_without_scripts()
+    {
+        var (mug, jug) = (await _main.AddProductAsync("Mug"), await _main.AddProductAsync("Jug"));
+        using var visitor = new HttpClient { BaseAddress = _main.Http.BaseAddress, DefaultRequestHeaders = { { "Accept", "text/html" } } };
+        var form = (await ReadAsync($"/products/{mug}")).QuerySelector(".products .like")!;
+        using var fields = new FormUrlEncodedContent(
+            form.QuerySelectorAll("input").ToDictionary(input => input.GetAttribute("name")!, input => input.GetAttribute("value")!)
+        );
+
+        using var answer = await visitor.PostAsync(form.GetAttribute("action"), fields);
+
+        var page = await new HtmlParser().ParseDocumentAsync(await answer.Content.ReadAsStringAsync());
+        Assert.Equal("Mug", page.QuerySelector("h1")!.TextContent);
+        Assert.Equal($"p{jug}", Assert.Single(page.QuerySelectorAll("[aria-pressed=true]")).Closest("li")!.Id);
+    }
+
+    private async Task<IDocument> ReadAsync(string path) =>
+        await new HtmlParser().ParseDocumentAsync(await _main.Http.GetStringAsync(path));
+}
