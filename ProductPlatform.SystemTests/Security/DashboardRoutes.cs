@@ -16,6 +16,7 @@ internal static class DashboardRoutes
         "/admin/account/second-factor/turn-off",
         "/admin/search",
         "/admin/shop",
+        "/admin/shop/contact",
         "/admin/pages",
         "/admin/pages/edit",
         "/admin/products/featured",

@@ -92,6 +92,8 @@ public sealed class OddInputTests(DashboardFixture dashboard) : IClassFixture<Da
         "kept",
         "__kept",
         "tagline",
+        "priceNote",
+        "address",
         "accent",
         "currency",
         "logo",
