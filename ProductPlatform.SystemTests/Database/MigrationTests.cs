@@ -76,7 +76,7 @@ public sealed class MigrationTests
         // Intended changes are compared above. New columns have these values.
         static IEnumerable<string> Others(List<string> rows) =>
             rows.Where(row => row.Split(' ')[0] is not ("sessions" or "groups" or "group_permissions" or "user_permissions"))
-                .Select(row => Regex.Replace(row, ", (hidden|had_details|had_display|sold_out)=False|, had_other_members=0", ""));
+                .Select(row => Regex.Replace(row, ", (hidden|had_details|had_display|sold_out|is_sample)=False|, had_other_members=0", ""));
     }
 
     /// <summary>Takes two minutes if <paramref name="every"/> is 1.</summary>
