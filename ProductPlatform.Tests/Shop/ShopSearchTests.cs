@@ -34,7 +34,7 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
 
         var page = await main.Http.GetStringAsync($"/?q={_word}+ash");
 
-        Assert.Equal(new[] { stool, tray }.OrderDescending(), ListProducts(page));
+        Assert.Equal([tray, stool], ListProducts(page));
         Assert.Contains(">2 products<", page, StringComparison.Ordinal);
     }
 
