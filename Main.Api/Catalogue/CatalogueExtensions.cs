@@ -1,3 +1,4 @@
+using Main.Api.Catalogue.Memory;
 using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;
@@ -11,9 +12,22 @@ internal static class CatalogueExtensions
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<ShopSearch>();
         builder.Services.AddSingleton<CurrentShop>();
-        builder.Services.AddSingleton<RenamedCategories>();
-        builder.Services.AddSingleton<CurrentSummary>();
-        builder.Services.AddSingleton<LongLists>();
+        builder.Services.AddScoped<RenamedCategories>();
+        builder.AddSettings<CatalogueOptions>(CatalogueOptions.SectionName);
+        builder.Services.AddSingleton<LiveCatalogue>();
+        builder.Services.AddHostedService<CatalogueWarmUp>();
+        builder.Services.AddScoped<RequestVersion>();
+        builder.Services.AddScoped<CataloguePager>();
         builder.Services.AddScoped<CatalogueReader>();
+    }
+}
+
+/// <summary>Reads the catalogue at startup, so that the first visitor doesn't wait for a large one.</summary>
+internal sealed class CatalogueWarmUp(LiveCatalogue catalogue) : BackgroundService
+{
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        catalogue.Prepare();
+        return Task.CompletedTask;
     }
 }

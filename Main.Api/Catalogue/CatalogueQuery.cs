@@ -1,4 +1,3 @@
-using Main.Data.Browsing;
 using Microsoft.AspNetCore.Http.Extensions;
 using ProductPlatform.Database.Searching;
 

@@ -18,12 +18,9 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
 
     internal bool IsSoldOut => Content.Display.SoldOut;
 
-    internal ProductPosition GetPosition(Sorting sort) =>
-        new(Id, Likes, Details.Price) { Featured = sort == Sorting.Featured ? Content.Display.Featured : null };
+    private static Item From(Product product) => new(product.Id, product.Content, product.Likes);
 
-    internal static Item From(Product product) => new(product.Id, product.Content, product.Likes);
-
-    /// <summary>Reads the products with these IDs, in the order of the IDs. Deleted products are omitted.</summary>
+    /// <summary>Reads the products with these IDs from the database, in the order of the IDs. Deleted products are omitted.</summary>
     internal static async Task<IReadOnlyList<Item>> ReadAsync(
         MainDbContext db,
         IReadOnlyCollection<int> ids,

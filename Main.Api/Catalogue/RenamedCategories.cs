@@ -1,31 +1,24 @@
+using Main.Api.Catalogue.Memory;
 using ProductPlatform.Catalogue;
 
 namespace Main.Api.Catalogue;
 
 /// <summary>Leads the former name of a category to the current one.</summary>
-internal sealed class RenamedCategories(CurrentShop shop, CurrentSummary summary)
+internal sealed class RenamedCategories(CurrentShop shop, RequestVersion version)
 {
     /// <returns>Null unless the category was renamed. A name that products have again keeps its own page.</returns>
-    internal async ValueTask<string?> FindNewNameAsync(MainDbContext db, string? name, CancellationToken cancellationToken)
+    internal async ValueTask<string?> FindNewNameAsync(CategoryDirectory categories, string? name)
     {
-        if (string.IsNullOrEmpty(name) || await shop.GetRenamesAsync() is not { Count: > 0 } renames)
+        if (string.IsNullOrEmpty(name) || categories.Contains(name))
             return null;
 
+        var renames = await shop.GetRenamesAsync(version);
         var newName = CategoryRename.Find(renames, name);
         var formerNames = CategoryRename.FindFormer(renames, newName ?? name).ToList();
-        if (formerNames.Count == 0 || await HasProductsAsync(name))
+        if (formerNames.Count == 0)
             return null;
 
         // If the rename was undone, the products have one of the former names again.
-        foreach (var candidate in newName is null ? formerNames : formerNames.Prepend(newName))
-        {
-            if (await HasProductsAsync(candidate))
-                return candidate;
-        }
-
-        return newName;
-
-        async ValueTask<bool> HasProductsAsync(string category) =>
-            await summary.FindCategoryAsync(db, category, cancellationToken) is { Products: > 0 } found && found.HasName(category);
+        return (newName is null ? formerNames : formerNames.Prepend(newName)).FirstOrDefault(categories.Contains) ?? newName;
     }
 }

@@ -1,5 +1,3 @@
-using Main.Data.Browsing;
-
 namespace Main.Api.Catalogue;
 
 /// <summary>The products that a visitor passes on. The URL contains their IDs, so the shop stores nothing.</summary>
@@ -12,6 +10,8 @@ internal sealed class SharedList(IEnumerable<int> ids)
 
     private readonly List<int> _ids = [.. ids.Distinct().Take(MaxProducts)];
 
+    internal IReadOnlyList<int> Ids => _ids;
+
     /// <summary>Returns null without a text. Parts that aren't IDs are ignored, because a messenger can cut a URL or add punctuation.</summary>
     internal static SharedList? Parse(string? text) =>
         string.IsNullOrEmpty(text)
@@ -21,13 +21,6 @@ internal sealed class SharedList(IEnumerable<int> ids)
                     .Select(part => int.TryParse(part, CultureInfo.InvariantCulture, out var id) ? id : 0)
                     .Where(id => id > 0)
             );
-
-    /// <summary>Returns the products that are in the shop, in the order of the list.</summary>
-    internal async Task<List<int>> ListAsync(MainDbContext db, CancellationToken cancellationToken)
-    {
-        var inShop = db.VisibleProducts(_ids).Select(product => product.Id);
-        return [.. _ids.Intersect(await inShop.ToListAsync(cancellationToken))];
-    }
 
     public override string ToString() => string.Join(Separator, _ids);
 }

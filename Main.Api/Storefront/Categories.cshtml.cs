@@ -6,7 +6,7 @@ namespace Main.Api.Storefront;
 
 /// <summary>Lists all categories. The list of products has room only for the largest ones.</summary>
 [SharedResponse("page")]
-internal sealed class CategoriesModel(CurrentSummary summary) : PageModel
+internal sealed class CategoriesModel(CatalogueReader catalogue) : PageModel
 {
     private const int PageSize = 120;
 
@@ -21,7 +21,7 @@ internal sealed class CategoriesModel(CurrentSummary summary) : PageModel
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task OnGetAsync([FromQuery(Name = "page")] int page = 1)
     {
-        var all = (await summary.GetAsync()).Categories;
+        var all = (await catalogue.GetAsync(HttpContext)).Categories.All;
         Pages = Math.Max(1, (all.Count + PageSize - 1) / PageSize);
         Number = Math.Clamp(page, 1, Pages);
         Categories = [.. all.Skip((Number - 1) * PageSize).Take(PageSize)];

@@ -6,13 +6,7 @@ using ProductPlatform.Database.Searching;
 namespace Main.Api.Storefront;
 
 [SharedList]
-internal sealed class IndexModel(
-    MainDbContext db,
-    CurrentSummary summary,
-    CatalogueReader catalogue,
-    Hearts hearts,
-    RenamedCategories renamed
-) : ListPage
+internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager, Hearts hearts, RenamedCategories renamed) : ListPage
 {
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task<IActionResult> OnGetAsync(
@@ -26,11 +20,11 @@ internal sealed class IndexModel(
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        if (await renamed.FindNewNameAsync(db, category, cancellationToken) is { } newName)
+        Snapshot = await catalogue.GetAsync(HttpContext);
+        if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
             return LocalRedirect("~" + CatalogueQuery.From(q, newName, sort, page).GetUrl());
 
-        Summary = await summary.GetAsync();
-        Catalogue = await catalogue.FindAsync(Summary, CatalogueQuery.From(q, category, sort, page), cancellationToken);
+        Catalogue = await pager.FindAsync(Snapshot, CatalogueQuery.From(q, category, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, Catalogue.Items.Select(item => item.Id));
         Message = LikeMessage.Take(this);
         return Page();

@@ -1,6 +1,6 @@
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 using Main.Api.Likes;
-using Main.Data.Browsing;
 
 namespace Main.Api.Storefront;
 
@@ -10,7 +10,7 @@ internal sealed record OrderLink(string Text, string Address, bool IsCurrent);
 /// <summary>A page with a list of products.</summary>
 internal abstract class ListPage : PageModel
 {
-    internal CatalogueSummary Summary { get; private protected set; } = null!;
+    internal CatalogueSnapshot Snapshot { get; private protected set; } = null!;
 
     internal CataloguePage Catalogue { get; private protected set; } = null!;
 
@@ -24,10 +24,10 @@ internal abstract class ListPage : PageModel
     {
         var query = Catalogue.Query;
         List<(Sorting Sort, string Text)> orders = [(CatalogueQuery.DefaultSort, NameDefaultOrder())];
-        if (query.IsMyLikes || query.Search.Length > 0 || Summary.HasFeatured)
+        if (query.IsMyLikes || query.Search.Length > 0 || Snapshot.HasFeatured)
             orders.Add((Sorting.Newest, T("Newest")));
         orders.Add((Sorting.MostLiked, T("Most liked")));
-        if (Summary.HasPrices || query.Sort is Sorting.LowestPrice or Sorting.HighestPrice)
+        if (Snapshot.HasPrices || query.Sort is Sorting.LowestPrice or Sorting.HighestPrice)
             orders.AddRange((Sorting.LowestPrice, T("Lowest price")), (Sorting.HighestPrice, T("Highest price")));
 
         // Without featured products, the default order is that of the newest ones.
@@ -45,6 +45,6 @@ internal abstract class ListPage : PageModel
             return T("Last liked");
         if (Catalogue.Query.Search.Length > 0)
             return T("Best match");
-        return Summary.HasFeatured ? T("Featured") : T("Newest");
+        return Snapshot.HasFeatured ? T("Featured") : T("Newest");
     }
 }

@@ -4,7 +4,7 @@ using Main.Api.Likes;
 namespace Main.Api.Storefront;
 
 /// <summary>Shows the likes of the visitor, or those that another visitor has shared.</summary>
-internal sealed class MyLikesModel(MainDbContext db, CurrentSummary summary, CatalogueReader catalogue, Hearts hearts) : ListPage
+internal sealed class MyLikesModel(CatalogueReader catalogue, CataloguePager pager, Hearts hearts) : ListPage
 {
     /// <summary>The URL that shows the visitor's own list to others; null if the page has no such list.</summary>
     internal string? SharedUrl { get; private set; }
@@ -18,9 +18,9 @@ internal sealed class MyLikesModel(MainDbContext db, CurrentSummary summary, Cat
     )
     {
         var query = CatalogueQuery.MyLikes(products, sort, page);
-        var ids = query.Shared is { } shared ? await shared.ListAsync(db, cancellationToken) : await hearts.ListAsync(HttpContext);
-        Summary = await summary.GetAsync();
-        Catalogue = await catalogue.ReadAsync(ids, query, cancellationToken);
+        var ids = query.Shared?.Ids ?? await hearts.ListAsync(HttpContext);
+        Snapshot = await catalogue.GetAsync(HttpContext);
+        Catalogue = await pager.ListAsync(Snapshot, [.. Snapshot.Find(ids)], query, cancellationToken);
         List<int> shown = [.. Catalogue.Items.Select(item => item.Id)];
         Liked = query.Shared is null ? [.. shown] : await hearts.FindAsync(HttpContext, shown);
         Message = LikeMessage.Take(this);

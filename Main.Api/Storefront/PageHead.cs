@@ -64,11 +64,14 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
     /// <summary>Returns the beginning of a text in one line. It ends after a word if the text has spaces.</summary>
     private static string Summarize(string text)
     {
-        var line = new StringInfo(string.Join(' ', text.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries)));
-        if (line.LengthInTextElements <= MaxSummaryLength)
-            return line.String;
+        var line = string.Join(' ', text.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
+        var end = 0;
+        for (var characters = 1; characters < MaxSummaryLength; characters++)
+            end += StringInfo.GetNextTextElementLength(line, end);
+        if (end + StringInfo.GetNextTextElementLength(line, end) == line.Length)
+            return line;
 
-        var start = line.SubstringByTextElements(0, MaxSummaryLength - 1);
+        var start = line[..end];
         var lastSpace = start.LastIndexOf(' ');
         return (lastSpace > start.Length / 2 ? start[..lastSpace] : start) + "…";
     }

@@ -59,9 +59,9 @@ internal static class Sitemap
         return new SitemapFile("sitemapindex", "sitemap", paths.ToAsyncEnumerable());
     }
 
-    private static async Task<SitemapFile> GetPagesAsync(CurrentSummary summary, CurrentShop shop)
+    private static async Task<SitemapFile> GetPagesAsync(HttpContext context, CatalogueReader catalogue, CurrentShop shop)
     {
-        var categories = (await summary.GetAsync()).Categories;
+        var categories = (await catalogue.GetAsync(context)).Categories.All;
         List<string> paths = ["/", .. categories.Take(MaxCategories).Select(category => CatalogueQuery.From(category.Name).GetUrl())];
         paths.AddRange((await shop.GetPagesAsync()).Select(page => TextPage.GetPath(page.Slug)));
         return new SitemapFile("urlset", "url", paths.ToAsyncEnumerable());

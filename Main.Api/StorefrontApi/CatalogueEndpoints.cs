@@ -1,12 +1,11 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 using Main.Api.Storefront.Caching;
-using Main.Data.Browsing;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
-using ProductPlatform.Database.Transactions;
 using ProductPlatform.Web.Versioned;
 
 namespace Main.Api.StorefrontApi;
@@ -38,19 +37,19 @@ internal static class CatalogueEndpoints
     internal static ProblemHttpResult ProductNotFound() =>
         TypedResults.Problem("The product isn't in the shop.", statusCode: StatusCodes.Status404NotFound);
 
-    private static async Task<Ok<ShopResponse>> GetShopAsync(CurrentShop shop, CurrentSummary summary)
+    private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CurrentShop shop, CatalogueReader catalogue)
     {
         var identity = await shop.GetAsync();
-        var categories = (await summary.GetAsync()).Categories;
+        var categories = (await catalogue.GetAsync(context)).Categories.All;
         return TypedResults.Ok(
             new ShopResponse(identity.Name, identity.Currency, [.. categories.Select(category => category.Name)], identity.PriceNote)
         );
     }
 
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
-        MainDbContext db,
+        HttpContext context,
+        CatalogueReader catalogue,
         ProductTitles titles,
-        CurrentSummary summary,
         RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
@@ -62,22 +61,29 @@ internal static class CatalogueEndpoints
     )
     {
         var matches = string.IsNullOrWhiteSpace(search) ? null : await titles.FindAsync(new TitleQuery(search), cancellationToken);
-        var name = await renamed.FindNewNameAsync(db, category, cancellationToken) ?? category;
-        var found = string.IsNullOrEmpty(name) ? null : await summary.FindCategoryAsync(db, name, cancellationToken);
+        var snapshot = await catalogue.GetAsync(context);
+        var name = await renamed.FindNewNameAsync(snapshot.Categories, category) ?? category;
         var order = ProductOrder.Parse(sort)!.Value;
-        var selection = new ProductSelection(db, order, found, matches);
+        var selection = snapshot.Select(order, string.IsNullOrEmpty(name) ? null : snapshot.Categories.Find(name).Name, matches);
+        var ids = after is { } cursor ? selection.After(Rank.Of(cursor.Position, order)) : selection.From(0);
 
-        // The cursor needs the values by which the IDs were sorted. A newer price would make the next page skip other products.
-        var items = await db.InSnapshotAsync(
-            async token => await Item.ReadAsync(db, await selection.ListAfterAsync(after?.Position, limit + 1, token), token),
-            cancellationToken
-        );
-        return TypedResults.Ok(items.ToPage(limit, ProductResponse.From, item => item.GetPosition(order)));
+        // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
+        List<Listing> listed = [.. snapshot.Find(ids.Take(limit + 1))];
+        var (products, next) = listed.ToPage(limit, product => product, product => product.GetPosition(order));
+        var items = await catalogue.ReadAsync(products, cancellationToken);
+        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(ProductResponse.From)], next));
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> GetAsync(
         int id,
-        MainDbContext db,
+        HttpContext context,
+        CatalogueReader catalogue,
         CancellationToken cancellationToken
-    ) => await Item.ReadAsync(db, [id], cancellationToken) is [var item] ? TypedResults.Ok(ProductResponse.From(item)) : ProductNotFound();
+    )
+    {
+        var snapshot = await catalogue.GetAsync(context);
+        return await catalogue.ReadAsync(snapshot.Find([id]), cancellationToken) is [var item]
+            ? TypedResults.Ok(ProductResponse.From(item))
+            : ProductNotFound();
+    }
 }

@@ -1,3 +1,5 @@
+using ProductPlatform.Database.Transactions;
+
 namespace Main.Data.Likes;
 
 /// <summary>A product that a visitor likes.</summary>
@@ -8,13 +10,18 @@ public static class HeartQueries
 {
     /// <summary>Returns the products that a visitor likes, the latest like first.</summary>
     public static Task<List<Heart>> ReadHeartsAsync(this MainDbContext db, Guid visitor, CancellationToken cancellationToken) =>
-        db
-            .Database.SqlQuery<Heart>(
-                $"""
-                SELECT liked.product_id AS ProductId, product.id IS NOT NULL AND product.deleted_at IS NULL AS IsInShop
-                FROM product_user AS liked LEFT JOIN product ON product.id = liked.product_id
-                WHERE liked.visitor_id = {visitor} ORDER BY liked.id DESC
-                """
-            )
-            .ToListAsync(cancellationToken);
+        db.OnOneConnectionAsync(
+            token =>
+                db.ReadRowsAsync(
+                    """
+                    SELECT liked.product_id, product.id IS NOT NULL AND product.deleted_at IS NULL
+                    FROM product_user AS liked LEFT JOIN product ON product.id = liked.product_id
+                    WHERE liked.visitor_id = {0} ORDER BY liked.id DESC
+                    """,
+                    [visitor],
+                    reader => new Heart(reader.GetInt32(0), reader.GetBoolean(1)),
+                    token
+                ),
+            cancellationToken
+        );
 }

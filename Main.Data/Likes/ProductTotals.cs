@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Data.Likes;
@@ -39,7 +40,14 @@ public static class ProductTotals
             {
                 await LockAsync(db, [productId], token);
                 var likes = await db.Likes.CountAsync(like => like.ProductId == productId, token);
-                return await db.Database.ExecuteSqlAsync($"UPDATE product SET likes = {likes} WHERE id = {productId}", token);
+
+                // No like is added or removed, so the shop learns of the total as of a changed product.
+                await db.Database.ExecuteSqlAsync(
+                    $"UPDATE product SET likes = {likes}, changed_at = UTC_TIMESTAMP(6) WHERE id = {productId}",
+                    token
+                );
+                await db.CountChangeAsync(token);
+                return likes;
             },
             cancellationToken
         );

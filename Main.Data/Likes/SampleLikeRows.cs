@@ -12,10 +12,11 @@ internal static class SampleLikeRows
     internal static async Task ReplaceAsync(MainDbContext db, SampleLikeCount count, CancellationToken cancellationToken)
     {
         // The product's event is in another queue. Until it arrives, the product is stored like a deleted one.
+        // The time of the change makes the shop read the total again, because removed sample likes leave no rows.
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO product (id, title, image, version, deleted_at, changed_at)
-            VALUES ({count.Id}, '', '', 0, UTC_TIMESTAMP(), UTC_TIMESTAMP()) ON DUPLICATE KEY UPDATE id = id
+            VALUES ({count.Id}, '', '', 0, UTC_TIMESTAMP(), UTC_TIMESTAMP()) ON DUPLICATE KEY UPDATE changed_at = UTC_TIMESTAMP(6)
             """,
             cancellationToken
         );

@@ -12,4 +12,12 @@ public static class ProductPages
             .AsNoTracking()
             .Where(product => product.DeletedAt == null && product.Id > id)
             .OrderBy(product => product.Id);
+
+    /// <summary>Returns the products up to an ID, the newest first, without deleted ones.</summary>
+    public static IQueryable<Product> ProductsDownFrom(this MainDbContext db, int id) =>
+        db
+            .Products.FromSql($"SELECT * FROM product FORCE INDEX (PRIMARY)")
+            .AsNoTracking()
+            .Where(product => product.DeletedAt == null && product.Id <= id)
+            .OrderByDescending(product => product.Id);
 }

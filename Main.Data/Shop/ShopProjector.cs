@@ -39,7 +39,7 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             await SampleLikeRows.ReplaceAsync(db, count, cancellationToken);
 
         // Makes every Main.Api read the shop again.
-        if (db.ChangeTracker.HasChanges())
+        if (db.ChangeTracker.HasChanges() || events.Any(change => change.SampleLikes.Any()))
             await db.CountChangeAsync(cancellationToken);
     }
 

@@ -1,9 +1,12 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
+using Main.Api.Catalogue;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Web.Versioned;
 
 namespace ProductPlatform.Tests.Shop;
 
-/// <summary>Tests the shortcuts by which a page needs few queries, whatever a client sends.</summary>
+/// <summary>Tests that a page needs no queries or few, whatever a client sends.</summary>
 public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : IClassFixture<PageCostTests.Catalogue>
 {
     private const int Products = 3000;
@@ -37,26 +40,55 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
             http.DefaultRequestHeaders.Add("Cookie", cookies);
             var text = "";
             var recorded = await app.Queries.RecordAsync(async () => text = await http.GetStringAsync("/products/7"));
-            return (text, recorded.Count(query => query.Contains("product_user", StringComparison.Ordinal)));
+            return (text, recorded.Count(query => query.Contains("visitor_id", StringComparison.Ordinal)));
         }
     }
 
     [Theory]
-    [InlineData(101, new[] { 99, 97, 95, 93 }, true)]
-    [InlineData(5, new[] { 3, 1, 2999, 2997 }, false)]
-    [InlineData(2500, new[] { 2498, 2496, 2494, 2492 }, true)]
-    [InlineData(2000, new[] { 1000, 3000 }, false)]
-    [InlineData(1002, new[] { 998, 996, 994, 992 }, false)]
-    public async Task A_product_page_usually_needs_one_query_and_shows_only_its_own_category(int id, int[] others, bool needsOneQuery)
+    [InlineData(101, new[] { 99, 97, 95, 93 })]
+    [InlineData(5, new[] { 3, 1, 2999, 2997 })]
+    [InlineData(2500, new[] { 2499, 2498, 2497, 2496 })]
+    [InlineData(2000, new[] { 1000, 3000 })]
+    [InlineData(1002, new[] { 998, 996, 994, 992 })]
+    public async Task A_product_page_shows_the_next_older_products_of_its_own_category(int id, int[] others) =>
+        Assert.Equal(others, FindIds(Others(), await Main.Http.GetStringAsync($"/products/{id}")));
+
+    [Theory]
+    [InlineData("/products/101")]
+    [InlineData("/?category=Mugs&sort=price&page=50")]
+    [InlineData("/?q=77")]
+    [InlineData("/likes?products=5-9-7&sort=price")]
+    [InlineData("/storefront/v1/products?sort=-price")]
+    public async Task Texts_that_do_not_fit_into_the_memory_are_read_with_one_query(string path)
     {
-        await using var app = Main.Start(Main.Admin);
-        using var http = app.NewClient();
-        var page = "";
+        var (fromMemory, queriesWithMemory) = await OpenAsync(megabytes: 64);
+        var (fromDatabase, queriesWithoutMemory) = await OpenAsync(megabytes: 0);
 
-        var queries = await app.Queries.RecordAsync(async () => page = await http.GetStringAsync($"/products/{id}"));
+        Assert.Equal(fromMemory, fromDatabase);
+        Assert.Equal((0, 1), (queriesWithMemory, queriesWithoutMemory));
 
-        Assert.Equal(others, FindIds(Others(), page));
-        Assert.Equal(needsOneQuery, queries.Count(query => ProductTable().IsMatch(query)) == 1);
+        async Task<(string Page, int Queries)> OpenAsync(int megabytes)
+        {
+            await using var app = Main.Start(Main.Admin, ("Catalogue:Megabytes", $"{megabytes}"));
+            using var http = app.NewClient();
+            http.DefaultRequestHeaders.Host = "shop.example";
+            var page = "";
+            var queries = await app.Queries.RecordAsync(async () => page = await http.GetStringAsync(path));
+            return (page, queries.Count(query => query.Contains("JSON_TABLE", StringComparison.Ordinal)));
+        }
+    }
+
+    [Theory]
+    [InlineData("price", """{"id":-2147483648,"likes":0,"price":-79228162514264337593543950335}""", 1)]
+    [InlineData("-price", """{"id":2147483647,"likes":0,"price":79228162514264337593543950335}""", 1)]
+    [InlineData("likes", """{"id":1,"likes":-2147483648,"price":null}""", 0)]
+    public async Task A_cursor_with_extreme_numbers_leads_to_an_end_of_the_list(string sort, string position, int items)
+    {
+        var cursor = new Cursor<ProductPosition>(JsonSerializer.Deserialize<ProductPosition>(position, JsonSerializerOptions.Web)!);
+
+        using var page = JsonDocument.Parse(await Main.Http.GetStringAsync($"/storefront/v1/products?limit=1&sort={sort}&after={cursor}"));
+
+        Assert.Equal(items, page.RootElement.GetProperty("items").GetArrayLength());
     }
 
     [Theory]
@@ -112,9 +144,6 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
 
     [GeneratedRegex("<h3 dir=\"auto\"><a href=\"/products/([0-9]+)\"")]
     private static partial Regex Others();
-
-    [GeneratedRegex(@"(FROM|JOIN) `?product\b")]
-    private static partial Regex ProductTable();
 
     /// <summary>Odd IDs are mugs. Even ones are pâtes below 2,000 and have no category above, except for three pâtés.</summary>
     public sealed class Catalogue : IAsyncLifetime

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace ProductPlatform.Catalogue;
@@ -8,6 +9,14 @@ namespace ProductPlatform.Catalogue;
 /// </summary>
 public sealed class Category
 {
+    /// <summary>Sorts categories by the alphabet.</summary>
+    public static readonly IComparer<Category> ByName = Comparer<Category>.Create(
+        (one, other) =>
+            CultureInfo.InvariantCulture.CompareInfo.Compare(one.Name, other.Name, CompareOptions.IgnoreCase) is not 0 and var order
+                ? order
+                : string.CompareOrdinal(one.Name, other.Name)
+    );
+
     /// <param name="name">The name if no product has the category.</param>
     internal Category(string name, IEnumerable<CategorySpelling> spellings)
     {
@@ -26,6 +35,13 @@ public sealed class Category
 
     internal IReadOnlyList<CategorySpelling> Spellings { get; }
 
+    /// <summary>Returns a category without products.</summary>
+    public static Category Empty(string name) => new(name, []);
+
+    /// <summary>Chooses among the categories whose names are similar to that of an address.</summary>
+    public static Category ChooseLargest(IEnumerable<Category> categories) =>
+        categories.OrderByDescending(category => category.Products).ThenBy(category => category.Name, StringComparer.Ordinal).First();
+
     /// <summary>Returns a text that is equal for all names of one category.</summary>
     public static string GetKey(string name) =>
         // Upper case unites σ and ς, and lower case ẞ and ß. The invariant culture leaves out the Turkish İ.
@@ -35,6 +51,14 @@ public sealed class Category
         );
 
     public bool HasName(string name) => GetKey(name) == GetKey(Name);
+
+    /// <summary>Returns the category with more or fewer products in one spelling. The result is for lists in memory, not for queries.</summary>
+    public Category Add(string text, int products)
+    {
+        var count = products + Spellings.Where(spelling => spelling.Text == text).Sum(spelling => spelling.Products);
+        var others = Spellings.Where(spelling => spelling.Text != text);
+        return new Category(Name, count == 0 ? others : others.Append(new CategorySpelling(text, count, IndexKey: text)));
+    }
 
     /// <summary>
     /// Returns the forms of a name that a server may take for different texts. MySQL separates й from и with a combining accent, and

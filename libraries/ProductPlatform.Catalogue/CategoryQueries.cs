@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Linq.Expressions;
 
 namespace ProductPlatform.Catalogue;
@@ -12,8 +11,6 @@ public static class CategoryQueries
     /// <summary>MySQL and MariaDB both have this collation.</summary>
     private const string Exact = "utf8mb4_bin";
 
-    private static readonly StringComparer Alphabet = StringComparer.Create(CultureInfo.InvariantCulture, ignoreCase: true);
-
     /// <summary>Returns the categories, sorted by name. The time grows with the number of products.</summary>
     public static async Task<List<Category>> ReadCategoriesAsync<T>(this IQueryable<T> products, CancellationToken cancellationToken)
         where T : ProductColumns
@@ -24,8 +21,7 @@ public static class CategoryQueries
             .. spellings
                 .GroupBy(spelling => Category.GetKey(spelling.Text))
                 .Select(group => new Category(group.Key, group))
-                .OrderBy(category => category.Name, Alphabet)
-                .ThenBy(category => category.Name, StringComparer.Ordinal),
+                .Order(Category.ByName),
         ];
     }
 
@@ -45,27 +41,8 @@ public static class CategoryQueries
         if (named.Products > 0 || similar.Count == 0)
             return named;
 
-        var largest = ChooseLargest(similar.Select(spelling => Select(similar, spelling.Text)));
+        var largest = Category.ChooseLargest(similar.Select(spelling => Select(similar, spelling.Text)));
         return await products.ReadCategoryAsync(largest.Name, cancellationToken);
-    }
-
-    /// <summary>Returns the category to which an address leads, without counting its products if it is one of the known ones.</summary>
-    /// <param name="known">A result of <see cref="ReadCategoriesAsync"/> in which no category has the name.</param>
-    public static async Task<Category> FindSimilarCategoryAsync<T>(
-        this IQueryable<T> products,
-        string name,
-        IReadOnlyList<Category> known,
-        CancellationToken cancellationToken
-    )
-        where T : ProductColumns
-    {
-        var similar = products.WhereAny(product => product.Category, Category.GetForms(name));
-        if (await similar.Select(product => product.Category).FirstOrDefaultAsync(cancellationToken) is not { } stored)
-            return new Category(name, []);
-        if (known.SelectMany(category => category.Spellings).FirstOrDefault(spelling => spelling.Text == stored) is not { } found)
-            return await products.FindCategoryAsync(name, cancellationToken);
-
-        return ChooseLargest(known.Where(category => category.Spellings.Any(spelling => spelling.IndexKey == found.IndexKey)));
     }
 
     public static IQueryable<T> InCategory<T>(this IQueryable<T> products, Category category)
@@ -73,9 +50,6 @@ public static class CategoryQueries
         products
             .WhereAny(product => product.Category, category.Spellings.Select(spelling => spelling.IndexKey).Distinct())
             .WhereAny(product => EF.Functions.Collate(product.Category, Exact), category.Spellings.Select(spelling => spelling.Text));
-
-    private static Category ChooseLargest(IEnumerable<Category> categories) =>
-        categories.OrderByDescending(category => category.Products).ThenBy(category => category.Name, StringComparer.Ordinal).First();
 
     private static Category Select(List<CategorySpelling> spellings, string name)
     {

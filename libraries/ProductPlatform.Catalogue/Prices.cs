@@ -32,7 +32,7 @@ public static class Prices
         GetSignificantDigits(text) == GetSignificantDigits(number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Returns the same value with two decimal places, or more if it needs them. Equal prices then have the same text.</summary>
-    internal static decimal Normalize(decimal price) =>
+    public static decimal Normalize(decimal price) =>
         IsValid(price) ? decimal.Parse(price.ToString("0.00##", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) : price;
 
     private static string GetSignificantDigits(string number) =>

@@ -6,7 +6,7 @@ using ProductPlatform.Catalogue;
 namespace Main.Api.Storefront.Branding;
 
 /// <summary>Gives the shop's identity to each page that is rendered.</summary>
-internal sealed class IdentityFilter(CurrentShop shop) : IAsyncResultFilter
+internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) : IAsyncResultFilter
 {
     private static readonly TimeSpan MaxErrorDelay = TimeSpan.FromSeconds(1);
 
@@ -15,7 +15,7 @@ internal sealed class IdentityFilter(CurrentShop shop) : IAsyncResultFilter
         if (context is { Result: PageResult, Controller: PageModel page })
         {
             page.ViewData[nameof(ShopIdentity)] =
-                page.Response.StatusCode == StatusCodes.Status200OK ? await shop.GetAsync() : await GetForErrorAsync();
+                page.Response.StatusCode == StatusCodes.Status200OK ? await shop.GetAsync(version) : await GetForErrorAsync();
         }
 
         await next();

@@ -1,5 +1,4 @@
 using Main.Api.Catalogue;
-using Main.Data.Browsing;
 using Microsoft.Extensions.Primitives;
 using ProductPlatform.Database.Searching;
 

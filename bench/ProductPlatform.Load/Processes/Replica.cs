@@ -66,6 +66,23 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
         return WaitForResponseAsync("/alive", "", CancellationToken.None);
     }
 
+    /// <summary>Starts another program with the settings and the account of this one. The caller disposes it.</summary>
+    internal async Task<Replica> StartTwinAsync(string program)
+    {
+        var twinOptions = options with { Program = _ => program, AccountSuffix = $"{options.AccountSuffix}-{Guid.NewGuid():n}" };
+        var twin = new Replica(name, number, twinOptions, _ => environment(Account));
+        try
+        {
+            await twin.StartAsync();
+            return twin;
+        }
+        catch
+        {
+            await twin.DisposeAsync();
+            throw;
+        }
+    }
+
     /// <summary>Waits until the process is connected to the database and the broker.</summary>
     internal Task WaitUntilReadyAsync(CancellationToken cancellationToken) =>
         WaitForResponseAsync("/health", """{"status":"healthy",""", cancellationToken);

@@ -47,13 +47,23 @@ public sealed class VersionReader<TContext> : IDisposable
     }
 
     /// <summary>Reads data and its version. If the data changes meanwhile, it can be newer than the version.</summary>
-    public async Task<(long Version, T Value)> ReadWithVersionAsync<T>(Func<TContext, Task<T>> read)
+    public Task<(long Version, T Value)> ReadWithVersionAsync<T>(Func<TContext, Task<T>> read) => ReadWithVersionAsync((db, _) => read(db));
+
+    /// <summary>Reads the version, and then data that depends on it.</summary>
+    public async Task<(long Version, T Value)> ReadWithVersionAsync<T>(Func<TContext, long, Task<T>> read)
     {
         await using var scope = _scopes.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<TContext>();
 
         // After a failover, another connection could read older data from the old server.
-        return await db.OnOneConnectionAsync(async token => (await db.ReadVersionAsync(token), await read(db)), CancellationToken.None);
+        return await db.OnOneConnectionAsync(
+            async token =>
+            {
+                var version = await db.ReadVersionAsync(token);
+                return (version, await read(db, version));
+            },
+            CancellationToken.None
+        );
     }
 
     public void Dispose() => _requested.Dispose();

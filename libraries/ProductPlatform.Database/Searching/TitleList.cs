@@ -7,7 +7,7 @@ public sealed record TitleRow(int Id, string? Title);
 /// The titles of all products, stored as different words and the products with each word. The object is immutable. Titles that changed later
 /// are stored separately and compared one by one.
 /// </summary>
-internal sealed class TitleList
+public sealed class TitleList
 {
     /// <summary>Sorted. The index and the set refer to a product by its row in this list.</summary>
     private readonly List<int> _ids;

@@ -32,10 +32,6 @@ public sealed class TitleMatches
 
     public bool Contains(int id) => (FindRow(id) is >= 0 and var row && _rows.Contains(row)) || _listed.BinarySearch(id) >= 0;
 
-    /// <summary>Estimates the work of <see cref="TakeAsync"/> for the first matches, as a number of IDs that are read from an index.</summary>
-    public long EstimateReads(int matches) =>
-        IsListCheaper(GetExpectedLimit(matches)) ? (long)Count * CostOfListedId : GetExpectedLimit(matches);
-
     /// <summary>Returns these matches and further products.</summary>
     public TitleMatches Union(IEnumerable<int> ids) =>
         ids.Where(id => !Contains(id)).ToList() is { Count: > 0 } further ? new(_idsByRow, _rows, [.. _listed, .. further]) : this;

@@ -66,11 +66,10 @@ public sealed class MainApiFixture : IAsyncLifetime
             DeletedAt = deletedAt,
             ChangedAt = DateTime.UtcNow,
         };
-        await WithDatabaseAsync(db =>
-        {
-            db.Products.Add(product);
-            return db.SaveChangesAsync();
-        });
+        await using var scope = _lease.App.Main.Services.CreateAsyncScope();
+        var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
+        db.Products.Add(product);
+        await db.SaveChangesAsync();
         return product.Id;
     }
 
@@ -89,13 +88,13 @@ public sealed class MainApiFixture : IAsyncLifetime
             return true;
         });
 
-    /// <summary>Uses the database, and then counts the change as all raw SQL must.</summary>
+    /// <summary>Uses the database, and then makes the API read everything again, as <c>migrate</c> does after changes with SQL.</summary>
     public async Task<T> WithDatabaseAsync<T>(Func<MainDbContext, Task<T>> use)
     {
         await using var scope = _lease.App.Main.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
         var result = await use(db);
-        await db.CountChangeAsync(CancellationToken.None);
+        await db.InvalidateCopiesAsync(CancellationToken.None);
         return result;
     }
 

@@ -2,7 +2,7 @@ namespace ProductPlatform.Web.Lists;
 
 /// <summary>
 /// Caches a value that is expensive to read, and reads it again when the version of the data changes. Concurrent callers share a read.
-/// <see cref="GetAsync"/> checks the version, so that it never returns older data than at its start.
+/// <see cref="GetAsync()"/> checks the version, so that it never returns older data than at its start.
 /// </summary>
 /// <param name="readVersion">Reads the version of the data at the time of the call or later.</param>
 /// <param name="read">Reads the value, and its version or an earlier one.</param>
@@ -28,9 +28,12 @@ public sealed class VersionedCopy<T>(Func<Task<long>> readVersion, Func<Task<(lo
             _ = ReadAsync();
     }
 
-    public async ValueTask<T> GetAsync()
+    public ValueTask<T> GetAsync() => GetAsync(readVersion());
+
+    /// <summary>Returns the value of a version that the caller reads, or a later one.</summary>
+    public async ValueTask<T> GetAsync(Task<long> reading)
     {
-        var version = await readVersion();
+        var version = await reading;
         var copy = _copy;
         while (copy is null || copy.Version < version || !IsFresh(copy))
             copy = await ReadAsync();

@@ -21,9 +21,9 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
     [JsonIgnore]
     public string? Programs { get; init; }
 
-    /// <summary>The folder with the published Main.Api of an earlier commit; null to leave out the comparison with it.</summary>
+    /// <summary>The folder with a folder of published services for each release; null to leave out the comparisons with them.</summary>
     [JsonIgnore]
-    public string? Baseline { get; init; }
+    public string? Releases { get; init; }
 
     /// <summary>Called when a step starts.</summary>
     [JsonIgnore]
@@ -45,4 +45,9 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
 
     /// <summary>The duration of the load in <see cref="Workloads.SteadyLikeWorkloads"/>.</summary>
     internal TimeSpan Steady => Quick ? TimeSpan.FromSeconds(6) : TimeSpan.FromMinutes(1);
+
+    internal string GetReleasedProgram(string release, string service) => Path.Combine(Releases!, release, service, $"{service}.dll");
+
+    /// <summary>Returns workloads that need the programs of releases, or none without them.</summary>
+    internal Workloads.Workload[] WithReleases(params Workloads.Workload[] workloads) => Releases is null ? [] : workloads;
 }

@@ -60,6 +60,9 @@ internal sealed class Platform : IAsyncDisposable
     /// <summary>Creates a meter of the services and both servers.</summary>
     internal Meter NewMeter() => new(Services.Concat(_servers).ToDictionary());
 
+    /// <summary>Creates a meter of both servers and a program that runs beside the services.</summary>
+    internal Meter NewMeter(Replica twin) => new(_servers.Append(new(twin.Name, twin.ProcessId)).ToDictionary());
+
     /// <summary>Waits until the outboxes and queues are empty and the consumers have processed all messages.</summary>
     internal async Task SettleAsync()
     {

@@ -13,9 +13,6 @@ internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
 {
     /// <summary>Whether the shop has descriptions and many categories. It then keeps its page cache at every size.</summary>
     public bool HasCategories { get; init; }
-
-    /// <summary>Whether Main.Api is that of <see cref="BenchOptions.Baseline"/>.</summary>
-    public bool IsBaseline { get; init; }
 }
 
 /// <summary>Manages the servers, the platforms by the size of their catalogue, and the databases of the limits.</summary>
@@ -68,7 +65,7 @@ internal sealed class PlatformHost : IAsyncDisposable
             var fleet = new FleetOptions(Replicas: 1)
             {
                 AccountSuffix = $"-{++_started}",
-                Program = service => GetProgram(service, kind),
+                Program = GetProgram,
                 Environment = await GetEnvironmentAsync(kind),
             };
             platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
@@ -80,7 +77,7 @@ internal sealed class PlatformHost : IAsyncDisposable
 
     private async Task<Dictionary<string, string>> GetEnvironmentAsync(PlatformKind kind)
     {
-        // The workloads of larger catalogues measure queries, which a cached page would hide.
+        // The workloads of larger catalogues repeat their requests, and a cached page would hide their work.
         if (kind.Products >= Options.TenthCatalogue && !kind.HasCategories)
             return new() { ["OTEL_EXPORTER_OTLP_ENDPOINT"] = "", ["PageCache__Megabytes"] = "0" };
 
@@ -134,11 +131,6 @@ internal sealed class PlatformHost : IAsyncDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    private string GetProgram(string service, PlatformKind kind)
-    {
-        if (kind.IsBaseline && service == "Main.Api")
-            return Path.Combine(Options.Baseline!, $"{service}.dll");
-
-        return Options.Programs is { } folder ? Path.Combine(folder, service, $"{service}.dll") : Repository.Program(service);
-    }
+    internal string GetProgram(string service) =>
+        Options.Programs is { } folder ? Path.Combine(folder, service, $"{service}.dll") : Repository.Program(service);
 }

@@ -27,6 +27,7 @@ internal static class AllWorkloads
             .. MessageWorkloads.Products,
             .. ListWorkloads.MediumCatalogue,
             .. RandomPageWorkloads.For(options),
+            .. ChangingPageWorkloads.For(options),
             .. InsightWorkloads.For(options),
             .. CostlyPageWorkloads.For(options),
             .. LargeCatalogueWorkloads.For(options),

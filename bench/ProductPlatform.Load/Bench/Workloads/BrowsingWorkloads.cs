@@ -2,6 +2,7 @@ using System.Globalization;
 using ProductPlatform.Load.Bench.Clients;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
+using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
 
 namespace ProductPlatform.Load.Bench.Workloads;
@@ -35,6 +36,14 @@ internal static class BrowsingWorkloads
                 "none",
                 host => MeasureLatencyAsync(host, request.Path)
             )),
+            .. options.WithReleases(
+                new Workload(
+                    $"Dashboard, list, {Format(options.LargeCatalogue)} products, p99 against e283580",
+                    Goal.Times(1),
+                    "Admin.Api of that commit, time",
+                    CompareWithReleaseAsync
+                )
+            ),
             new(
                 $"Dashboard, list, {Format(options.LargeCatalogue)} products, peak memory of Admin.Api",
                 Goal.UpTo(600, "MiB"),
@@ -56,9 +65,28 @@ internal static class BrowsingWorkloads
         return await new Comparison(host.Options, platform.NewMeter()).RunAsync(
             load.RunAsync,
             limit: null,
-            (samples, _) => Spread.From(samples.Select(sample => sample.P99))!.Median
+            (samples, _) => GetP99(samples)
         );
     }
+
+    /// <summary>Both programs are new processes, so that .NET has had the same time to optimize them.</summary>
+    private static async Task<Measurement> CompareWithReleaseAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(host.Options.LargeCatalogue);
+        await using var current = await platform.AdminApi.StartTwinAsync(host.GetProgram("Admin.Api"));
+        await using var earlier = await platform.AdminApi.StartTwinAsync(host.Options.GetReleasedProgram("e283580", "Admin.Api"));
+        return await new Comparison(host.Options, platform.NewMeter(current))
+        {
+            LimitMeter = platform.NewMeter(earlier),
+            WarmUps = 4,
+        }.RunAsync(
+            (await CreateLoadAsync(platform, _ => "/admin/products", current)).RunAsync,
+            (await CreateLoadAsync(platform, _ => "/admin/products", earlier)).RunAsync,
+            (samples, limits) => GetP99(samples) / GetP99(limits)
+        );
+    }
+
+    private static double GetP99(IReadOnlyList<Sample> samples) => Spread.From(samples.Select(sample => sample.P99))!.Median;
 
     /// <summary>Measures from the start of a new process, so that it includes reading the titles for both kinds of search.</summary>
     private static async Task<Measurement> MeasureMemoryAsync(PlatformHost host)
@@ -88,7 +116,7 @@ internal static class BrowsingWorkloads
         );
     }
 
-    private static async Task<Wrk> CreateLoadAsync(Platform platform, Func<int, string> path)
+    private static async Task<Wrk> CreateLoadAsync(Platform platform, Func<int, string> path, Replica? api = null)
     {
         var requests = Enumerable
             .Range(1, Searches)
@@ -96,22 +124,23 @@ internal static class BrowsingWorkloads
             .Distinct()
             .ToList();
         var isShop = requests[0].Path.StartsWith("/?", StringComparison.Ordinal);
+        api ??= isShop ? platform.MainApi : platform.AdminApi;
 
         // The first search waits until the titles are in memory.
-        using var client = new LoadClient((isShop ? platform.MainApi : platform.AdminApi).Address);
+        using var client = new LoadClient(api.Address);
         await client.SendAsync(HttpMethod.Get, isShop ? "/?q=1" : $"{ListWorkloads.AdminList}?limit=1&search=1");
-        return new Wrk((isShop ? platform.MainApi : platform.AdminApi).Address, requests)
+        return new Wrk(api.Address, requests)
         {
             Connections = BenchOptions.Visitors,
-            Headers = new Dictionary<string, string> { ["Cookie"] = isShop ? "" : await SignInAsync(platform) },
+            Headers = new Dictionary<string, string> { ["Cookie"] = isShop ? "" : await SignInAsync(platform, api) },
         };
     }
 
-    private static async Task<string> SignInAsync(Platform platform)
+    private static async Task<string> SignInAsync(Platform platform, Replica api)
     {
         var name = $"{UserName}-{Guid.NewGuid():n}";
         await Staff.AddAsync(platform.Scenario, name);
-        return await Staff.SignInAsync(platform.AdminApi.Address, name);
+        return await Staff.SignInAsync(api.Address, name);
     }
 
     private static string Format(int products) => products.ToString("N0", CultureInfo.InvariantCulture);

@@ -9,9 +9,6 @@ internal static class CostlyPageWorkloads
 {
     private const int PageSize = 24;
 
-    /// <summary>Main.Api keeps the IDs of a list in memory for pages beyond its first 32nd.</summary>
-    private const int ListedShare = 32;
-
     internal static IEnumerable<Workload> For(BenchOptions options)
     {
         var products = options.TenthCatalogue;
@@ -21,7 +18,6 @@ internal static class CostlyPageWorkloads
             Page("invented cookies", cookieName => new("/", Cookie: InventCookies(cookieName, products))),
             Page("a shared list of 200 products by price", _ => new($"/likes?products={string.Join('-', Spread(products))}&sort=price")),
             Page("the last page by price", _ => new("/?sort=price&page=999999")),
-            Page("the farthest page that the database lists", _ => new($"/?sort=price&page={products / ListedShare / PageSize}")),
             Page("a misspelled category", _ => new("/?category=Kitch%C3%A9n")),
             Search("the last page by price", "/?q=e&sort=price&page=999999"),
             Search("a middle page of a category by likes", $"/?q=e&category={BulkRows.Category}&sort=likes&page={middle / 3}"),

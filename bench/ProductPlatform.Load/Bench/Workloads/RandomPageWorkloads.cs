@@ -28,7 +28,7 @@ internal static class RandomPageWorkloads
         [
             new(
                 name,
-                Goal.Share(0.6),
+                Goal.Share(0.8),
                 Limit,
                 host => CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
             ),
@@ -39,9 +39,10 @@ internal static class RandomPageWorkloads
                 host => CompareAsync(host, CreateOwnPagesAsync)
             ),
             new($"{name}, GET /hearts", Goal.Share(0.5), Limit, host => CompareAsync(host, CreateHeartsAsync)),
-            .. options.Baseline is null
-                ? []
-                : new Workload[] { new($"{name}, against e283580", Goal.Share(4), "Main.Api of that commit", CompareBaselineAsync) },
+            .. options.WithReleases(
+                new($"{name}, against e283580", Goal.Share(4), "Main.Api of that commit", CompareSpeedAsync),
+                new($"{name}, memory against 25290ba7", Goal.Times(1.3), "Main.Api of that commit, memory", CompareMemoryAsync)
+            ),
         ];
     }
 
@@ -75,24 +76,40 @@ internal static class RandomPageWorkloads
         };
     }
 
-    private static async Task<Measurement> CompareBaselineAsync(PlatformHost host)
+    private static async Task<Measurement> CompareSpeedAsync(PlatformHost host)
     {
-        var kind = Kind(host.Options);
-        var current = await host.UseAsync(kind);
-        var earlier = await host.UseAsync(kind with { IsBaseline = true }, kind);
-        return await new Comparison(host.Options, current.NewMeter())
+        var platform = await host.UseAsync(Kind(host.Options));
+        await using var earlier = await platform.MainApi.StartTwinAsync(host.Options.GetReleasedProgram("e283580", "Main.Api"));
+        return await new Comparison(host.Options, platform.NewMeter())
         {
-            LimitMeter = earlier.NewMeter(),
+            LimitMeter = platform.NewMeter(earlier),
             WarmUps = WarmUpsAfterStart,
         }.RunAsync(
-            Browse(current.MainApi.Address, CreateRequests(current)).RunAsync,
-            Browse(earlier.MainApi.Address, CreateRequests(earlier)).RunAsync
+            Browse(platform.MainApi.Address, CreateRequests(platform)).RunAsync,
+            Browse(earlier.Address, CreateRequests(platform)).RunAsync
         );
     }
 
-    private static Wrk Browse(Uri address, List<WrkRequest> requests) => new(address, requests) { Headers = PageWorkloads.BrowserHeaders };
+    /// <summary>Compares the peak of the resident memory. Both programs are new processes that get the same load.</summary>
+    private static async Task<Measurement> CompareMemoryAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(Kind(host.Options));
+        var current = await MeasureAsync(host.GetProgram("Main.Api"));
+        var earlier = await MeasureAsync(host.Options.GetReleasedProgram("25290ba7", "Main.Api"));
+        return new Measurement { Figure = current / earlier, Notes = [$"{current:0} MiB against {earlier:0} MiB"] };
 
-    private static List<WrkRequest> CreateRequests(Platform platform)
+        // The load lasts until the catalogue in memory has been read a second time.
+        async Task<double> MeasureAsync(string program)
+        {
+            await using var api = await platform.MainApi.StartTwinAsync(program);
+            await Browse(api.Address, CreateRequests(platform)).RunAsync(7 * host.Options.WarmUp);
+            return ProcessUsage.PeakMiB(api.ProcessId);
+        }
+    }
+
+    internal static Wrk Browse(Uri address, List<WrkRequest> requests) => new(address, requests) { Headers = PageWorkloads.BrowserHeaders };
+
+    internal static List<WrkRequest> CreateRequests(Platform platform)
     {
         var random = new Random(Seed: 1);
         return

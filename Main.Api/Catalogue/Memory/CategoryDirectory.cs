@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using ProductPlatform.Catalogue;
+
+namespace Main.Api.Catalogue.Memory;
+
+/// <summary>The categories that have products in the shop. The object is immutable, and sorts them when they are first listed.</summary>
+internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> byKey)
+{
+    private const int MaxLargest = 12;
+
+    internal static readonly CategoryDirectory Empty = new([]);
+
+    /// <summary>Ignores what the collations of the database ignore, so that the dashboard finds the same category.</summary>
+    private static readonly StringComparer Similarity = StringComparer.Create(
+        CultureInfo.InvariantCulture,
+        CompareOptions.IgnoreCase | CompareOptions.IgnoreNonSpace | CompareOptions.IgnoreKanaType | CompareOptions.IgnoreWidth
+    );
+
+    private readonly Lazy<List<Category>> _sorted = new(() => [.. byKey.Values.Order(Category.ByName)]);
+
+    private readonly Lazy<List<Category>> _largest = new(() =>
+        [
+            .. byKey
+                .Values.OrderByDescending(category => category.Products)
+                .ThenBy(category => category, Category.ByName)
+                .Take(MaxLargest)
+                .Order(Category.ByName),
+        ]
+    );
+
+    private readonly Lazy<ILookup<string, Category>> _similar = new(() => byKey.Values.ToLookup(category => category.Name, Similarity));
+
+    internal int Count => byKey.Count;
+
+    /// <summary>All categories, sorted by name.</summary>
+    internal IReadOnlyList<Category> All => _sorted.Value;
+
+    /// <summary>The few categories with the most products, sorted by name.</summary>
+    internal IReadOnlyList<Category> Largest => _largest.Value;
+
+    internal bool Contains(string name) => byKey.ContainsKey(Category.GetKey(name));
+
+    /// <summary>Returns the category with a name, or else the largest with a similar name, or else an empty one.</summary>
+    internal Category Find(string name) =>
+        byKey.GetValueOrDefault(Category.GetKey(name)) ?? Category.ChooseLargest(_similar.Value[name].DefaultIfEmpty(Category.Empty(name)));
+
+    /// <summary>A changed product is removed with its old values, and added with its new ones.</summary>
+    internal CategoryDirectory With(IEnumerable<Listing> removed, IEnumerable<Listing> added)
+    {
+        var differences = removed
+            .Select(product => (product.Category, Products: -1))
+            .Concat(added.Select(product => (product.Category, Products: 1)))
+            .Where(step => step.Category is not null)
+            .AggregateBy(step => step.Category!, 0, (sum, step) => sum + step.Products);
+        var changed = byKey;
+        foreach (var (spelling, products) in differences.Where(difference => difference.Value != 0))
+        {
+            var key = Category.GetKey(spelling);
+            var category = (changed.GetValueOrDefault(key) ?? Category.Empty(spelling)).Add(spelling, products);
+            changed = category.Products == 0 ? changed.Remove(key) : changed.SetItem(key, category);
+        }
+
+        return changed == byKey ? this : new CategoryDirectory(changed);
+    }
+}

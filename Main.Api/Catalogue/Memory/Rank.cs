@@ -1,0 +1,47 @@
+using System.Runtime.InteropServices;
+using ProductPlatform.Catalogue;
+
+namespace Main.Api.Catalogue.Memory;
+
+/// <summary>The place of a product in one order. A lower rank comes first.</summary>
+/// <param name="Tie">The ID, which decides among equal values. It is negative if the newest product comes first.</param>
+[StructLayout(LayoutKind.Sequential, Pack = 4)]
+internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
+{
+    private const long NotFeatured = 1L << 32;
+    private const long SoldOut = 1L << 34;
+
+    /// <summary>Makes every price a whole number (<see cref="Prices.Decimals"/>).</summary>
+    private const decimal PriceFactor = 10_000;
+
+    internal int Id => Math.Abs(Tie);
+
+    public int CompareTo(Rank other) => Value == other.Value ? Tie.CompareTo(other.Tie) : Value.CompareTo(other.Value);
+
+    internal static Rank Of(Listing product, Sorting sort) =>
+        sort switch
+        {
+            Sorting.Newest => new(0, -product.Id),
+            Sorting.MostLiked => new(-(long)product.Likes, -product.Id),
+            Sorting.Featured => new(product.Featured ?? NotFeatured, -product.Id),
+            Sorting.SoldOutLast => new((product.Featured ?? NotFeatured) + (product.IsSoldOut ? SoldOut : 0), -product.Id),
+            Sorting.LowestPrice when product.Price is { } price => new(ToWhole(price), product.Id),
+            Sorting.HighestPrice when product.Price is { } price => new(-ToWhole(price), -product.Id),
+            _ => new(long.MaxValue, -product.Id),
+        };
+
+    /// <summary>A client can send any numbers in a cursor.</summary>
+    internal static Rank Of(ProductPosition position, Sorting sort) =>
+        Of(
+            new Listing
+            {
+                Id = Math.Max(0, position.Id),
+                Likes = position.Likes,
+                Price = position.Price is { } price ? Math.Clamp(price, -Prices.Max - 1, Prices.Max + 1) : null,
+                Featured = position.Featured,
+            },
+            sort
+        );
+
+    private static long ToWhole(decimal price) => (long)(price * PriceFactor);
+}

@@ -1,0 +1,44 @@
+using System.Text.Json.Serialization;
+
+namespace Main.Api.Catalogue;
+
+/// <summary>The orders of the catalogue. In both orders by price, products without a price come last.</summary>
+internal enum Sorting
+{
+    Newest,
+    MostLiked,
+    LowestPrice,
+    HighestPrice,
+
+    /// <summary>The featured products by their place, then all others. Products with the same place are sorted like the others: the newest first.</summary>
+    Featured,
+
+    /// <summary>How the shop's pages show <see cref="Featured"/>: first the available products, then the sold-out ones.</summary>
+    SoldOutLast,
+}
+
+/// <summary>The place of a product in every order of the API. A list can continue after it, even if the product is deleted.</summary>
+internal sealed record ProductPosition(int Id, int Likes, decimal? Price)
+{
+    /// <summary>Only the order <see cref="Sorting.Featured"/> sets it, because earlier versions refuse a cursor with this member.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Featured { get; init; }
+}
+
+/// <summary>Converts the values of the URL parameter <c>sort</c>.</summary>
+internal static class ProductOrder
+{
+    internal static string ToKey(this Sorting sort) =>
+        sort switch
+        {
+            Sorting.Newest => "newest",
+            Sorting.MostLiked => "likes",
+            Sorting.LowestPrice => "price",
+            Sorting.HighestPrice => "-price",
+            _ => "featured",
+        };
+
+    /// <returns>Null for an unknown key.</returns>
+    internal static Sorting? Parse(string? key) =>
+        Enum.GetValues<Sorting>().Where(sort => sort.ToKey() == key).Cast<Sorting?>().FirstOrDefault();
+}

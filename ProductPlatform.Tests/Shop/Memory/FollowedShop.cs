@@ -1,0 +1,86 @@
+using Main.Api.Catalogue.Memory;
+using Main.Data;
+using Main.Data.Likes;
+using Main.Data.Products;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.Transactions;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Testing;
+using ProductPlatform.Testing.Servers;
+
+namespace ProductPlatform.Tests.Shop.Memory;
+
+/// <summary>A database and its catalogue in memory. The clock hardly moves, so no periodic read hides a missed change.</summary>
+internal sealed class FollowedShop : IAsyncDisposable
+{
+    private readonly string _database;
+    private readonly ServiceProvider _services;
+    private readonly VersionReader<MainDbContext> _versions;
+    private readonly LiveCatalogue _catalogue;
+
+    private FollowedShop(string database, int megabytes)
+    {
+        _database = database;
+        _services = new ServiceCollection()
+            .AddScoped(_ => Open())
+            .AddMetrics()
+            .AddSingleton(TimeProvider.System)
+            .AddSingleton<VersionReader<MainDbContext>>()
+            .AddSingleton<LikeStore>()
+            .BuildServiceProvider();
+        _versions = _services.GetRequiredService<VersionReader<MainDbContext>>();
+        _catalogue = new LiveCatalogue(_versions, Options.Create(new CatalogueOptions { Megabytes = megabytes }), Time);
+        Db = Open();
+    }
+
+    internal FakeTimeProvider Time { get; } = new(DateTimeOffset.UtcNow) { AutoAdvanceAmount = TimeSpan.FromMicroseconds(1) };
+
+    internal MainDbContext Db { get; }
+
+    internal LikeStore Likes => _services.GetRequiredService<LikeStore>();
+
+    /// <summary>Creates products with IDs from 1, of which many have the same price, number of likes or category.</summary>
+    internal static async Task<FollowedShop> CreateAsync(int products, int megabytes = 64)
+    {
+        var shop = new FollowedShop(await Scenario.CreateMainDatabaseAsync(await ServerPair.SharedAsync()), megabytes);
+        await shop.Db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO product (id, title, image, version, likes, price, category, featured, sold_out, description)
+            WITH RECURSIVE hundred (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM hundred WHERE n < 99)
+            SELECT id, id, '', 1, id % 3, NULLIF(id % 4, 2) * 9.5, ELT(id % 4, 'Mugs', 'MUGS', 'Mügs'), IF(id % 77, NULL, id % 3 + 1), id % 7 = 0, REPEAT('x', 400)
+            FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids WHERE id <= {products}
+            """
+        );
+        return shop;
+    }
+
+    internal MainDbContext Open() => Scenario.OpenMain(_database);
+
+    internal async Task<CatalogueSnapshot> GetAsync(TimeSpan likeAge = default) =>
+        await _catalogue.GetSnapshotAsync(_versions.ReadAsync, likeAge, CancellationToken.None);
+
+    /// <summary>Stores events as Main.Worker does.</summary>
+    /// <param name="clock">The worker's clock, if it differs from that of the catalogue.</param>
+    internal async Task ApplyAsync(IEnumerable<ProductEvent> events, TimeProvider? clock = null)
+    {
+        await using var db = Open();
+        await db.InTransactionAsync(
+            async token =>
+            {
+                await new ProductProjector(clock ?? Time).HandleAsync(db, [.. events], token);
+                return await db.SaveChangesAsync(token);
+            },
+            CancellationToken.None
+        );
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Db.DisposeAsync();
+        await _services.DisposeAsync();
+    }
+}

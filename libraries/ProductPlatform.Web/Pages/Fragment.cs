@@ -1,0 +1,53 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using Microsoft.AspNetCore.Html;
+using Microsoft.AspNetCore.Mvc.Razor;
+using Microsoft.AspNetCore.Mvc.RazorPages;
+using Microsoft.AspNetCore.Mvc.ViewFeatures;
+using Microsoft.Extensions.Options;
+
+namespace ProductPlatform.Web.Pages;
+
+/// <summary>
+/// A part of a page, in the folder <c>Shared</c> of the pages. For a partial view, MVC would copy the view data, create a buffer and inject
+/// services, which takes longer than rendering a product. A fragment writes to its page, and has no <c>Html</c>, <c>Url</c> or tag helpers.
+/// </summary>
+public abstract class Fragment<TModel> : RazorPage
+{
+    public TModel Model { get; internal set; } = default!;
+
+    protected ViewDataDictionary ViewData => ViewContext.ViewData;
+}
+
+public static class Fragments
+{
+    private static readonly ConcurrentDictionary<(Assembly Program, string Name), Func<IRazorPage>> Factories = new();
+
+    /// <summary>Renders the fragment with this file name at the current position.</summary>
+    /// <returns>No content. The result allows <c>@await</c> in markup.</returns>
+    public static async ValueTask<IHtmlContent?> ShowAsync<TModel>(this RazorPageBase page, string name, TModel model)
+    {
+        var fragment =
+            (Fragment<TModel>)
+                Factories.GetOrAdd(
+                    (page.GetType().Assembly, name),
+                    (key, context) => FindFactory(key.Name, context),
+                    page.ViewContext.HttpContext
+                )();
+        fragment.ViewContext = page.ViewContext;
+        fragment.HtmlEncoder = page.HtmlEncoder;
+        fragment.Model = model;
+        await fragment.ExecuteAsync();
+        return null;
+    }
+
+    /// <summary>Renders a fragment that has no model.</summary>
+    public static ValueTask<IHtmlContent?> ShowAsync(this RazorPageBase page, string name) => page.ShowAsync<object?>(name, null);
+
+    private static Func<IRazorPage> FindFactory(string name, HttpContext context)
+    {
+        var path = $"{context.RequestServices.GetRequiredService<IOptions<RazorPagesOptions>>().Value.RootDirectory}/Shared/{name}.cshtml";
+        return context.RequestServices.GetRequiredService<IRazorPageFactoryProvider>().CreateFactory(path).RazorPageFactory
+            ?? throw new InvalidOperationException($"The file {path} doesn't exist.");
+    }
+}
