@@ -108,7 +108,10 @@ internal static class Installer
         List<string> packages = site.WebServer == WebServer.Caddy ? [Caddy.Package] : [];
         var databaseUnit = await LocalDatabase.FindUnitAsync(cancellationToken);
         if (hasDatabase && databaseUnit is null)
+        {
             LocalDatabase.Restrict();
+            LocalDatabase.SaveMemory();
+        }
         if (hasDatabase && databaseUnit is not "mysql.service")
             packages.Add(LocalDatabase.Package);
         if (hasBroker)

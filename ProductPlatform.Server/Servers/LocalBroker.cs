@@ -88,8 +88,11 @@ internal static class LocalBroker
         );
         // The queues belong to the node name, which must not change with the host name.
         Files.AppendLine($"{Folder}/rabbitmq-env.conf", "NODENAME=rabbit@localhost");
-        // Busy waiting would take processor time from the services.
-        Files.AppendLine($"{Folder}/rabbitmq-env.conf", "SERVER_ADDITIONAL_ERL_ARGS=\"+sbwt none +sbwtdcpu none +sbwtdio none\"");
+        // Busy waiting would take processor time from the services. Erlang would reserve tables for a million processes, and keep freed memory.
+        Files.AppendLine(
+            $"{Folder}/rabbitmq-env.conf",
+            "SERVER_ADDITIONAL_ERL_ARGS=\"+sbwt none +sbwtdcpu none +sbwtdio none +P 32768 +Q 8192 +MMmcs 0\""
+        );
         // rabbitmqctl also opens a port while it runs.
         Files.AppendLine($"{Folder}/rabbitmq-env.conf", "CTL_ERL_ARGS=\"-kernel inet_dist_use_interface {127,0,0,1}\"");
         AtomicFile.Write($"{Paths.Units}/epmd.socket.d/loopback.conf", "[Socket]\nListenStream=\nListenStream=127.0.0.1:4369\n");

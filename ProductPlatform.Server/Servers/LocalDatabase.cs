@@ -2,7 +2,7 @@ using System.Data.Common;
 
 namespace ProductPlatform.Server.Servers;
 
-/// <summary>The database server of this machine. The platform adds two databases with an account each, and changes nothing else in it.</summary>
+/// <summary>The database server of this machine. The platform adds two databases with an account each, and configures only a server that it installs.</summary>
 internal static class LocalDatabase
 {
     public const string Package = "mariadb-server";
@@ -78,6 +78,19 @@ internal static class LocalDatabase
         AtomicFile.Write(
             $"{Paths.Units}/mariadb.socket.d/loopback.conf",
             $"[Socket]\nListenStream=\nListenStream=@mariadb\nListenStream=/run/mysqld/mysqld.sock\nListenStream=127.0.0.1:{Port}\n"
+        );
+
+    /// <summary>Shrinks the caches of a new server for the engines in which the platform stores nothing. Call it before its package is installed.</summary>
+    public static void SaveMemory() =>
+        AtomicFile.Write(
+            "/etc/mysql/mariadb.conf.d/60-small-server.cnf",
+            """
+            # ProductPlatform stores its data with InnoDB. These caches use memory even while they are empty.
+            [mariadbd]
+            key_buffer_size = 1M
+            aria_pagecache_buffer_size = 16M
+
+            """
         );
 
     /// <summary>Creates the databases and accounts that are missing, with the passwords of the settings.</summary>

@@ -1,5 +1,4 @@
 using Main.Api.Catalogue;
-using Main.Data.Browsing;
 
 namespace ProductPlatform.UnitTests.Pages;
 

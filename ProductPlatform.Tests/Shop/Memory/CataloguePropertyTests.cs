@@ -130,10 +130,12 @@ public sealed class CataloguePropertyTests
             Assert.Equal(expected, selection.From(0));
             Assert.Equal(expected.Skip(skip), selection.From(skip));
             if (skip > 0 && sort != Sorting.SoldOutLast)
+            {
                 Assert.Equal(
                     expected.Skip(skip),
                     selection.After(Rank.Of(snapshot.Find(expected[skip - 1])!.Value.GetPosition(sort), sort))
                 );
+            }
         }
     }
 

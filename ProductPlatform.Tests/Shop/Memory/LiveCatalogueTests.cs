@@ -5,7 +5,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Testing;
 using RabbitMQ.Client;
 
