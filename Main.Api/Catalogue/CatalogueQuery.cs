@@ -1,3 +1,4 @@
+using Main.Api.Catalogue.Memory;
 using Microsoft.AspNetCore.Http.Extensions;
 using ProductPlatform.Database.Searching;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Web.Versioned;
 

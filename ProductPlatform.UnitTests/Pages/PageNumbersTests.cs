@@ -1,4 +1,5 @@
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 
 namespace ProductPlatform.UnitTests.Pages;
 

@@ -1,4 +1,5 @@
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 using Microsoft.Extensions.Primitives;
 using ProductPlatform.Database.Searching;
 

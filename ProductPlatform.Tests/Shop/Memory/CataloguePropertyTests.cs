@@ -1,4 +1,3 @@
-using Main.Api.Catalogue;
 using Main.Api.Catalogue.Memory;
 using Main.Data.Likes;
 using Main.Data.Products;

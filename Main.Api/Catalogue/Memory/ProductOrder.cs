@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Main.Api.Catalogue;
+namespace Main.Api.Catalogue.Memory;
 
 /// <summary>The orders of the catalogue. In both orders by price, products without a price come last.</summary>
 internal enum Sorting
