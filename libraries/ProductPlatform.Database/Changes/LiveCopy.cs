@@ -11,9 +11,6 @@ public abstract class LiveCopy<TContext, T>(VersionReader<TContext> versions, Ti
     /// <summary>With more changes, reading all products again is faster.</summary>
     protected const int MaxChanges = 100_000;
 
-    /// <summary>For its retries, EF Core keeps the whole result of a query in memory.</summary>
-    protected const int RowsPerQuery = 2000;
-
     /// <summary>A larger step of the version comes from a restore (ChangeCounter.InvalidateCopiesAsync).</summary>
     private const int MaxVersionStep = 10_000_000;
 

@@ -10,6 +10,9 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     : LiveCopy<TContext, TitleList>(versions, time)
     where TContext : DbContext
 {
+    /// <summary>For its retries, EF Core keeps the whole result of a query in memory.</summary>
+    private const int RowsPerQuery = 2000;
+
     protected override int MinLongList => 10_000;
 
     protected override TimeSpan ShortListAge => TimeSpan.FromSeconds(2);
