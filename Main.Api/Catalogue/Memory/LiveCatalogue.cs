@@ -20,7 +20,7 @@ internal sealed record CatalogueState(CatalogueSnapshot Snapshot, LikeCursor Lik
 internal sealed class LiveCatalogue(VersionReader<MainDbContext> versions, IOptions<CatalogueOptions> options, TimeProvider time)
     : LiveCopy<MainDbContext, CatalogueState>(versions, time)
 {
-    /// <summary>With thousands, a complete read under load raises the peak of the process's memory by half.</summary>
+    /// <summary>With thousands, a complete read under load needs over 100 MiB more at its peak.</summary>
     private const int RowsPerQuery = 250;
 
     /// <summary>Older changes are taken as known after this many known ones. Otherwise, each request would check a whole import again.</summary>
