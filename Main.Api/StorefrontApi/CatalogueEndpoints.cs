@@ -65,7 +65,7 @@ internal static class CatalogueEndpoints
         var name = await renamed.FindNewNameAsync(snapshot.Categories, category) ?? category;
         var order = ProductOrder.Parse(sort)!.Value;
         var selection = snapshot.Select(order, string.IsNullOrEmpty(name) ? null : snapshot.Categories.Find(name).Name, matches);
-        var ids = after is { } cursor ? selection.After(Rank.Of(cursor.Position, order)) : selection.From(0);
+        var ids = after is { } cursor ? selection.After(Rank.From(cursor.Position, order)) : selection.From(0);
 
         // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
         List<Listing> listed = [.. snapshot.Find(ids.Take(limit + 1))];

@@ -17,11 +17,20 @@ namespace Main.Data.Migrations
                 maxLength: 100,
                 nullable: true)
                 .Annotation("MySql:CharSet", "utf8mb4");
+
+            migrationBuilder.CreateIndex(
+                name: "ix_product_sold_out",
+                table: "product",
+                columns: new[] { "deleted_at", "sold_out", "featured" });
         }
 
         /// <inheritdoc />
         protected override void Down(MigrationBuilder migrationBuilder)
         {
+            migrationBuilder.DropIndex(
+                name: "ix_product_sold_out",
+                table: "product");
+
             migrationBuilder.DropColumn(
                 name: "price_note",
                 table: "shop");

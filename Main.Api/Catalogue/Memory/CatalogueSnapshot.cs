@@ -63,7 +63,7 @@ internal sealed class CatalogueSnapshot
     }
 
     internal static Selection Sort(IEnumerable<Listing> products, Sorting sort) =>
-        new(SortedBlocks<Rank>.Create(products.Select(product => Rank.Of(product, sort))));
+        new(SortedBlocks<Rank>.Create(products.Select(product => Rank.From(product, sort))));
 
     /// <param name="stored">New and changed products, each once.</param>
     /// <param name="gone">Other products, which have left the shop.</param>

@@ -19,7 +19,7 @@ internal sealed class ProductList
 
     private SortedBlocks<Rank> Newest => _orders[(int)Sorting.Newest]!;
 
-    internal bool Contains(Listing product) => Newest.Find(Rank.Of(product, Sorting.Newest)) is not null;
+    internal bool Contains(Listing product) => Newest.Find(Rank.From(product, Sorting.Newest)) is not null;
 
     /// <param name="find">Returns a product of this list by its ID.</param>
     internal SortedBlocks<Rank> Sort(Sorting sort, Func<int, Listing> find)
@@ -28,7 +28,7 @@ internal sealed class ProductList
             return sorted;
 
         lock (_sorting)
-            return _orders[(int)sort] ??= SortedBlocks<Rank>.Create(Newest.From(0).Select(rank => Rank.Of(find(rank.Id), sort)));
+            return _orders[(int)sort] ??= SortedBlocks<Rank>.Create(Newest.From(0).Select(rank => Rank.From(find(rank.Id), sort)));
     }
 
     /// <summary>A changed product is removed with its old values, and added with its new ones.</summary>
@@ -41,8 +41,8 @@ internal sealed class ProductList
         {
             foreach (var sort in Enum.GetValues<Sorting>().Where(sort => _orders[(int)sort] is not null))
             {
-                var leaving = removed.Select(product => Rank.Of(product, sort)).ToHashSet();
-                var entering = added.Select(product => Rank.Of(product, sort)).Where(rank => !leaving.Remove(rank)).ToList();
+                var leaving = removed.Select(product => Rank.From(product, sort)).ToHashSet();
+                var entering = added.Select(product => Rank.From(product, sort)).Where(rank => !leaving.Remove(rank)).ToList();
                 changed._orders[(int)sort] = _orders[(int)sort]!.With(leaving, entering);
             }
         }

@@ -18,7 +18,7 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
 
     public int CompareTo(Rank other) => Value == other.Value ? Tie.CompareTo(other.Tie) : Value.CompareTo(other.Value);
 
-    internal static Rank Of(Listing product, Sorting sort) =>
+    internal static Rank From(Listing product, Sorting sort) =>
         sort switch
         {
             Sorting.Newest => new(0, -product.Id),
@@ -31,8 +31,8 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
         };
 
     /// <summary>A client can send any numbers in a cursor.</summary>
-    internal static Rank Of(ProductPosition position, Sorting sort) =>
-        Of(
+    internal static Rank From(ProductPosition position, Sorting sort) =>
+        From(
             new Listing
             {
                 Id = Math.Max(0, position.Id),

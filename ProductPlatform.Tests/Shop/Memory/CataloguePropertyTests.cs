@@ -132,7 +132,7 @@ public sealed class CataloguePropertyTests
             {
                 Assert.Equal(
                     expected.Skip(skip),
-                    selection.After(Rank.Of(snapshot.Find(expected[skip - 1])!.Value.GetPosition(sort), sort))
+                    selection.After(Rank.From(snapshot.Find(expected[skip - 1])!.Value.GetPosition(sort), sort))
                 );
             }
         }

@@ -121,11 +121,11 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
     public async Task A_change_with_SQL_is_found_by_the_periodic_read_which_keeps_unchanged_texts()
     {
         var before = await _shop.GetAsync();
-        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'By hand' WHERE id = 1");
+        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Changed' WHERE id = 1");
         _shop.Time.Advance(TimeSpan.FromSeconds(12));
 
         await Eventually.IsTrueAsync(
-            async () => PackedContent.Unpack((await _shop.GetAsync()).Find(1)!.Value.Content!).Title == "By hand",
+            async () => PackedContent.Unpack((await _shop.GetAsync()).Find(1)!.Value.Content!).Title == "Changed",
             "the title is read again"
         );
 
