@@ -197,9 +197,6 @@ namespace Main.Data.Migrations
                     b.HasIndex("DeletedAt", "Category", "Price")
                         .HasDatabaseName("ix_product_category_price");
 
-                    b.HasIndex("DeletedAt", "SoldOut", "Featured")
-                        .HasDatabaseName("ix_product_sold_out");
-
                     b.ToTable("product", (string)null);
                 });
 

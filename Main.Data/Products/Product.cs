@@ -37,14 +37,6 @@ internal sealed class ProductModel : IEntityTypeConfiguration<Product>
         // Earlier versions name the following indexes in their queries, and must be able to run with this schema.
         product.HasIndex(p => new { p.DeletedAt, p.Likes }).HasDatabaseName("ix_product_likes");
         product.HasIndex(p => new { p.DeletedAt, p.Featured }).HasDatabaseName("ix_product_featured");
-        product
-            .HasIndex(p => new
-            {
-                p.DeletedAt,
-                p.SoldOut,
-                p.Featured,
-            })
-            .HasDatabaseName("ix_product_sold_out");
         product.HasIndex(p => new { p.DeletedAt, p.Price }).HasDatabaseName("ix_product_price");
         product.HasIndex(p => new { p.DeletedAt, p.Category }).HasDatabaseName("ix_product_category");
         product
