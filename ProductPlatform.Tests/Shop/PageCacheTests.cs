@@ -21,6 +21,7 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
         await using var second = StartWithoutExpiry();
         using var visitor = second.NewClient();
         using var other = second.NewClient();
+        await StoreAsync(other, path);
         var shared = await other.GetStringAsync(path);
 
         using var like = await visitor.PostAsync(new Uri(first.ClientOptions.BaseAddress, $"{path}/like"), null);
@@ -50,7 +51,7 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
             from path in new[] { $"/products/{id}", $"/storefront/v1/products/{id}" }
             select new Uri(app.ClientOptions.BaseAddress, path)
         ).ToList();
-        await Task.WhenAll(addresses.Select(http.GetStringAsync));
+        await Task.WhenAll(addresses.Select(address => StoreAsync(http, address.AbsoluteUri)));
 
         await main.WithDatabaseAsync(db => db.Database.ExecuteSqlAsync($"UPDATE product SET title = {title}, likes = 777 WHERE id = {id}"));
         var sinceChange = System.Diagnostics.Stopwatch.StartNew();
@@ -79,10 +80,12 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
         foreach (var path in new[] { "/", "/storefront/v1/products" })
         {
             using var fresh = await GetAsync(http, path, ("Accept-Encoding", "br"));
+            await StoreAsync(http, path, ("Accept-Encoding", "br"));
             using var cached = await GetAsync(http, $"{path}?utm_source=mail", ("Accept-Encoding", "gzip, br"));
             using var foreign = await GetAsync(http, path, ("Accept-Encoding", "br"), ("Origin", "https://site.example"));
             using var knownCached = await GetAsync(http, path, ("Accept-Encoding", "br"), ("If-None-Match", $"{fresh.Headers.ETag}"));
             using var knownFresh = await GetAsync(http, path, ("If-None-Match", $"{fresh.Headers.ETag}"));
+            await StoreAsync(http, path);
             using var unknown = await GetAsync(http, path, ("If-None-Match", "\"other\""));
 
             Assert.All([cached, foreign, unknown], response => Assert.NotNull(response.Headers.Age));
@@ -117,9 +120,9 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
         ];
 
         foreach (var path in paths)
-            Assert.False(await IsCachedAsync(http, path), path);
+            Assert.False(await StoreAsync(http, path), path);
         foreach (var header in new[] { ("Accept-Language", "de"), ("Accept-Language", "de-CH"), ("Host", "other.example") })
-            Assert.False(await IsCachedAsync(http, "/", header), header.Item2);
+            Assert.False(await StoreAsync(http, "/", header), header.Item2);
         Assert.True(await IsCachedAsync(http, "/", ("Accept-Language", "de,fr;q=0.5")));
     }
 
@@ -128,8 +131,8 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
     {
         await using var app = StartWithoutExpiry();
         using var http = app.NewClient();
-        await http.GetStringAsync("/");
-        await http.GetStringAsync("/?q=a&sort=price&page=2");
+        await StoreAsync(http, "/");
+        await StoreAsync(http, "/?q=a&sort=price&page=2");
         string[] same = ["sort=invented", "sort=featured", "page=1", "page=-5", "q=&category=", "q=+", "page=002&sort=price&sort=x&q=+a"];
 
         foreach (var query in same)
@@ -145,16 +148,28 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
         await using var app = StartWithoutExpiry();
         using var http = app.NewClient();
         var longSearch = $"/?q={new string('a', 600)}";
-        await http.GetStringAsync(longSearch);
+        await StoreAsync(http, longSearch);
         Assert.False(await IsCachedAsync(http, longSearch));
 
         var fitting = 1024 * 1024 / (await http.GetByteArrayAsync(path)).Length;
         var hosts = Enumerable.Range(0, 3 * fitting).Select(number => ("Host", $"{number}.example")).ToList();
         foreach (var host in hosts)
-            await IsCachedAsync(http, path, host);
+            await StoreAsync(http, path, host);
         var kept = await Task.WhenAll(hosts.Select(host => IsCachedAsync(http, path, host)));
 
         Assert.InRange(kept.Count(isKept => isKept), 0, fitting);
+    }
+
+    [Fact]
+    public async Task A_page_is_stored_when_it_is_requested_again()
+    {
+        var path = $"/products/{await main.AddProductAsync()}";
+        await using var app = StartWithoutExpiry();
+        using var http = app.NewClient();
+
+        bool[] areCached = [await IsCachedAsync(http, path), await IsCachedAsync(http, path), await IsCachedAsync(http, path)];
+
+        Assert.Equal([false, false, true], areCached);
     }
 
     [Fact]
@@ -163,6 +178,7 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
         await using var app = StartWithoutExpiry();
         using var http = app.NewClient();
         using var request = new HttpRequestMessage(HttpMethod.Get, "/") { Content = new FormUrlEncodedContent([new("q", "planted")]) };
+        await http.GetStringAsync("/");
 
         using var response = await http.SendAsync(request);
 
@@ -184,6 +200,14 @@ public sealed class PageCacheTests(MainApiFixture main) : IClassFixture<MainApiF
             .Headers.Where(header => header.Key is not ("Age" or "Date" or "Transfer-Encoding"))
             .Select(header => $"{header.Key}: {string.Join(',', header.Value)}")
             .Order();
+
+    /// <summary>Requests a page twice, so that the cache stores it. Returns whether it was stored already.</summary>
+    private static async Task<bool> StoreAsync(HttpClient http, string path, params (string, string)[] headers)
+    {
+        var wasStored = await IsCachedAsync(http, path, headers);
+        await IsCachedAsync(http, path, headers);
+        return wasStored;
+    }
 
     private static async Task<bool> IsCachedAsync(HttpClient http, string path, params (string, string)[] headers)
     {

@@ -20,6 +20,7 @@ internal static class PageCacheExtensions
     internal static void AddPageCache(this WebApplicationBuilder builder)
     {
         builder.AddSettings<PageCacheOptions>(PageCacheOptions.SectionName);
+        builder.Services.AddSingleton<RecentPages>();
         builder.Services.AddOutputCache(cache => cache.DefaultExpirationTimeSpan = TimeSpan.FromSeconds(1));
         builder
             .Services.AddOptions<OutputCacheOptions>()

@@ -36,19 +36,20 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
         var length = request.Host.Value?.Length + request.Path.Value?.Length + query.Length;
         context.EnableOutputCaching = AppliesTo(request) && length <= MaxAddressLength;
         context.AllowCacheLookup = true;
-        context.AllowCacheStorage = true;
         context.AllowLocking = true;
 
         // The key has the results of the negotiation, because browsers write the same preferences in many ways.
+        var services = context.HttpContext.RequestServices;
         var encoding =
             request.Headers.AcceptEncoding.Count == 0
                 ? null
-                : context
-                    .HttpContext.RequestServices.GetRequiredService<IResponseCompressionProvider>()
-                    .GetCompressionProvider(context.HttpContext)
-                    ?.EncodingName;
+                : services.GetRequiredService<IResponseCompressionProvider>().GetCompressionProvider(context.HttpContext)?.EncodingName;
         var language = IsPage ? $"{Language.From(request).Code} {PageLanguage.GetNumberCulture(request).Name}" : "";
-        context.CacheVaryByRules.CacheKeyPrefix = $"{encoding} {language} {query}";
+        var variant = $"{encoding} {language} {query}";
+        context.CacheVaryByRules.CacheKeyPrefix = variant;
+        context.AllowCacheStorage =
+            context.EnableOutputCaching
+            && services.GetRequiredService<RecentPages>().IsRepeated(HashCode.Combine(request.Host, request.Path, variant));
         return ValueTask.CompletedTask;
     }
 
