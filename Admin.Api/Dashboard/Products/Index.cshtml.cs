@@ -82,8 +82,10 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
         return QueryString.Create(arguments).Value;
     }
 
+    /// <summary>Returns the URL of a product's form. Url.Page is too slow for each row of a list.</summary>
     internal string Address(int id) =>
-        Url.Page("/Products/Editing/Change", new { id, list = Request.QueryString.HasValue ? Request.QueryString.Value : null })!;
+        $"{Request.PathBase}{Addresses.Root}/products/{id}"
+        + (Request.QueryString.HasValue ? QueryString.Create("list", Request.QueryString.Value!) : QueryString.Empty);
 
     private string DescribeTotal(int total, int? all) =>
         (Filter.Deleted, all) switch
