@@ -80,13 +80,14 @@ internal static class LocalDatabase
             $"[Socket]\nListenStream=\nListenStream=@mariadb\nListenStream=/run/mysqld/mysqld.sock\nListenStream=127.0.0.1:{Port}\n"
         );
 
-    /// <summary>Shrinks the caches of a new server for the engines in which the platform stores nothing. Call it before its package is installed.</summary>
+    /// <summary>Shrinks the buffers of a new server that the platform hardly uses. Call it before its package is installed.</summary>
     public static void SaveMemory() =>
         AtomicFile.Write(
             "/etc/mysql/mariadb.conf.d/60-small-server.cnf",
             """
-            # ProductPlatform stores its data with InnoDB. These caches use memory even while they are empty.
+            # ProductPlatform stores its data with InnoDB, in small transactions. These buffers use memory even while they are empty.
             [mariadbd]
+            innodb_log_buffer_size = 2M
             key_buffer_size = 1M
             aria_pagecache_buffer_size = 16M
 

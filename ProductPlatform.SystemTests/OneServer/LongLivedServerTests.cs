@@ -1,11 +1,12 @@
 using ProductPlatform.Testing;
+using Xunit.Abstractions;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
 /// <summary>Follows a shop that the archive of the last release has installed through the years after that.</summary>
 [Trait("Category", "Install")]
 [Collection(TestNetwork.Collection)]
-public sealed class LongLivedServerTests
+public sealed class LongLivedServerTests(ITestOutputHelper output)
 {
     private const string Settings = "/etc/productplatform.env";
     private const string NewHost = "pottery.test";
@@ -37,11 +38,12 @@ public sealed class LongLivedServerTests
         }
     }
 
-    private static async Task<PublicShop> InstallReleaseAsync(TestHost host)
+    private async Task<PublicShop> InstallReleaseAsync(TestHost host)
     {
         await using var owner = await Owner.SignInAsync(
             await host.RunAsync(TestNetwork.Install.Replace("first", "released", StringComparison.Ordinal))
         );
+        output.WriteLine($"Idle memory of {TestNetwork.Release} in MiB (private, loaded files): {await host.MeasureIdleAsync(owner)}");
         var shop = new PublicShop(await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200)));
         await host.RunAsync(
             $"Admin__Password={Owner.Password} productplatform admin-worker create-superuser --no-input --username partner --email partner@shop.test"

@@ -71,11 +71,11 @@ public sealed class NewServerTests(ITestOutputHelper output)
         output.WriteLine($"From the archive to the sign-in link: {Stopwatch.GetElapsedTime(started).TotalSeconds:0} s");
 
         var owner = await Owner.SignInAsync(installed);
+        output.WriteLine($"Idle memory in MiB (private, loaded files): {await host.MeasureIdleAsync(owner)}");
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
         Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
         Assert.Equal(10, (await host.RunAsync("productplatform status")).Split('\n').Length);
-        output.WriteLine($"Idle memory in MiB (private, loaded files): {host.Memory.Usage}");
         return owner;
     }
 

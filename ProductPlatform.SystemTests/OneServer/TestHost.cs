@@ -105,6 +105,16 @@ internal sealed class TestHost : IAsyncDisposable
     public Task<string> InterruptAsync(string command, string condition) =>
         RunAsync($"{command} & until {condition} || ! kill -0 $!; do sleep 0.1; done; kill -TERM $!; if wait $!; then exit 1; fi");
 
+    /// <summary>Returns the memory of a new installation, after each of its services has answered.</summary>
+    public async Task<(long Private, long Files)> MeasureIdleAsync(Owner owner)
+    {
+        await owner.ReadOverviewAsync();
+        using var visitor = new Visitor(TestNetwork.Shop);
+        await visitor.ReadAsync("/");
+        await RunAsync("productplatform status");
+        return Memory.Usage;
+    }
+
     /// <summary>Installs packages, as the owner has done before.</summary>
     public Task InstallPackagesAsync(string packages) => RunAsync($"apt-get install --yes --no-install-recommends {packages} >/dev/null");
 
