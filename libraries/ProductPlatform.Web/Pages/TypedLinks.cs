@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 using ProductPlatform.Catalogue;
 
@@ -37,6 +38,12 @@ public static partial class TypedLinks
     private const int MaxLength = 2000;
     private const int MaxPhoneDigits = 15;
 
+    /// <summary>Each match of <see cref="Addresses"/> contains one of these texts.</summary>
+    private static readonly SearchValues<string> Marks = SearchValues.Create(
+        ["@", "/", "tel:", "www."],
+        StringComparison.OrdinalIgnoreCase
+    );
+
     /// <summary>Adds the scheme that people leave out, as in <c>hello@example.com</c>, <c>example.com/shop</c> or <c>+44 20 7946 0000</c>.</summary>
     public static string Complete(string input) =>
         input.Trim() switch
@@ -54,6 +61,10 @@ public static partial class TypedLinks
     /// <summary>Finds the addresses in a text. An address that can't be linked whole isn't found.</summary>
     public static IEnumerable<TypedLink> Find(string text)
     {
+        // Most texts have no address, and the expression tries each position.
+        if (!text.AsSpan().ContainsAny(Marks))
+            yield break;
+
         for (var match = Anywhere.Match(text); match.Success; )
         {
             var link = Read(text, match);
