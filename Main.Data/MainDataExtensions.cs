@@ -19,6 +19,7 @@ public static class MainDataExtensions
     {
         builder.AddDatabase<MainDbContext>(ConnectionName, ProductionSecret);
         builder.Services.AddSingleton<LikeStore>();
+        builder.Services.AddSingleton<HeartReader>();
     }
 
     /// <summary>Stores the data protection keys in Main's database, so that all replicas use the same keys.</summary>

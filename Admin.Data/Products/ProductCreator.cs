@@ -35,7 +35,7 @@ public sealed class ProductCreator(IServiceScopeFactory scopes, TimeProvider tim
 
     /// <exception cref="SkuInUseException">Another product has the SKU.</exception>
     public Task<Product> CreateAsync(ProductCreation product, CancellationToken cancellationToken) =>
-        _commits.WriteAsync(product, cancellationToken);
+        _commits.SubmitAsync(product, cancellationToken);
 
     private static async Task<IReadOnlyList<Product>> CreateAsync(
         IServiceScopeFactory scopes,

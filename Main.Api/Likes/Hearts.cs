@@ -3,7 +3,7 @@ using Main.Api.Catalogue;
 namespace Main.Api.Likes;
 
 /// <summary>Finds the products that the visitor of a request likes. It reads them once for the request.</summary>
-internal sealed class Hearts(VisitorCookie cookie, CatalogueReader catalogue, MainDbContext db)
+internal sealed class Hearts(VisitorCookie cookie, CatalogueReader catalogue, HeartReader stored)
 {
     private List<int>? _products;
 
@@ -22,5 +22,5 @@ internal sealed class Hearts(VisitorCookie cookie, CatalogueReader catalogue, Ma
         _products ??= [.. await ReadStoredAsync(context), .. UnsignedHearts.From(context.Request).Filled];
 
     private async Task<List<int>> ReadStoredAsync(HttpContext context) =>
-        await cookie.FindAsync(context) is { } visitor ? await db.ReadHeartsAsync(visitor.Id, context.RequestAborted) : [];
+        await cookie.FindAsync(context) is { } visitor ? await stored.ReadAsync(visitor.Id, context.RequestAborted) : [];
 }

@@ -53,7 +53,7 @@ public sealed class LikeStore(IServiceScopeFactory scopes, TimeProvider time, IM
 
     private async Task<LikeResult> StoreAsync(LikeChange change, CancellationToken cancellationToken)
     {
-        var result = await _commits.WriteAsync(change, cancellationToken) ?? await WaitForProductAsync(change, cancellationToken);
+        var result = await _commits.SubmitAsync(change, cancellationToken) ?? await WaitForProductAsync(change, cancellationToken);
         _likes.Add(1, new KeyValuePair<string, object?>("outcome", JsonNamingPolicy.SnakeCaseLower.ConvertName($"{result.Outcome}")));
         return result;
     }
@@ -69,7 +69,7 @@ public sealed class LikeStore(IServiceScopeFactory scopes, TimeProvider time, IM
         for (var attempt = 0; place.IsAcquired && time.GetElapsedTime(started) < MaxLockWait; attempt++)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(Math.Min(attempt, MaxPauseMilliseconds)), time, cancellationToken);
-            if (await _commits.WriteAsync(change, cancellationToken) is { } result)
+            if (await _commits.SubmitAsync(change, cancellationToken) is { } result)
                 return result;
         }
 

@@ -41,13 +41,13 @@ public sealed class GroupCommitTests
     {
         // The clock never advances, so the time for gathering doesn't end.
         var group = new GroupCommit<string, int>(CommitAsync, maxItems: 100, _time) { GatherTime = TimeSpan.FromSeconds(1) };
-        var single = group.WriteAsync("a", default);
+        var single = group.SubmitAsync("a", default);
         await _firstStarted.Task;
-        var several = Task.WhenAll(single, group.WriteAsync("b", default), group.WriteAsync("c", default));
+        var several = Task.WhenAll(single, group.SubmitAsync("b", default), group.SubmitAsync("c", default));
         _firstCanComplete.SetResult();
         await several;
 
-        await Task.WhenAll(Enumerable.Range(0, 2).Select(number => Task.Run(() => group.WriteAsync($"{number}", default))));
+        await Task.WhenAll(Enumerable.Range(0, 2).Select(number => Task.Run(() => group.SubmitAsync($"{number}", default))));
 
         Assert.Equal([1, 2, 2], _commits.Select(commit => commit.Count));
     }
@@ -103,7 +103,7 @@ public sealed class GroupCommitTests
     {
         var first = await BeginAsync("a");
         using var gone = new CancellationTokenSource();
-        var abandoned = _group.WriteAsync("abandoned", gone.Token);
+        var abandoned = _group.SubmitAsync("abandoned", gone.Token);
         var next = WriteAsync("bb");
         await gone.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => abandoned);
@@ -131,7 +131,7 @@ public sealed class GroupCommitTests
         Assert.Equal(3, await WriteAsync("ccc"));
     }
 
-    private Task<int> WriteAsync(string item) => _group.WriteAsync(item, CancellationToken.None);
+    private Task<int> WriteAsync(string item) => _group.SubmitAsync(item, CancellationToken.None);
 
     /// <summary>Starts the first commit and returns while it is running. The test decides when it completes.</summary>
     private async Task<Task<int>> BeginAsync(string item)

@@ -6,7 +6,7 @@ namespace ProductPlatform.Database.Transactions;
 
 /// <summary>
 /// Combines the writes of concurrent callers into one transaction. Items that arrive during a commit are written by the next one. Each
-/// caller gets the result of its own item after the commit.
+/// caller gets the result of its own item after the commit. Reads can share a query in the same way.
 /// </summary>
 public sealed class GroupCommit<TItem, TResult>
 {
@@ -57,7 +57,7 @@ public sealed class GroupCommit<TItem, TResult>
     /// <exception cref="DatabaseBusyException">Too many items are waiting.</exception>
     /// <exception cref="System.Data.Common.DbException">The commit failed, and the item isn't stored.</exception>
     /// <exception cref="OutcomeUnknownException">The item may be stored.</exception>
-    public Task<TResult> WriteAsync(TItem item, CancellationToken cancellationToken)
+    public Task<TResult> SubmitAsync(TItem item, CancellationToken cancellationToken)
     {
         var entry = new Entry(item, GetKey(item), cancellationToken);
         if (!_waiting.Writer.TryWrite(entry))
