@@ -11,9 +11,9 @@ internal sealed record TilePicture(string? Address, bool IsEager = false);
 /// <param name="Address">A result of <see cref="PictureAddress.Parse"/>.</param>
 internal sealed record Photo(string Address)
 {
-    internal string Large => PictureAddress.Find(Address, small: false)!;
+    internal string Large => PictureAddress.Find(Address, small: false);
 
-    internal string Small => PictureAddress.Find(Address, small: true)!;
+    internal string Small => PictureAddress.Find(Address, small: true);
 
     internal string? Sources => PictureAddress.FindSourceSet(Address);
 

@@ -1,6 +1,5 @@
 using Main.Data.Likes;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Likes;
 

@@ -34,7 +34,8 @@ internal sealed record PageLinks(int Current, int Size, int Total, string Text)
     internal IEnumerable<int?> Shown()
     {
         var before = 0;
-        foreach (var page in Enumerable.Range(1, Last).Where(page => page == 1 || page == Last || Math.Abs(page - Current) <= Near))
+        int[] shown = [1, .. Enumerable.Range(Current - Near, 2 * Near + 1), Last];
+        foreach (var page in shown.Where(page => page >= 1 && page <= Last).Distinct())
         {
             if (page > before + 1)
                 yield return null;

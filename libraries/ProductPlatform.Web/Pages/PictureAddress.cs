@@ -6,18 +6,19 @@ namespace ProductPlatform.Web.Pages;
 public static class PictureAddress
 {
     /// <summary>
-    /// Returns a URL for pages, as <see cref="Parse"/> does. If it is that of an uploaded picture, the result is the path at which this
-    /// service has the picture, because the host of the URL can have changed.
+    /// Returns the URL from which a page loads a picture. For an uploaded picture, it is the path at which this service has it, because the
+    /// host of the address can have changed.
     /// </summary>
+    /// <param name="address">A result of <see cref="Parse"/>.</param>
     /// <param name="small">Whether the page shows the picture with at most 400 pixels.</param>
-    public static string? Find(string? image, bool small) =>
-        Parse(image) is { } address && PictureName.FromAddress(address) is { } name
+    public static string Find(string address, bool small) =>
+        PictureName.FromAddress(address) is { } name
             ? $"{PictureName.Path}/{(small ? PictureName.SmallFile(name) : PictureName.LargeFile(name))}"
-            : Parse(image);
+            : address;
 
     /// <summary>Returns the <c>srcset</c> of an uploaded picture that is fitted into a square; null for other pictures.</summary>
-    public static string? FindSourceSet(string? image) =>
-        PictureName.FromAddress(Parse(image)) is { } name
+    public static string? FindSourceSet(string? address) =>
+        PictureName.FromAddress(address) is { } name
             ? $"{PictureName.Path}/{PictureName.SmallFile(name)} {PictureName.SmallSide}w, "
                 + $"{PictureName.Path}/{PictureName.MediumFile(name)} {PictureName.MediumSide}w, "
                 + $"{PictureName.Path}/{PictureName.LargeFile(name)} {PictureName.LargeSide}w"
