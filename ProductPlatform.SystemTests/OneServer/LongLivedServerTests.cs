@@ -120,7 +120,8 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
 
         var failing = host.FailAsync($"{Rename} --skip-dns-check");
         await shop.BrowseAsync(until: failing);
-        Assert.Matches($"Caddy says: .*{TestNetwork.OwnAddress}:80.*connection refused", await failing);
+        // Caddy tries the challenges on both ports, and either can be the last.
+        Assert.Matches($"Caddy says: .*{TestNetwork.OwnAddress}:(80.*connection refused|443 for the tls-alpn-01)", await failing);
         Assert.Contains("still working", await failing, StringComparison.Ordinal);
         Assert.Contains(NewHost, await host.RunAsync("productplatform logs caddy"), StringComparison.Ordinal);
         Assert.Equal(before, await host.RunAsync(state));
