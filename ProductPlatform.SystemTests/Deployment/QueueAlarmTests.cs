@@ -56,7 +56,7 @@ public sealed class QueueAlarmTests
         await using var scenario = await Scenario.CreateAsync();
         await using var worker = StartWorker("Main.Worker", scenario, "amqp://127.0.0.1:9");
 
-        await Eventually.IsTrueAsync(() => Task.FromResult(worker.HasPrinted("queue main.dead is unknown")), "the worker warns");
+        await worker.WaitForOutputAsync("queue main.dead is unknown");
 
         Assert.False(worker.HasPrinted("\"messages\""));
         Assert.False(worker.HasExited);

@@ -157,28 +157,32 @@ internal sealed class CanaryPlatform : IAsyncDisposable
     internal Task WaitForOutputAsync(string text) =>
         Task.WhenAll(
             _processes.Select(process =>
-                Eventually.IsTrueAsync(
-                    async () =>
-                    {
-                        await process.RequestAsync(HttpMethod.Get, "/health");
-                        return process.HasPrinted(text);
-                    },
-                    $"{process.Project} logs '{text}'",
-                    AnswerTimeout,
-                    Pause
-                )
+                Eventually
+                    .IsTrueAsync(
+                        async () =>
+                        {
+                            await process.RequestAsync(HttpMethod.Get, "/health");
+                            return process.HasPrinted(text);
+                        },
+                        $"{process.Project} logs '{text}'",
+                        AnswerTimeout,
+                        Pause
+                    )
+                    .WithOutputOnTimeoutAsync(() => process.Output)
             )
         );
 
     internal Task WaitForHealthAsync(string fragment) =>
         Task.WhenAll(
             _processes.Select(process =>
-                Eventually.IsTrueAsync(
-                    async () => (await process.RequestAsync(HttpMethod.Get, "/health")).Contains(fragment, StringComparison.Ordinal),
-                    $"the health of {process.Project} contains '{fragment}'",
-                    AnswerTimeout,
-                    Pause
-                )
+                Eventually
+                    .IsTrueAsync(
+                        async () => (await process.RequestAsync(HttpMethod.Get, "/health")).Contains(fragment, StringComparison.Ordinal),
+                        $"the health of {process.Project} contains '{fragment}'",
+                        AnswerTimeout,
+                        Pause
+                    )
+                    .WithOutputOnTimeoutAsync(() => process.Output)
             )
         );
 

@@ -93,15 +93,13 @@ internal sealed class PlatformProcess : IAsyncDisposable
         return platform;
     }
 
-    public Task WaitUntilReadyAsync() => _ready.Task.WaitAsync(Timeout);
+    public Task WaitUntilReadyAsync() => _ready.Task.WaitAsync(Timeout).WithOutputOnTimeoutAsync(() => Output);
 
     /// <summary>Waits until the console shows a text.</summary>
     public Task WaitForOutputAsync(string text) =>
-        Eventually.IsTrueAsync(
-            () => Task.FromResult(Output.Contains(text, StringComparison.Ordinal)),
-            $"the console shows '{text}'",
-            Timeout
-        );
+        Eventually
+            .IsTrueAsync(() => Task.FromResult(Output.Contains(text, StringComparison.Ordinal)), $"the console shows '{text}'", Timeout)
+            .WithOutputOnTimeoutAsync(() => Output);
 
     /// <summary>Sends a signal to <c>./run</c> and returns its exit code.</summary>
     public async Task<int> StopAsync(ProcessSignal signal)
@@ -120,7 +118,7 @@ internal sealed class PlatformProcess : IAsyncDisposable
 
     public async Task<int> WaitForExitAsync()
     {
-        await _process.WaitForExitAsync().WaitAsync(Timeout);
+        await _process.WaitForExitAsync().WaitAsync(Timeout).WithOutputOnTimeoutAsync(() => Output);
         return _process.ExitCode;
     }
 

@@ -56,7 +56,7 @@ public sealed class LargeMessageTests(BreakableServers breakable) : IAsyncLifeti
                 },
                 "the message after the large ones is applied"
             );
-            await Eventually.IsTrueAsync(() => Task.FromResult(worker.HasPrinted("has not confirmed")), "the broker is late");
+            await worker.WaitForOutputAsync("has not confirmed");
             await _servers.RabbitMqCtlAsync("set_vm_memory_high_watermark", "0.6");
 
             await Eventually.IsTrueAsync(

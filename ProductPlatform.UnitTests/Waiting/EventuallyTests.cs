@@ -24,6 +24,20 @@ public sealed class EventuallyTests
     }
 
     [Fact]
+    public async Task A_timeout_shows_what_the_program_printed_during_the_wait()
+    {
+        var output = "Starting MySQL";
+        var ready = new TaskCompletionSource();
+        var wait = ready.Task.WithOutputOnTimeoutAsync(() => output);
+
+        output += "\nWaiting for RabbitMQ";
+        ready.SetException(new TimeoutException("The platform is late."));
+
+        var failure = await Assert.ThrowsAsync<TimeoutException>(() => wait);
+        Assert.Equal("The platform is late.\nOutput:\nStarting MySQL\nWaiting for RabbitMQ", failure.Message);
+    }
+
+    [Fact]
     public async Task The_last_value_is_readable()
     {
         Assert.Equal("null", await DescribeAsync(null));

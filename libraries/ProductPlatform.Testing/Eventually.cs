@@ -55,6 +55,19 @@ internal static class Eventually
         }
     }
 
+    /// <summary>Adds a program's output to the timeout of a wait. Use it if the output isn't written to a log file.</summary>
+    internal static async Task WithOutputOnTimeoutAsync(this Task wait, Func<string> output)
+    {
+        try
+        {
+            await wait;
+        }
+        catch (TimeoutException timeout)
+        {
+            throw new TimeoutException($"{timeout.Message}\nOutput:\n{output()}", timeout);
+        }
+    }
+
     private static string Describe(object? value)
     {
         string text;

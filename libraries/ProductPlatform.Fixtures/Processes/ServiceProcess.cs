@@ -51,11 +51,17 @@ internal sealed class ServiceProcess : IAsyncDisposable
 
     /// <summary>Waits until the service responds or has exited.</summary>
     internal Task WaitUntilAliveAsync() =>
-        Eventually.IsTrueAsync(
-            async () => HasExited || (await RequestAsync(HttpMethod.Get, "/alive")).Contains("healthy", StringComparison.Ordinal),
-            $"{Project} is alive",
-            TimeSpan.FromMinutes(3)
-        );
+        Eventually
+            .IsTrueAsync(
+                async () => HasExited || (await RequestAsync(HttpMethod.Get, "/alive")).Contains("healthy", StringComparison.Ordinal),
+                $"{Project} is alive",
+                TimeSpan.FromMinutes(3)
+            )
+            .WithOutputOnTimeoutAsync(() => Output);
+
+    /// <summary>Waits until the service has printed a text.</summary>
+    internal Task WaitForOutputAsync(string text) =>
+        Eventually.IsTrueAsync(() => Task.FromResult(HasPrinted(text)), $"{Project} logs '{text}'").WithOutputOnTimeoutAsync(() => Output);
 
     /// <summary>Returns the peak memory of the process in bytes.</summary>
     internal long PeakMemory() => Process.GetProcessById(_process.Id).PeakWorkingSet64;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ProductPlatform.Hosting;
@@ -79,7 +80,7 @@ internal static class StartWorkload
         var start = new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (key, value) in environment)
             start.Environment[key] = value;
-        List<string> output = [];
+        ConcurrentQueue<string> output = new();
         var ready = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var process = new Process { StartInfo = start, EnableRaisingEvents = true };
         process.OutputDataReceived += (_, received) => Receive(received.Data);
@@ -92,7 +93,7 @@ internal static class StartWorkload
         process.BeginErrorReadLine();
         try
         {
-            await ready.Task.WaitAsync(ReadyWithin);
+            await ready.Task.WaitAsync(ReadyWithin).WithOutputOnTimeoutAsync(() => string.Join('\n', output));
             return Stopwatch.GetElapsedTime(started).TotalSeconds;
         }
         finally
@@ -104,8 +105,7 @@ internal static class StartWorkload
 
         void Receive(string? text)
         {
-            lock (output)
-                output.Add(text ?? "");
+            output.Enqueue(text ?? "");
             if (text?.StartsWith(line, StringComparison.Ordinal) == true)
                 ready.TrySetResult();
         }
