@@ -53,10 +53,7 @@ internal static class TopologyDeclaration
         {
             try
             {
-                // The broker closes the channel of a rejected declaration.
-                var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
-                await using var closing = channel.CloseOnDispose();
-                await channel.QueueDeclareAsync(queue, durable, false, false, arguments, cancellationToken: cancellationToken);
+                await DeclareQueueAsync(connection, queue, arguments, durable, cancellationToken);
                 return true;
             }
             catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
@@ -74,5 +71,36 @@ internal static class TopologyDeclaration
         }
 
         return false;
+    }
+
+    /// <summary>
+    /// Declares a queue, and once more after the error 404. The broker looks for a running queue and then for a stored one, without a
+    /// transaction (<c>rabbit_amqqueue:not_found_or_absent_dirty</c>). If another process creates the queue in between, the broker reports
+    /// that its node is down. The second attempt finds the running queue.
+    /// </summary>
+    private static async Task DeclareQueueAsync(
+        IConnection connection,
+        string queue,
+        Dictionary<string, object?> arguments,
+        bool durable,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await AttemptAsync();
+        }
+        catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.NotFound)
+        {
+            await AttemptAsync();
+        }
+
+        async Task AttemptAsync()
+        {
+            // The broker closes the channel of a rejected declaration.
+            var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+            await using var closing = channel.CloseOnDispose();
+            await channel.QueueDeclareAsync(queue, durable, false, false, arguments, cancellationToken: cancellationToken);
+        }
     }
 }
