@@ -106,7 +106,7 @@ public sealed class ProductionLikeTests : IAsyncLifetime
         Assert.Equal(expected, (await ReadProductAsync(staff)).Likes);
         Assert.Contains($"data-likes=\"{id}\">{expected}<", await staff.ReadAsync("/admin/products"), StringComparison.Ordinal);
         using var shopper = new Visitor(Shop);
-        Assert.Contains($"data-count>{expected}<", await shopper.ReadAsync($"/products/{id}"), StringComparison.Ordinal);
+        await shopper.WaitForShownLikesAsync(id, expected);
     }
 
     private static async Task<ListedProduct> ReadProductAsync(Visitor staff) =>

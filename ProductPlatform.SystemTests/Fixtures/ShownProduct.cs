@@ -60,7 +60,7 @@ internal sealed record ShownProduct(int Id, string Image, byte[] Photo)
         );
 
         Assert.Equal(new Listed(Id, Title, Image, likes), listed);
-        Assert.Contains($"data-count>{likes}<", await shopper.ReadAsync($"/products/{Id}"), StringComparison.Ordinal);
+        await shopper.WaitForShownLikesAsync(Id, likes);
         Assert.Equal(Photo, await shopper.Http.GetByteArrayAsync(Image));
     }
 
