@@ -54,7 +54,7 @@ internal static class Caddy
             return;
 
         Write(CreateFiles(sites: "", redirects: ""));
-        await Systemd.RunAsync(["try-reload-or-restart", Unit], cancellationToken);
+        await ReloadAsync("try-reload-or-restart", cancellationToken);
     }
 
     /// <summary>Whether the only site is that of the package, which shows its welcome page under every name of the server.</summary>
@@ -85,7 +85,7 @@ internal static class Caddy
         try
         {
             await Systemd.RunAsync(["enable", Unit], cancellationToken);
-            await Systemd.RunAsync(["reload-or-restart", Unit], cancellationToken);
+            await ReloadAsync("reload-or-restart", cancellationToken);
         }
         catch (OperationException exception)
         {
@@ -98,6 +98,10 @@ internal static class Caddy
             );
         }
     }
+
+    /// <summary>Caddy opens new listeners and closes the old ones, which would reset the connections that it hasn't accepted yet.</summary>
+    private static Task ReloadAsync(string command, CancellationToken cancellationToken) =>
+        ConnectionMigration.EnableDuringAsync(() => Systemd.RunAsync([command, Unit], cancellationToken));
 
     /// <summary>In this order, the Caddyfile never imports a missing file.</summary>
     private static void Write(Dictionary<string, string> files)

@@ -66,8 +66,17 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         using var stranger = new Visitor(new Uri($"http://{host.Address}"));
         Assert.Contains("Caddy works!", await stranger.ReadAsync("/"), StringComparison.Ordinal);
 
+        // A form rarely meets the instant of Caddy's reload, so the test also checks the setting that protects it.
+        const string Migration = "/proc/sys/net/ipv4/tcp_migrate_req";
+        const string DropIn = "/run/systemd/system/caddy.service.d/record.conf";
+        await host.RunAsync(
+            $"printf '[Service]\\nExecReload=+cp {Migration} /run/during-reload\\n' | install -D -m 644 /dev/stdin {DropIn} && systemctl daemon-reload"
+        );
+
         await host.RunWhilePostingAsync("productplatform upgrade /shared/second.tar.gz", shop);
 
+        Assert.Equal("1\n0", (await host.RunAsync($"cat /run/during-reload {Migration}")).Trim());
+        await host.RunAsync($"rm {DropIn} && systemctl daemon-reload");
         await host.RunAsync("productplatform status | grep 'Version *second'");
         Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{7}", await host.RunAsync("productplatform --version"));
         Assert.Equal(308, await stranger.StatusAsync("/"));

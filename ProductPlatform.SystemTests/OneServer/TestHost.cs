@@ -173,8 +173,13 @@ internal sealed class TestHost : IAsyncDisposable
             $"--bind-ro={TestNetwork.Folder}/packages:/downloads/packages",
         ];
         _container = Limit(nspawn)
-            // The systemd of Debian 13 needs version 2 of control groups.
-            .WithEnvironmentVariables(variables => variables.Set("SYSTEMD_NSPAWN_UNIFIED_HIERARCHY", "1"))
+            .WithEnvironmentVariables(variables =>
+                variables
+                    // The systemd of Debian 13 needs version 2 of control groups.
+                    .Set("SYSTEMD_NSPAWN_UNIFIED_HIERARCHY", "1")
+                    // As on a real server, root can change the kernel's settings for the host's own network.
+                    .Set("SYSTEMD_NSPAWN_API_VFS_WRITABLE", "network")
+            )
             .WithStandardErrorPipe(PipeTarget.ToDelegate(line => File.AppendAllText(LogFile, $"{line}\n")))
             .WithValidation(CommandResultValidation.None)
             .ExecuteAsync();
