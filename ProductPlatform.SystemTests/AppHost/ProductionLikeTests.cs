@@ -112,10 +112,25 @@ public sealed class ProductionLikeTests : IAsyncLifetime
     private static async Task<ListedProduct> ReadProductAsync(Visitor staff) =>
         Assert.Single((await staff.Http.GetFromJsonAsync<ListedProduct[]>("/api/products"))!);
 
+    /// <summary>Waits for the health first. After a start of the broker, it is degraded until all queues are seen to have consumers.</summary>
     private async Task<string> RunSmokeTestAsync()
     {
+        await WaitUntilHealthyAsync(Shop, "/flask/api/health");
+        await WaitUntilHealthyAsync(Admin, "/api/health");
         var script = Cli.Wrap(Path.Combine(Repository.Root, "deploy", "ci", "smoke-test"));
         return (await script.WithArguments([Shop.ToString(), Admin.ToString()]).ExecuteBufferedAsync()).StandardOutput;
+    }
+
+    private static async Task WaitUntilHealthyAsync(Uri service, string path)
+    {
+        using var client = new Visitor(service);
+        await Eventually.GetAsync(ReadAsync, health => health.Contains("\"status\":\"healthy\"", StringComparison.Ordinal));
+
+        async Task<string> ReadAsync()
+        {
+            using var response = await client.GetAsync(path);
+            return await response.Content.ReadAsStringAsync();
+        }
     }
 
     private sealed record ListedProduct(int Likes);
