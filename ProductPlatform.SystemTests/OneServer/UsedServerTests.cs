@@ -69,7 +69,12 @@ public sealed class UsedServerTests
         await shop.AssertWholeAsync(host);
 
         await AssertOthersWorkAsync();
+
+        // As in some containers, the kernel's network settings are read-only. Caddy must be reloaded anyway, which closes port 443.
+        await host.RunAsync("mount --bind --read-only /proc/sys/net /proc/sys/net");
         await host.RunAsync("productplatform uninstall");
+
+        Assert.DoesNotContain(443, await TestNetwork.ScanAsync(host.Address));
         await AssertOthersWorkAsync();
 
         async Task AssertOthersWorkAsync()
