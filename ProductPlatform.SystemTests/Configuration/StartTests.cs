@@ -85,7 +85,8 @@ public sealed class StartTests
 
         await process.WaitUntilAliveAsync();
 
-        Assert.All(warnings, warning => Assert.Contains(warning, process.Output, StringComparison.Ordinal));
+        foreach (var warning in warnings)
+            await process.WaitForOutputAsync(warning);
         Assert.False(process.HasExited);
     }
 
@@ -104,7 +105,7 @@ public sealed class StartTests
         await process.WaitUntilAliveAsync();
 
         Assert.Contains("503", await process.RequestAsync(HttpMethod.Get, "/health"), StringComparison.Ordinal);
-        Assert.Contains("No database is configured. Set ConnectionStrings__", process.Output, StringComparison.Ordinal);
+        await process.WaitForOutputAsync("No database is configured. Set ConnectionStrings__");
         Assert.DoesNotContain("BackgroundService failed", process.Output, StringComparison.Ordinal);
     }
 }

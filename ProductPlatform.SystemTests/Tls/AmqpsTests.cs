@@ -14,6 +14,9 @@ namespace ProductPlatform.SystemTests.Tls;
 [Collection(TlsTests.Name)]
 public sealed class AmqpsTests(TlsServers tls) : IAsyncLifetime, IDisposable
 {
+    /// <summary>More than the worker has consumers, so at least one of them has tried again.</summary>
+    private const int Repetitions = 8;
+
     private readonly FakeLoggerProvider _log = new();
     private IHost? _host;
 
@@ -72,18 +75,19 @@ public sealed class AmqpsTests(TlsServers tls) : IAsyncLifetime, IDisposable
     /// <summary>Asserts that there is only one warning for repeated attempts, and no connection.</summary>
     private async Task AssertRejectedAsync(string reason)
     {
+        // Each consumer has its own connection, and one can log its repetition before another has logged the warning.
         await Eventually.IsTrueAsync(
-            () =>
-                Task.FromResult(
-                    _log.Collector.PlatformMessages(LogLevel.Debug)
-                        .Count(line => line.Contains(reason, StringComparison.Ordinal) && line.StartsWith("The ", StringComparison.Ordinal))
-                        >= 2
-                ),
+            () => Task.FromResult(CountReports(LogLevel.Warning, reason) > 0 && CountReports(LogLevel.Debug, reason) >= Repetitions),
             "the connection is rejected repeatedly"
         );
-        Assert.Single(_log.Collector.PlatformMessages(LogLevel.Warning), line => line.Contains(reason, StringComparison.Ordinal));
+        Assert.Equal(1, CountReports(LogLevel.Warning, reason));
         Assert.Equal("disconnected", await GetMessagingStateAsync());
     }
+
+    private int CountReports(LogLevel level, string reason) =>
+        _log
+            .Collector.PlatformMessages(level)
+            .Count(line => line.Contains("is reconnecting", StringComparison.Ordinal) && line.Contains(reason, StringComparison.Ordinal));
 
     private async Task<string?> GetMessagingStateAsync() =>
         (await _host!.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(check => check.Name == "messaging"))
