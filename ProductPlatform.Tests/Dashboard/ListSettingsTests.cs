@@ -28,6 +28,9 @@ public sealed class ListSettingsTests(DashboardFixture dashboard) : IClassFixtur
         using var visitor = await dashboard.VisitAsync("products.view");
         await Task.WhenAll(Enumerable.Range(0, SavedFilters.MaxPerUser + 6).Select(number => SaveAsync(visitor, $"n{number}", "?q=x")));
         Assert.Equal(SavedFilters.MaxPerUser, await CountAsync(visitor));
+
+        // The message is in a cookie, and after concurrent requests it's that of whichever response arrived last.
+        await SaveAsync(visitor, "one more", "?q=x");
         Assert.Contains($"You have {SavedFilters.MaxPerUser} filters.", await visitor.ReadAsync("/admin/lists"), StringComparison.Ordinal);
 
         var kept = (await FindAllAsync(visitor))[0].Name;

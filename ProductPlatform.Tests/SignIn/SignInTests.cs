@@ -81,14 +81,26 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
     {
         var user = await dashboard.AddUserAsync();
         using var visitor = dashboard.NewVisitor();
-        await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => visitor.SignInAsync(user.UserName!, "wrong")));
-        Assert.InRange(
-            await dashboard.QueryAsync(db =>
-                db.AuditLog.CountAsync(entry => entry.Actor == user.UserName && entry.Details == "wrong password")
-            ),
-            0,
-            5
+        // Concurrent requests for the first token would replace each other's antiforgery cookie.
+        var token = await visitor.TokenAsync();
+
+        await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => GuessAsync()));
+
+        var verified = await dashboard.QueryAsync(db =>
+            db.AuditLog.CountAsync(entry => entry.Actor == user.UserName && entry.Details == "wrong password")
         );
+        Assert.InRange(verified, 0, 5);
+
+        async Task GuessAsync()
+        {
+            using var response = await visitor.PostWithoutTokenAsync(
+                "/admin/login",
+                ("username", user.UserName!),
+                ("password", "wrong"),
+                ("__RequestVerificationToken", token)
+            );
+            Assert.Contains(Refusal, WebUtility.HtmlDecode(await response.Content.ReadAsStringAsync()), StringComparison.Ordinal);
+        }
     }
 
     [Fact]
