@@ -219,25 +219,23 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
         var hashing = dashboard.App.Services.GetRequiredService<PasswordHashing>();
         using var visitor = dashboard.NewVisitor();
         using var done = new ManualResetEventSlim();
-        var running = Enumerable
-            .Range(0, PasswordHashing.Capacity)
-            .Select(_ => Task.Run(() => hashing.RunAsync(() => done.Wait(TimeSpan.FromMinutes(5)), CancellationToken.None)))
-            .ToList();
+        var started = 0;
+        var running = Enumerable.Range(0, PasswordHashing.Processors).Select(_ => Task.Run(HashAsync)).ToList();
         try
         {
-            HttpResponseMessage? busy = null;
+            // A sign-in that found a free place would wait until the end of the test, so the queue must be full first.
             await Eventually.IsTrueAsync(
-                async () =>
-                {
-                    busy?.Dispose();
-                    busy = await visitor.PostAsync("/admin/login", ("username", user.UserName!), ("password", TestPassword.Text));
-                    return busy.StatusCode == HttpStatusCode.ServiceUnavailable;
-                },
-                "sign-in is refused"
+                () => Task.FromResult(Volatile.Read(ref started) == PasswordHashing.Processors),
+                "all processors are busy"
             );
-            Assert.Equal(5, busy!.Headers.RetryAfter!.Delta!.Value.TotalSeconds);
+            while (running.Count < PasswordHashing.Capacity)
+                running.Add(HashAsync());
+
+            using var busy = await visitor.PostAsync("/admin/login", ("username", user.UserName!), ("password", TestPassword.Text));
+
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, busy.StatusCode);
+            Assert.Equal(5, busy.Headers.RetryAfter!.Delta!.Value.TotalSeconds);
             Assert.Contains("Wait a moment and try again.", await busy.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-            busy.Dispose();
             Assert.Equal(200, await visitor.StatusAsync("/admin/login"));
         }
         finally
@@ -247,6 +245,16 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
         }
 
         Assert.Equal("/admin", await visitor.SignInAsync(user.UserName!, TestPassword.Text));
+
+        Task<bool> HashAsync() =>
+            hashing.RunAsync(
+                () =>
+                {
+                    Interlocked.Increment(ref started);
+                    return done.Wait(TimeSpan.FromMinutes(5));
+                },
+                CancellationToken.None
+            );
     }
 
     private static int ReadNumber(byte[] bytes, int at) => System.Buffers.Binary.BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(at));
