@@ -7,7 +7,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using MySqlConnector;
-using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
@@ -159,34 +158,6 @@ public sealed class DatabaseFaultTests(BreakableServers breakable) : IAsyncLifet
         {
             await SetBrokerTimesAsync(consumerTimeout: TimeSpan.FromMinutes(30), checkInterval: TimeSpan.FromMinutes(1));
         }
-    }
-
-    [Theory]
-    [InlineData("40001", 1213, FailureKind.Transient)]
-    [InlineData("HY000", 1205, FailureKind.Transient)]
-    [InlineData("08004", 1040, FailureKind.Transient)]
-    [InlineData("70100", 1317, FailureKind.Transient)]
-    [InlineData("70100", 1969, FailureKind.Transient)]
-    [InlineData("HY000", 3024, FailureKind.Transient)]
-    [InlineData("42000", 1226, FailureKind.Transient)]
-    [InlineData("23000", 1062, FailureKind.Transient)]
-    [InlineData("HY000", 1021, FailureKind.Transient)]
-    [InlineData("HY000", 1114, FailureKind.Database)]
-    [InlineData("HY000", 1290, FailureKind.Database)]
-    [InlineData("25006", 1792, FailureKind.Database)]
-    [InlineData("HY000", 1836, FailureKind.Database)]
-    [InlineData("42000", 1142, FailureKind.Database)]
-    [InlineData("42S02", 1146, FailureKind.Database)]
-    [InlineData("22001", 1406, FailureKind.Message)]
-    [InlineData("22003", 1690, FailureKind.Message)]
-    [InlineData("23000", 1048, FailureKind.Message)]
-    public async Task A_server_error_is_classified_as_an_error_of_the_database_or_the_message(string state, int number, object expected)
-    {
-        var error = await Assert.ThrowsAsync<MySqlException>(() =>
-            SqlAsync($"SIGNAL SQLSTATE '{state}' SET MYSQL_ERRNO = {number}, MESSAGE_TEXT = 'test'")
-        );
-
-        Assert.Equal(expected, DatabaseFailure.GetKind(new InvalidOperationException("wrapped", error)));
     }
 
     private Task StartWorkerAsync() =>

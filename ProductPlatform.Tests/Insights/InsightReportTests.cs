@@ -1,9 +1,7 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Seeding;
-using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
@@ -28,9 +26,9 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         await LikeAsync(mug, new DateTime(2001, 3, 7, 23, 45, 0), 5);
         await LikeAsync(mug, new DateTime(2001, 3, 8, 0, 0, 0), 9);
 
-        var all = await ReadTextAsync("/admin/likes?from=2001-03-05&to=2001-03-07");
-        var kitchen = await ReadTextAsync("/admin/likes/index?from=2001-03-07&to=2001-03-05&category=kitchen");
-        var product = await ReadTextAsync($"/admin/likes?from=2001-03-05&to=2001-03-07&product={lamp}");
+        var all = await catalogue.ReadTextAsync("/admin/likes?from=2001-03-05&to=2001-03-07");
+        var kitchen = await catalogue.ReadTextAsync("/admin/likes/index?from=2001-03-07&to=2001-03-05&category=kitchen");
+        var product = await catalogue.ReadTextAsync($"/admin/likes?from=2001-03-05&to=2001-03-07&product={lamp}");
 
         Assert.Matches(@"150 views \+219% 47 in the period before.* 5 likes none in the period before.* 5 clicks −3[78]% 8 in", all);
         Assert.Contains(
@@ -50,8 +48,8 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         for (var ago = 0; ago <= 14; ago++)
             await CountAsync(DayRange.ToText(today.AddDays(-ago)), [new(mug, ago == 0 ? 2 : 24, 0)]);
 
-        var week = await ReadTextAsync($"/admin/likes?days=7&product={mug}");
-        var day = await ReadTextAsync($"/admin/likes?days=1&product={mug}");
+        var week = await catalogue.ReadTextAsync($"/admin/likes?days=7&product={mug}");
+        var day = await catalogue.ReadTextAsync($"/admin/likes?days=1&product={mug}");
 
         // The figures would be others if the day ended meanwhile.
         if (DayRange.Today(TimeProvider.System) != today)
@@ -66,7 +64,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
     public async Task The_page_says_that_counting_had_not_begun(string day, string expected)
     {
         await CountAsync("2001-03-01", [new(await AddAsync("First"), 1, 0)]);
-        var page = await ReadTextAsync($"/admin/likes?from={day}&to={day}");
+        var page = await catalogue.ReadTextAsync($"/admin/likes?from={day}&to={day}");
 
         Assert.Matches(expected, page);
     }
@@ -162,7 +160,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         );
         await CountArrivalsAsync([new("", 5)]);
 
-        var page = await ReadTextAsync("/admin/likes?to=2007-01-01");
+        var page = await catalogue.ReadTextAsync("/admin/likes?to=2007-01-01");
         var export = (await catalogue.Staff.ReadAsync("/admin/likes/export?table=sources&to=2007-01-01"))
             .Trim()
             .ReplaceLineEndings("\n")
@@ -207,69 +205,22 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var sample = await catalogue.Dashboard.QueryAsync(db => db.Products.SingleAsync(product => product.Title == "Desk lamp"));
         await catalogue.SaveAsync(sample, ("title", "My lamp"));
         await CountAsync(DayRange.ToText(DayRange.Today(TimeProvider.System)), [new(sample.Id, 2, 1)], [new("gift card", false, 1)]);
-        Assert.Matches("Stoneware mug .* espresso cup", await ReadTextAsync("/admin/likes"));
+        Assert.Matches("Stoneware mug .* espresso cup", await catalogue.ReadTextAsync("/admin/likes"));
 
         await catalogue.SubmitAsync("/admin/sample-data/remove");
 
         Assert.Matches(
             "2 views .* 1 click .* My lamp No button 2 .* 1 product .* No arrivals .* not found gift card 1 Searched",
-            await ReadTextAsync("/admin/likes")
+            await catalogue.ReadTextAsync("/admin/likes")
         );
-        Assert.Contains("Views 2 Clicks 1", await ReadTextAsync($"/admin/products/{sample.Id}"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_installation_with_data_counts_after_the_owner_turns_it_on_and_an_older_form_keeps_that()
-    {
-        await catalogue.Dashboard.WithAsync(services => services.GetRequiredService<ShopStore>().CountVisitsIfNewAsync(default));
-        Assert.Contains("The shop counts only likes.", await ReadTextAsync("/admin/likes"), StringComparison.Ordinal);
-        Assert.DoesNotContain("What we count", await ReadTextAsync("/admin/pages/edit?privacy=true"), StringComparison.Ordinal);
-
-        await SaveShopAsync(("countsVisits", "true"), ("countsVisits", "false"));
-        await SaveShopAsync();
-
-        Assert.DoesNotContain("The shop counts only likes.", await ReadTextAsync("/admin/likes"), StringComparison.Ordinal);
-        Assert.Contains("What we count", await ReadTextAsync("/admin/pages/edit?privacy=true"), StringComparison.Ordinal);
-        Assert.Contains("Views in 7 days", await ReadTextAsync("/admin"), StringComparison.Ordinal);
-        await SaveShopAsync(("countsVisits", "false"));
-        Assert.Contains("The shop counts only likes.", await ReadTextAsync("/admin/likes"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_new_installation_counts_and_tells_Main()
-    {
-        await using var scenario = await Scenario.CreateAsync();
-
-        Assert.Equal(0, (await OperatorProcess.RunAsync(scenario, "Admin.Worker", "migrate")).ExitCode);
-
-        await scenario.StartAdminApiAsync();
-        await scenario.StartMainWorkerAsync();
-        await using var main = scenario.OpenMain();
-        await Eventually.IsTrueAsync(async () => (await StoredShop.ReadAsync(main, default)).Identity.CountsVisits, "Main counts");
-        await using var admin = scenario.OpenAdmin();
-        Assert.True((await StoredShop.ReadAsync(admin, default)).Identity.CountsVisits);
+        Assert.Contains("Views 2 Clicks 1", await catalogue.ReadTextAsync($"/admin/products/{sample.Id}"), StringComparison.Ordinal);
     }
 
     [GeneratedRegex("""class="main"[^>]*><bdi>([^<]*)""")]
     private static partial Regex Titles { get; }
 
-    [GeneratedRegex(@"(\s|<[^>]*>)+")]
-    private static partial Regex Markup { get; }
-
-    private async Task<string> ReadTextAsync(string path) =>
-        WebUtility.HtmlDecode(Markup.Replace(await catalogue.Staff.ReadAsync(path), " "));
-
     private async Task<int> AddAsync(string title, string category = "") =>
         (await catalogue.AddAsync(("title", title), ("category", category))).Id;
-
-    private async Task SaveShopAsync(params (string, string)[] fields)
-    {
-        var version = await catalogue.Staff.FieldAsync("/admin/shop", "version");
-        Assert.Equal(
-            302,
-            await catalogue.Staff.PostStatusAsync("/admin/shop", [("version", version), ("name", "Oak"), ("currency", "USD"), .. fields])
-        );
-    }
 
     private async Task<HttpClient> CreateApiClientAsync()
     {

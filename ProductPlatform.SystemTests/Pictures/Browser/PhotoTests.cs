@@ -2,92 +2,14 @@ using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
+using static ProductPlatform.SystemTests.Pictures.Browser.Uploads;
 
 namespace ProductPlatform.SystemTests.Pictures.Browser;
 
-/// <summary>Tests how users upload photos of products.</summary>
+/// <summary>Tests how users make products from photos.</summary>
 public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {
-    /// <summary>Drops or pastes files on the page as a user would.</summary>
-    private const string SendFiles = """
-        ([event, files]) => {
-            const data = new DataTransfer();
-            for (const [name, content] of files)
-                data.items.add(new File([Uint8Array.from(atob(content), byte => byte.charCodeAt(0))], name, { type: 'image/png' }));
-            if (event === 'paste') dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, cancelable: true }));
-            else for (const type of ['dragenter', 'drop']) dispatchEvent(new DragEvent(type, { dataTransfer: data, cancelable: true }));
-        }
-        """;
-
     private readonly string _word = BrowserFixture.Word();
-
-    [Fact]
-    public async Task Several_photos_are_dropped_moved_and_removed()
-    {
-        await using var tab = await dashboard.OpenAsync();
-        var thumbnails = tab.Page.Locator(".sortable img");
-        await tab.GoAsync("/admin/products/add");
-        await tab.Page.FillAsync("[name=title]", _word);
-        await Expect(tab.Page.Locator(".photo.live")).ToBeVisibleAsync();
-        await SendAsync(tab, "drop", [.. Enumerable.Range(81, 4).Select(seed => Photo($"{seed}.png", seed))]);
-        await Expect(thumbnails).ToHaveCountAsync(4);
-        var dropped = await ReadAsync();
-
-        await tab.Button("Move picture 2 forward").PressAsync("Enter");
-        await Expect(tab.Button("Move picture 1 forward")).ToBeFocusedAsync();
-        await thumbnails.Nth(2).DragToAsync(thumbnails.Nth(1));
-        await Expect(thumbnails.Nth(1)).ToHaveAttributeAsync("src", dropped[2]);
-        await tab.Button("Remove picture 4").ClickAsync();
-        await tab.AssertAccessibleAsync();
-        await tab.SaveAndOpenAsync();
-
-        await Expect(tab.Heading).ToHaveTextAsync(_word);
-        await Expect(thumbnails).ToHaveCountAsync(3);
-        Assert.Equal([dropped[1], dropped[2], dropped[0]], await ReadAsync());
-        tab.AssertNoErrors();
-
-        Task<string[]> ReadAsync() => thumbnails.EvaluateAllAsync<string[]>("all => all.map(image => image.getAttribute('src'))");
-    }
-
-    [Fact]
-    public async Task A_photo_can_be_chosen_dropped_pasted_and_used_again()
-    {
-        await using var tab = await dashboard.OpenAsync();
-        var picture = tab.Page.Locator(".zone img");
-        var image = tab.Page.Locator("[name=image]");
-        await tab.GoAsync("/admin/products/add");
-        await tab.Page.FillAsync("[name=title]", _word);
-        await tab.Page.SetInputFilesAsync("[name=photos]", Photo("chair.png", 1));
-        await Expect(image).ToHaveValueAsync(Uploaded());
-        var first = await image.InputValueAsync();
-        await Expect(picture).ToHaveAttributeAsync("src", first);
-        await tab.SaveAndOpenAsync();
-        await Expect(tab.Heading).ToHaveTextAsync(_word);
-        await Expect(picture).ToHaveAttributeAsync("src", first);
-
-        await tab.Page.SetInputFilesAsync("[name=photos]", Photo("table.png", 2));
-        await Expect(tab.Page.Locator(".sortable li")).ToHaveCountAsync(2);
-        await Expect(image).ToHaveValueAsync(first);
-        await tab.Button("Remove picture 1").ClickAsync();
-        await Expect(image).Not.ToHaveValueAsync(first);
-        var second = await image.InputValueAsync();
-        await SendAsync(tab, "paste", Photo("lamp.png", 3));
-        await Expect(tab.Page.Locator(".sortable li")).ToHaveCountAsync(2);
-
-        await SendAsync(tab, "drop", new FilePayload { Name = "broken.png", Buffer = [1, 2, 3] });
-        await Expect(tab.Page.Locator("#id_photos_status"))
-            .ToHaveTextAsync("broken.png: This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.");
-        await tab.AssertAccessibleAsync();
-
-        await tab.GoAsync(tab.Page.Url);
-        await tab.Page.GetByText("Use a picture you already have").ClickAsync();
-        await tab.Page.Locator($"[name=existing][value='{second}']").CheckAsync(new LocatorCheckOptions { Force = true });
-        await Expect(image).ToHaveValueAsync(second);
-        await tab.Button("Save").ClickAsync();
-        await Expect(tab.Message).ToHaveTextAsync($"The product {_word} was changed.");
-        await Expect(tab.Page.Locator($"tr:has-text('{_word}') img")).ToHaveAttributeAsync("src", second.Replace(".webp", "-small.webp"));
-        tab.AssertNoErrors();
-    }
 
     [Fact]
     public async Task Photos_that_are_dropped_on_the_list_become_products()
@@ -298,26 +220,5 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         await tab.Page.PressAsync("[name=title]", "Enter");
         await Expect(tab.Message).ToHaveTextAsync($"The product {_word} 2 was changed.");
         tab.AssertNoErrors();
-    }
-
-    private static System.Text.RegularExpressions.Regex Uploaded() =>
-        new("/pictures/[0-9a-f]{32}\\.webp$", default, TimeSpan.FromSeconds(1));
-
-    private static FilePayload Photo(string name, int seed) =>
-        new()
-        {
-            Name = name,
-            MimeType = "image/png",
-            Buffer = TestPictures.Png(300, 200, seed),
-        };
-
-    private static async Task SendAsync(Tab tab, string type, params FilePayload[] files)
-    {
-        // The script shows this text when it accepts files.
-        await Expect(tab.Page.Locator(".hint").First).ToContainTextAsync("Drop");
-        await tab.Page.EvaluateAsync(
-            SendFiles,
-            new object[] { type, files.Select(file => new[] { file.Name, Convert.ToBase64String(file.Buffer) }).ToArray() }
-        );
     }
 }
