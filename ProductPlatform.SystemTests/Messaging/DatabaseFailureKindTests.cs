@@ -1,7 +1,5 @@
 using MySqlConnector;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.SystemTests.Messaging;
 

@@ -4,10 +4,8 @@ using Admin.Data.Likes;
 using Admin.Data.Seeding;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Insights;
 
