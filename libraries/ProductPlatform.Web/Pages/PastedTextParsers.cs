@@ -7,10 +7,8 @@ namespace ProductPlatform.Web.Pages;
 /// <summary>Links the addresses in the text of a page, by the rule of descriptions.</summary>
 internal sealed class AddressParser : InlineParser
 {
-    private const int LastLatinLetter = 0x024F;
-
     public AddressParser() =>
-        OpeningCharacters = [.. Enumerable.Range(0, LastLatinLetter + 1).Select(code => (char)code).Where(char.IsLetterOrDigit)];
+        OpeningCharacters = [.. Enumerable.Range(0, char.MaxValue).Select(code => (char)code).Where(TypedLinks.IsLetter)];
 
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
@@ -40,14 +38,12 @@ internal sealed class AsteriskParser : InlineParser
 
         // Several asterisks can end the bold beginning of a word.
         var endsEmphasis = count > 1 && processor.Inline?.FirstParentOfType<EmphasisDelimiterInline>() is not null;
-        if (endsEmphasis || !IsInWord(slice.PeekCharExtra(-1)) || !IsInWord(slice.PeekChar(count)))
+        // Scripts without spaces don't count as letters, because their emphasis always stands within a word.
+        if (endsEmphasis || !TypedLinks.IsLetter(slice.PeekCharExtra(-1)) || !TypedLinks.IsLetter(slice.PeekChar(count)))
             return false;
 
         processor.Inline = new LiteralInline(new StringSlice(slice.Text, slice.Start, slice.Start + count - 1));
         slice.Start += count;
         return true;
     }
-
-    /// <summary>Scripts from U+0E00 have no spaces, so their emphasis always stands between letters.</summary>
-    private static bool IsInWord(char character) => char.IsLetterOrDigit(character) && character < '\u0E00';
 }

@@ -11,8 +11,9 @@ public readonly record struct TypedLink(int Index, int Length, string Address);
 /// <summary>The rule for the addresses that people type: into a field, as the target of a link, or within a text.</summary>
 public static partial class TypedLinks
 {
-    /// <summary>A character of a word. Scripts from U+0E00 have no spaces, so an address can follow them directly.</summary>
-    private const string Letter = @"[\w-[_\u0E00-\uFFFF]]";
+    /// <summary>A character of a word. The scripts of East and Southeast Asia are left out, because an address can follow them directly.</summary>
+    /// <remarks>The class must not ignore case. Otherwise, subtracting the Kelvin and Ångström signs also subtracts k and å.</remarks>
+    private const string Letter = @"(?-i:[\w-[_\u0E00-\u109F\u1100-\u11FF\u1780-\u17FF\u2000-\uFFFF]])";
 
     private const string Label = $"(?:{Letter}|-)";
     private const string Mailbox = $"(?:{Letter}|_)(?:{Letter}|[_.+'&-]){{0,63}}@(?>{Label}{{1,63}}(?:\\.{Label}{{1,63}}){{1,8}})";
@@ -79,6 +80,9 @@ public static partial class TypedLinks
     public static TypedLink? FindAt(string text, int index) =>
         AtPosition.Match(text, index) is { Success: true } match ? Read(text, match) : null;
 
+    /// <summary>Whether a character is a letter or a digit that an address can begin with.</summary>
+    internal static bool IsLetter(char character) => char.IsLetterOrDigit(character) && OneLetter.IsMatch([character]);
+
     private static TypedLink? Read(string text, Match match)
     {
         if (match.Length > MaxLength || (match.Groups["phone"].Success && match.Value.Count(char.IsAsciiDigit) > MaxPhoneDigits))
@@ -119,6 +123,9 @@ public static partial class TypedLinks
                 character != '/' && !char.IsWhiteSpace(character)
             )
         );
+
+    [GeneratedRegex(Letter, Options, 5000)]
+    private static partial Regex OneLetter { get; }
 
     [GeneratedRegex(Addresses, Options, 5000)]
     private static partial Regex Anywhere { get; }
