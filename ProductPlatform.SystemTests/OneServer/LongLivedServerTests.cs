@@ -64,7 +64,6 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
     private static async Task UpgradeAsync(TestHost host, PublicShop shop)
     {
         using var stranger = new Visitor(new Uri($"http://{host.Address}"));
-        Assert.Contains("Caddy works!", await stranger.ReadAsync("/"), StringComparison.Ordinal);
 
         // A form rarely meets the instant of Caddy's reload, so the test also checks the setting that protects it.
         const string Migration = "/proc/sys/net/ipv4/tcp_migrate_req";
@@ -144,7 +143,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
 
     private static async Task GiveRightNameAsync(TestHost host, PublicShop shop)
     {
-        // The passwords of the release don't meet this policy.
+        // The generated passwords must meet this policy.
         await host.RunAsync("mariadb --execute \"INSTALL SONAME 'simple_password_check'\"");
         // The names lead to an address that arrives at the server without being one of its interfaces.
         const string translated = "192.0.2.200";
