@@ -13,7 +13,12 @@ internal static class FieldErrors
 
     internal static string Unprintable(string label) => T("{0} contains characters that cannot be saved.", label);
 
-    internal static string NotLink(string label) => T("{0} must be an address that begins with https://, http://, mailto: or tel:.", label);
+    internal static string NotLink(string label, string text) =>
+        FindMissingCountryCode(label, text) ?? T("{0} must be an address that begins with https://, http://, mailto: or tel:.", label);
+
+    /// <returns>Null unless a text that is no link looks like a phone number.</returns>
+    internal static string? FindMissingCountryCode(string label, string text) =>
+        PhoneLinks.IsLocalNumber(text) ? T("{0}: Begin a phone number with its country code, as in +44 20 7946 0000.", label) : null;
 
     internal static string Negative(string label) => T("{0} cannot be less than 0.", label);
 
@@ -44,7 +49,7 @@ internal static class FieldErrors
                 fault switch
                 {
                     FieldFault.TooLong => TooLong(label, UnicodeText.Length(text), rule.MaxLength),
-                    FieldFault.NotLink => NotLink(label),
+                    FieldFault.NotLink => NotLink(label, text),
                     _ => Unprintable(label),
                 }
             );

@@ -36,9 +36,10 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 
     internal static PriceText Parse(string text)
     {
+        text = text.Length > MaxLength ? text : PastedText.Clean(text);
         if (
             text.Length > MaxLength
-            || Parts.Match(text.Trim()) is not { Success: true } parts
+            || Parts.Match(text) is not { Success: true } parts
             || !parts.Groups["currency"].Captures.All(name => IsCurrency(name.Value))
         )
         {

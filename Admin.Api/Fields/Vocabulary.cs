@@ -33,6 +33,6 @@ internal sealed partial class Vocabulary(params string[] lines)
 
     private static string KeepLetters(string text) => string.Concat(text.Where(char.IsLetterOrDigit));
 
-    [GeneratedRegex(@"[^\p{L}\p{M}]+|(?<=\p{Ll})(?=\p{Lu})", RegexOptions.None, 5000)]
+    [GeneratedRegex(@"[^\p{L}\p{M}]+|(?<=\p{Ll}\p{M}*)(?=\p{Lu})", RegexOptions.None, 5000)]
     private static partial Regex WordBoundary { get; }
 }

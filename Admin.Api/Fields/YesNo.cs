@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Api.Fields;
 
 internal static class YesNo
@@ -7,10 +9,10 @@ internal static class YesNo
 
     /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
     internal static bool? Parse(string text) =>
-        text.Trim().TrimStart('\'') switch
+        PastedText.RemoveMarks(text).TrimStart('\'') switch
         {
             "" => null,
-            "1" or "1.0" or "✓" or "✔" or "✅" => true,
+            "1" or "1.0" or "✓" or "✔" or "✔\uFE0F" or "✅" => true,
             "0" or "0.0" or "-1" => false,
             _ when Yes.Contains(text) => true,
             _ when No.Contains(text) => false,

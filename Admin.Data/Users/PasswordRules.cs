@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Users;
 
@@ -32,10 +33,11 @@ internal sealed partial class PasswordRules : IPasswordValidator<User>
     /// <summary>Compares the password with the whole value and with each of its words.</summary>
     private static bool IsSimilar(string password, string value)
     {
-        var secret = password.ToLowerInvariant();
+        var secret = PastedText.Clean(password).ToLowerInvariant();
+        var detail = PastedText.Clean(value).ToLowerInvariant();
         return Words()
-            .Split(value.ToLowerInvariant())
-            .Append(value.ToLowerInvariant())
+            .Split(detail)
+            .Append(detail)
             .Any(part => part.Length >= 3 && part.Length * 10 >= secret.Length && GetSimilarity(secret, part) >= MaxSimilarity);
     }
 

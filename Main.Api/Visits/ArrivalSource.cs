@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 
 namespace Main.Api.Visits;
@@ -9,7 +10,7 @@ internal static class ArrivalSource
     /// <returns>The host name in ASCII and lower case, without <c>www.</c>. Null for an IP address and for other texts.</returns>
     internal static string? Normalize(string reported)
     {
-        var text = reported.Trim();
+        var text = PastedText.Clean(reported);
         if (text.Length == 0)
             return "";
 

@@ -23,12 +23,11 @@ internal sealed partial record SiteRequest(string Host, string Email)
         var adminHost = ReadHost(AdminHost ?? (earlier?.Host == host ? earlier.AdminHost : $"admin.{host}"));
         if (adminHost == host)
             throw new OperationException($"The dashboard needs a host name of its own, such as --admin-host admin.{host}.");
-        if (!EmailAddress().IsMatch(Email))
-            throw new OperationException($"'{Email}' is not an email address. Set --email to one such as you@example.com.");
+        var email = ReadEmail(Email);
         if (AcmeDirectory is { Length: > 0 } && !HttpsUrl().IsMatch(AcmeDirectory))
             throw new OperationException($"'{AcmeDirectory}' is not a URL. Set --acme-directory to one that begins with https://.");
 
-        return new Site(host, adminHost, Email, WebServer ?? earlier?.WebServer ?? Settings.WebServer.Caddy)
+        return new Site(host, adminHost, email, WebServer ?? earlier?.WebServer ?? Settings.WebServer.Caddy)
         {
             AcmeDirectory = (AcmeDirectory ?? earlier?.AcmeDirectory) is { Length: > 0 } directory ? directory : null,
             Ports = earlier?.Ports ?? new Dictionary<string, int>(),
@@ -62,21 +61,42 @@ internal sealed partial record SiteRequest(string Host, string Email)
     }
 
     /// <summary>Also accepts an address that was copied from a browser, and names with letters outside ASCII.</summary>
-    public static string ReadHost(string text)
+    public static string ReadHost(string text) =>
+        FindHost(RemoveMarks(text))
+        ?? throw new OperationException($"'{text}' is not a host name. Use one such as shop.example.com, without a port or a path.");
+
+    /// <summary>Certificate authorities accept only addresses in ASCII, so another host is written in Punycode.</summary>
+    private static string ReadEmail(string text)
     {
-        var isAddress = Uri.TryCreate(
-            text.Contains("://", StringComparison.Ordinal) ? text : $"https://{text}",
-            UriKind.Absolute,
-            out var address
-        );
-        return
-            isAddress
-            && address is { HostNameType: UriHostNameType.Dns, IsDefaultPort: true, PathAndQuery: "/", UserInfo: "", Fragment: "" }
-            && address.IdnHost.TrimEnd('.') is var host
-            && HostName().IsMatch(host)
-            ? host
-            : throw new OperationException($"'{text}' is not a host name. Use one such as shop.example.com, without a port or a path.");
+        var address = RemoveMarks(text);
+        if (address.Split('@') is [var name, var host] && !host.All(char.IsAscii))
+            address = $"{name}@{FindHost(host)}";
+
+        return EmailAddress().IsMatch(address)
+            ? address
+            : throw new OperationException($"'{text}' is not an email address. Set --email to one such as you@example.com.");
     }
+
+    private static string? FindHost(string text)
+    {
+        try
+        {
+            var composed = text.Normalize();
+            var address = new Uri(composed.Contains("://", StringComparison.Ordinal) ? composed : $"https://{composed}");
+            var isOnlyHost =
+                address is { HostNameType: UriHostNameType.Dns, IsDefaultPort: true, PathAndQuery: "/", UserInfo: "", Fragment: "" };
+            var host = address.IdnHost.TrimEnd('.');
+            return isOnlyHost && HostName().IsMatch(host) ? host : null;
+        }
+        catch (Exception exception) when (exception is UriFormatException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Removes the invisible marks around a pasted text.</summary>
+    private static string RemoveMarks(string text) =>
+        string.Concat(text.Where(character => char.GetUnicodeCategory(character) != UnicodeCategory.Format));
 
     [GeneratedRegex(
         @"\A(?=.{1,253}\z)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]{1,62}\z",

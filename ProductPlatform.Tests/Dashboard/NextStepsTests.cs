@@ -48,6 +48,7 @@ public sealed class NextStepsTests : IAsyncLifetime
     [InlineData(" ann@example.org ", "mailto:ann@example.org?subject={title}")]
     [InlineData("+44 20 7946 0000", "tel:+442079460000")]
     [InlineData("example.com/shop", "https://example.com/shop")]
+    [InlineData("\u202D+44 020 7946 0000\u202C", "tel:+442079460000")]
     [InlineData("ask me", null)]
     [InlineData("javascript:alert(1)", null)]
     [InlineData("", null)]
@@ -56,6 +57,14 @@ public sealed class NextStepsTests : IAsyncLifetime
         Assert.Equal(link is null ? 200 : 302, await _staff.PostStatusAsync("/admin/shop/contact", ("address", typed)));
 
         Assert.Equal(link, (await ReadShopAsync()).DefaultLink);
+    }
+
+    [Fact]
+    public async Task A_local_phone_number_is_refused_with_the_advice_to_add_the_country_code()
+    {
+        using var answer = await _staff.PostAsync("/admin/shop/contact", ("address", "030 / 23125 000"));
+
+        Assert.Contains("with its country code", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]

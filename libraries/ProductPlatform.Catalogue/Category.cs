@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using static ProductPlatform.Catalogue.UnicodeText;
 
 namespace ProductPlatform.Catalogue;
 
@@ -68,9 +69,6 @@ public sealed class Category
         new[] { name, name.ToUpperInvariant(), name.ToLowerInvariant() }
             .SelectMany(text => new[] { text, Normalize(text, NormalizationForm.FormC), Normalize(text, NormalizationForm.FormD) })
             .Distinct();
-
-    private static string Normalize(string text, NormalizationForm form) =>
-        text.Contains('\uFFFE') || UnicodeText.FindLoneSurrogate(text) is not null ? text : text.Normalize(form);
 }
 
 /// <summary>A text that products have as their category.</summary>

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace ProductPlatform.Catalogue;
 
 /// <summary>Measures and trims text as the database, JSON Schema and the Python services do.</summary>
@@ -26,6 +28,10 @@ public static class UnicodeText
 
         return null;
     }
+
+    /// <summary>Returns a text unchanged if <see cref="string.Normalize()"/> refuses it.</summary>
+    internal static string Normalize(string text, NormalizationForm form) =>
+        text.Contains('\uFFFE') || FindLoneSurrogate(text) is not null ? text : text.Normalize(form);
 
     private static int CountPairs(string text)
     {

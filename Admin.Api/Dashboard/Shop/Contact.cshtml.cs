@@ -22,14 +22,17 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        var link = ModelState.CheckText(
-            "address",
-            T("Email address, phone number or web address"),
-            Complete(Address ?? ""),
-            ShopIdentity.MaxAddressLength
-        );
+        var label = T("Email address, phone number or web address");
+        var link = ModelState.CheckText("address", label, Complete(Address ?? ""), ShopIdentity.MaxAddressLength);
         if (ModelState.IsValid && !ShopIdentity.IsDefaultLink(link!))
-            ModelState.AddModelError("address", T("Enter an address such as you@example.com, +44 20 7946 0000 or example.com/shop."));
+        {
+            var error = FieldErrors.FindMissingCountryCode(label: link!, link!);
+            ModelState.AddModelError(
+                "address",
+                error ?? T("Enter an address such as you@example.com, +44 20 7946 0000 or example.com/shop.")
+            );
+        }
+
         if (!ModelState.IsValid)
             return Page();
 

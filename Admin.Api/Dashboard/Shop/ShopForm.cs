@@ -106,14 +106,14 @@ internal sealed class ShopForm
 
         var text = state.CheckText($"links[{index}].text", T("Text {0}", index + 1), link.Text, ShopIdentity.MaxLabelLength);
         var field = $"links[{index}].address";
-        var address = state.CheckText(
-            field,
-            T("Address {0}", index + 1),
-            TypedLinks.Complete(link.Address ?? ""),
-            ShopIdentity.MaxAddressLength
-        );
+        var label = T("Address {0}", index + 1);
+        var address = state.CheckText(field, label, TypedLinks.Complete(link.Address ?? ""), ShopIdentity.MaxAddressLength);
         if (!string.IsNullOrEmpty(address) && !FooterLink.IsAddress(address))
-            state.AddModelError(field, T("Enter a complete address that begins with https://, http://, mailto: or tel:."));
+        {
+            var error = FieldErrors.FindMissingCountryCode(label, address);
+            state.AddModelError(field, error ?? T("Enter a complete address that begins with https://, http://, mailto: or tel:."));
+        }
+
         return new FooterLink(text ?? "", address ?? "");
     }
 
@@ -122,7 +122,7 @@ internal sealed class ShopForm
         var label = T("Default link");
         var link = CheckOptional(state, "defaultLink", label, TypedLinks.Complete(DefaultLink ?? ""), ShopIdentity.MaxAddressLength);
         if (link is not null && !ShopIdentity.IsDefaultLink(link))
-            state.AddModelError("defaultLink", FieldErrors.NotLink(label));
+            state.AddModelError("defaultLink", FieldErrors.NotLink(label, link));
         return link;
     }
 

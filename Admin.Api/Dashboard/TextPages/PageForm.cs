@@ -28,7 +28,7 @@ internal sealed class PageForm
     internal TextPage Check(ModelStateDictionary state)
     {
         var title = state.CheckText("title", T("Title"), Title, TextPage.MaxTitleLength) ?? "";
-        var slug = string.IsNullOrWhiteSpace(Slug) ? Slugs.Create(title) : Slug.Trim().ToLowerInvariant();
+        var slug = string.IsNullOrWhiteSpace(Slug) ? Slugs.Create(title) : PastedText.Clean(Slug).ToLowerInvariant();
         if (title.Length > 0 && !TextPage.IsSlug(slug))
             state.AddModelError("slug", T("Enter up to {0} letters from a to z, digits and hyphens.", TextPage.MaxSlugLength));
 

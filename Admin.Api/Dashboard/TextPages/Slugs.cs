@@ -8,7 +8,8 @@ internal static class Slugs
     /// <summary>Returns the words of a title in Latin letters, as many as fit. A title without letters and digits has none.</summary>
     internal static string Create(string title)
     {
-        var words = string.Concat(title.EnumerateRunes().Select(Transliterate)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = string.Concat(PastedText.Clean(title).EnumerateRunes().Select(Transliterate))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var slug = string.Join('-', words).ToLowerInvariant();
         if (slug.Length <= TextPage.MaxSlugLength)
             return slug;

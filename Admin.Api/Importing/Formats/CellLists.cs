@@ -79,11 +79,11 @@ internal static partial class CellLists
     )]
     private static partial Regex PictureSeparator { get; }
 
-    [GeneratedRegex(@"[,;|\s](?=https?://)", RegexOptions.None, 5000)]
+    [GeneratedRegex(@"[,;|\s](?=https?://)", RegexOptions.IgnoreCase, 5000)]
     private static partial Regex AddressSeparator { get; }
 
     /// <summary>The sign is no separator in "Vases >30 cm".</summary>
-    [GeneratedRegex(@" > |(?<=\p{L})>(?=\p{L})", RegexOptions.None, 5000)]
+    [GeneratedRegex(@"\p{Zs}>\p{Zs}|(?<=[\p{L}\p{M}])>(?=\p{L})", RegexOptions.None, 5000)]
     private static partial Regex PathSeparator { get; }
 
     /// <summary>A path below the usual name of a root category, or one with at least three names.</summary>

@@ -14,12 +14,13 @@ internal static partial class LikesCells
     /// <param name="isNew">Whether the row adds a product. The counted likes of an existing one can exceed the limit.</param>
     internal static CellValue Read(CellInput input, bool isNew)
     {
-        var text = input.Cell.Number ?? (input.Text.Length > MaxLength ? input.Text : RemoveFormat(input.Text));
+        var typed = PastedText.RemoveMarks(input.Text);
+        var text = input.Cell.Number ?? (typed.Length > MaxLength ? typed : RemoveFormat(typed));
         var likes = LikesField.Parse(text, out var fault);
         if (fault is not null && (isNew || fault != FieldFault.TooLarge))
             return CellValue.Invalid(FieldErrors.ForLikes(fault.Value, input.Heading));
 
-        var isAmbiguous = isNew && likes > 0 && Ambiguous.IsMatch(input.Text);
+        var isAmbiguous = isNew && likes > 0 && Ambiguous.IsMatch(typed);
         return new CellValue(likes.ToString(CultureInfo.InvariantCulture))
         {
             Warning = isAmbiguous ? T("{0}: “{1}” is read as {2}.", input.Heading, input.Text, text) : null,
@@ -36,7 +37,12 @@ internal static partial class LikesCells
         return isNumber ? number.ToString(CultureInfo.InvariantCulture) : text;
     }
 
-    [GeneratedRegex(@"^(?<whole>[1-9][0-9]{0,2}([.,'’\s])[0-9]{3}(?:\1[0-9]{3})*)(?:(?!\1)[.,]0+)?$", RegexOptions.None, 5000)]
+    /// <summary>In India, all groups but the last have two digits.</summary>
+    [GeneratedRegex(
+        @"^(?<whole>[1-9][0-9]{0,2}([.,'’\s])(?:(?:[0-9]{3}\1)*|(?:[0-9]{2}\1)*)[0-9]{3})(?:(?!\1)[.,]0+)?$",
+        RegexOptions.None,
+        5000
+    )]
     private static partial Regex Grouped { get; }
 
     /// <summary>Matches numbers that are whole with both meanings of the separator.</summary>

@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
 using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing.Values;
 
@@ -19,7 +21,7 @@ internal readonly record struct Stock(bool? IsSoldOut)
 }
 
 /// <summary>Decides from the cells of a row whether it can be bought.</summary>
-internal sealed class StockCells
+internal sealed partial class StockCells
 {
     private static readonly Vocabulary Untracked = new("none, not tracked, untracked");
     private static readonly Vocabulary BackOrdersAllowed = new("continue, notify, allow, allowed");
@@ -63,16 +65,16 @@ internal sealed class StockCells
         return new Stock(isSoldOut) { Unknown = own.Unknown ?? (isSoldOut is null ? availability.Unknown ?? quantity.Unknown : null) };
     }
 
-    /// <summary>Reads a number of pieces, such as "3", "-1" or "0 pcs", or a word in its place.</summary>
+    /// <summary>Reads the first number of "3", "-1" or "0 (back in 2 weeks)", or a word in its place.</summary>
     internal static bool? IsNoneLeft(string text)
     {
-        var amount = text.AsSpan().TrimStart('\'');
+        var amount = PastedText.RemoveMarks(text).AsSpan().TrimStart('\'');
         if (amount is ['-' or '−', >= '0' and <= '9', ..])
             return true;
         if (amount is not [>= '0' and <= '9', ..] and not ['>', _, ..])
             return !YesNo.Parse(text) ?? StockWords.IsSoldOut(text) ?? (Ended.Contains(text) ? true : null);
 
-        return amount[0] != '>' && !amount.ContainsAnyInRange('1', '9');
+        return Zero.IsMatch(amount);
     }
 
     private static string GetText(Cell cell) => (cell.Number ?? cell.Text).Trim();
@@ -91,4 +93,7 @@ internal sealed class StockCells
 
         return default;
     }
+
+    [GeneratedRegex("^(?>0+([.,]0+)?)(?![.,]?[0-9])", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex Zero { get; }
 }

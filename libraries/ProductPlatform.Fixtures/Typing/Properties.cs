@@ -10,6 +10,9 @@ internal static class Properties
         ? ulong.Parse(seed, CultureInfo.InvariantCulture)
         : 1;
 
+    /// <summary>Returns values for a test that awaits each check.</summary>
+    internal static T[] Draw<T>(this Gen<T> generator, int count) => generator.Array[count].Generate(new PCG(1, Seed), null, out _);
+
     /// <summary>Fails with a small value for which the assertion fails.</summary>
     internal static void ForAll<T>(this Gen<T> generator, Action<T> assert, int count = 2000)
     {

@@ -57,10 +57,10 @@ internal static partial class MarkdownLinks
 
     /// <summary>Also matches code, which stays as it is. A target can have one level of parentheses, and no title.</summary>
     [GeneratedRegex(
-        """
+        $$"""
             `[^`\n]{1,500}`
             | \]\(
-              (?=[ ]?(?:tel:|mailto:|https?://|www\.|\+[0-9]|[^\s()@]{1,64}@))
+              (?=[ ]?[{{PastedText.DirectionMarks}}]?(?:tel:|mailto:|https?://|www\.|(?:\+|00)[0-9]|[^\s()@]{1,64}@))
               (?<target>(?>(?:[^\n<>"()]|\([^\n<>"()]{0,100}\)){1,500}))(?<!')
               \)
             """,

@@ -15,20 +15,30 @@ public static partial class TypedLinks
     /// <remarks>The class must not ignore case. Otherwise, subtracting the Kelvin and Ångström signs also subtracts k and å.</remarks>
     private const string Letter = @"(?-i:[\w-[_\u0E00-\u109F\u1100-\u11FF\u1780-\u17FF\u2000-\uFFFF]])";
 
-    private const string Label = $"(?:{Letter}|-)";
-    private const string Mailbox = $"(?:{Letter}|_)(?:{Letter}|[_.+'&-]){{0,63}}@(?>{Label}{{1,63}}(?:\\.{Label}{{1,63}}){{1,8}})";
+    /// <summary>A pasted word can have other hyphens and invisible marks. If they ended it, a part of an address would be linked.</summary>
+    private const string Label = $"(?:{Letter}|[{PastedText.Hyphens}{PastedText.BreakMarks}-])";
+    private const string Mailbox = $"(?:{Letter}|_)(?:{Label}|[_.+'&]){{0,63}}@(?>{Label}{{1,63}}(?:\\.{Label}{{1,63}}){{1,8}})";
 
     /// <summary>Spaces, quotation marks, East Asian punctuation, symbols and emoji end an address.</summary>
-    private const string Part = """[^\s<>"`“”„‘’«»‹›…©®™\u200B-\u200D\u2022\u2190-\u2BFF\u3000-\u303F\uD800-\uF8FF\uFE0F\uFF01-\uFF20]""";
+    private const string End = """\s<>"`“”„‘’«»‹›…©®™\u200B-\u200D\u2022\u2190-\u2BFF\u3000-\u303F\uD800-\uF8FF\uFE0F\uFF01-\uFF20""";
+
+    /// <summary>A space without width separates Thai words, but also lets a long address break.</summary>
+    private const string Part = $@"(?:[^{End}{PastedText.DirectionMarks}]|\u200B(?={Letter}|[./?-]))";
+
+    private const string UsualEnding =
+        "com|org|net|info|shop|store|art|studio|io|me|co|eu|uk|ie|de|at|ch|fr|es|pt|it|nl|be|dk|se|no|fi|pl|cz|sk|ee|us|ca|au|nz|br|mx|jp";
 
     /// <summary>Without www, only a path and a usual ending tell a host from two words without a space after the full stop.</summary>
-    private const string HostWithPath = @"(?:[a-z0-9-]{1,63}\.){1,4}(?:com|org|net|shop|store|io|me|eu|uk|de|at|ch|fr|es|it|nl)/";
+    private const string HostWithPath = $@"(?={Letter})(?:(?>{Label}{{1,63}})\.){{1,4}}(?:{UsualEnding})/";
+
+    private const string PhoneGap = $@"[ \u00A0\u202F()./{PastedText.Hyphens}-]";
+    private const string Punctuation = ".,;:!?'*|" + PastedText.BreakMarks;
 
     private const string Addresses = $$"""
-        (?<!(?:{{Letter}}|[.%+@/-])_*)
+        (?<!(?:{{Letter}}|[.%+@/{{PastedText.Hyphens}}-])_*|{{Letter}}\u00AD)
         (?:
             (?<mail>(?<!_|{{Letter}}['’&=\#$!~*^])(?:mailto:{{Mailbox}}(?>\?{{Part}}{1,2001})?|{{Mailbox}})(?!_*{{Letter}}|@))
-          | (?<phone>(?-i:tel:)(?>\+?[0-9](?:[ ()./-]{0,3}[0-9]){2,30}))
+          | (?<phone>(?-i:tel:)[{{PastedText.DirectionMarks}}]?(?>\+?[0-9](?:{{PhoneGap}}{0,3}[0-9]){2,30}))
           | (?=https?://|www\.|{{HostWithPath}})(?>{{Part}}{1,2001})
         )
         """;
@@ -47,16 +57,16 @@ public static partial class TypedLinks
 
     /// <summary>Adds the scheme that people leave out, as in <c>hello@example.com</c>, <c>example.com/shop</c> or <c>+44 20 7946 0000</c>.</summary>
     public static string Complete(string input) =>
-        input.Trim() switch
+        PastedText.RemoveMarks(input) switch
         {
             { Length: > MaxLength } => input,
-            var text when WholeMailAddress.IsMatch(text) => "mailto:" + text,
-            var text when WholePhoneNumber.Match(text) is { Success: true } phone => "tel:" + JoinDigits(phone.Groups["number"].Value),
+            var text when WholeMailAddress.IsMatch(text) => "mailto:" + PastedText.Clean(text),
+            var text when PhoneLinks.Create(text) is { } link => link,
             // The keyboard of a phone begins with a capital letter.
             var text when text.StartsWith("mailto:", StringComparison.OrdinalIgnoreCase) => "mailto:"
-                + text["mailto:".Length..].TrimStart(),
+                + PastedText.Clean(text["mailto:".Length..]),
             var text when text.StartsWith("www.", StringComparison.OrdinalIgnoreCase) || WholeWebAddress.IsMatch(text) => "https://" + text,
-            _ => input,
+            var text => text,
         };
 
     /// <summary>Finds the addresses in a text. An address that can't be linked whole isn't found.</summary>
@@ -114,15 +124,7 @@ public static partial class TypedLinks
 
     /// <summary>Removes the punctuation of the sentence, and the marks of emphasis. The ID of a video can end with an underscore.</summary>
     private static ReadOnlySpan<char> TrimPunctuation(ReadOnlySpan<char> address, bool isUnderlined) =>
-        address.TrimEnd(isUnderlined ? ".,;:!?'*|_" : ".,;:!?'*|");
-
-    /// <summary>Callers from abroad don't dial the zero in "+49 (0)30".</summary>
-    private static string JoinDigits(string number) =>
-        string.Concat(
-            (number[0] == '+' ? number.Replace("(0)", "", StringComparison.Ordinal) : number).Where(character =>
-                character != '/' && !char.IsWhiteSpace(character)
-            )
-        );
+        address.TrimEnd(isUnderlined ? Punctuation + "_" : Punctuation);
 
     [GeneratedRegex(Letter, Options, 5000)]
     private static partial Regex OneLetter { get; }
@@ -135,10 +137,6 @@ public static partial class TypedLinks
 
     [GeneratedRegex($@"^{Mailbox}(?<!\.[0-9]+)(\?.*)?$", Options, 5000)]
     private static partial Regex WholeMailAddress { get; }
-
-    /// <summary>Without the scheme, only a plus tells a phone number from other numbers.</summary>
-    [GeneratedRegex(@"^(?:tel:\s*|(?=\+.{7}))(?<number>\+?[0-9(][0-9\s()./-]*)$", Options, 5000)]
-    private static partial Regex WholePhoneNumber { get; }
 
     /// <summary>The name of a file, such as <c>mug.html</c>, is no host.</summary>
     [GeneratedRegex($@"^({Label}+\.)+(?!(html?|php|aspx?|pdf|jpe?g|png|webp|gif)\b)[a-z]{{2,}}([/?\#].*)?$", Options, 5000)]

@@ -11,7 +11,7 @@ internal static class PhotoTitle
         var name = file[(file.LastIndexOfAny(['/', '\\']) + 1)..];
         if (name.LastIndexOf('.') is > 0 and var end)
             name = name[..end];
-        var words = string.Concat(name.Select(character => char.IsControl(character) || character is '-' or '_' ? ' ' : character))
+        var words = string.Concat(PastedText.Clean(name).Select(character => SeparatesWords(character) ? ' ' : character))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var title = UnicodeText.Trim(string.Join(' ', words));
         if (title.Length == 0)
@@ -20,4 +20,7 @@ internal static class PhotoTitle
         title = char.ToUpperInvariant(title[0]) + title[1..];
         return string.Concat(title.EnumerateRunes().Take(Product.MaxTextLength).Select(rune => rune.ToString())).TrimEnd();
     }
+
+    private static bool SeparatesWords(char character) =>
+        char.IsControl(character) || char.IsWhiteSpace(character) || character is '-' or '_';
 }

@@ -1,0 +1,39 @@
+using System.Globalization;
+using CsCheck;
+using Main.Api.Visits;
+using ProductPlatform.Fixtures.Typing;
+
+namespace ProductPlatform.UnitTests.Visits;
+
+public sealed class ReportedTextPropertyTests
+{
+    [Fact]
+    public void All_forms_of_a_search_count_as_one() =>
+        Words
+            .Any.Joined(" ", 1, 4)
+            .With(text => text.Typeset().AsEntered())
+            .ForAll(search => Assert.Equal(search.Meant, SearchedText.Normalize(search.Entered)));
+
+    [Fact]
+    public void A_search_with_an_email_address_or_a_phone_number_is_not_kept()
+    {
+        var numbers = Phones
+            .Any.SelectMany(phone => Gen.OneOf(phone.International, phone.National))
+            .Where(number => number[0] is '+' or '0' or '(' && number.Count(char.IsDigit) >= 7);
+
+        Gen.Select(Words.Any, Gen.OneOf(Addresses.Mail, numbers).Typeset().AsEntered(), (word, contact) => $"{word} {contact}")
+            .ForAll(search => Assert.Null(SearchedText.Normalize(search)));
+    }
+
+    [Fact]
+    public void An_arrival_keeps_only_its_host()
+    {
+        var arrivals =
+            from host in Addresses.Host
+            from path in Addresses.Path
+            from text in Gen.OneOf(host, $"www.{host}", $"https://{host}{path}").InAnyCase().InAnyForm()
+            select (host, text);
+
+        arrivals.ForAll(arrival => Assert.Equal(new IdnMapping().GetAscii(arrival.host), ArrivalSource.Normalize(arrival.text)));
+    }
+}
