@@ -41,10 +41,7 @@ internal sealed class CataloguePager(CatalogueReader reader, ShopSearch search)
         var words = new TitleQuery(query.Search);
         using var titles = await search.StartAsync(words, cancellationToken);
         var described = await search.FindInDescriptionsAsync(words);
-        var named = titles.FindExact();
-
-        // A product comes before those that only mention it, unless the visitor has chosen an order.
-        TitleMatches[] groups = query.Sort == CatalogueQuery.DefaultSort ? [named, named.Others(described)] : [named.Union(described)];
+        var groups = query.Sort == CatalogueQuery.DefaultSort ? GroupByRelevance(titles, described) : [titles.FindExact().Union(described)];
         List<Selection> exact = [.. groups.Select(matches => Select(catalogue, query, matches))];
         var total = exact.Sum(group => group.Count);
         if (total > MaxFewResults)
@@ -62,6 +59,13 @@ internal sealed class CataloguePager(CatalogueReader reader, ShopSearch search)
         List<int> ids = [.. found.Union(similar.From(0)).Take(PageSize)];
         var filled = await ReadItemsAsync(catalogue, query, ids.Count, ids, cancellationToken);
         return filled with { Similar = filled.Items.Count(item => !found.Contains(item.Id)) };
+    }
+
+    /// <summary>For "ring", the rings come first, then the earrings, and then the products that only mention a ring.</summary>
+    private static TitleMatches[] GroupByRelevance(TitleSearch titles, IEnumerable<int> described)
+    {
+        var (atWordStarts, insideWords) = titles.FindRanked();
+        return [atWordStarts, insideWords, atWordStarts.Others(described.Where(id => !insideWords.Contains(id)))];
     }
 
     private static Selection Select(CatalogueSnapshot catalogue, CatalogueQuery query, TitleMatches? matches) =>

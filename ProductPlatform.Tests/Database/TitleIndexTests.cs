@@ -109,7 +109,9 @@ public sealed class TitleIndexTests : IAsyncLifetime
 
         foreach (var search in Gen.String[letter, 1, 5].Where(text => text.Trim().Length > 0).Array[100].Generate(random, null, out _))
         {
-            var found = _db.Products.Where(row => row.Id > Products).Search(search, word => row => row.Title.Contains(word));
+            var found = _db
+                .Products.Where(row => row.Id > Products)
+                .Search(search, word => row => row.Title.Contains(word) || row.Title.Replace("Ö", "oe").Contains(word));
             Assert.Equal(await found.OrderBy(row => row.Id).Select(row => row.Id).ToListAsync(), await FindAsync(search));
         }
     }

@@ -25,6 +25,17 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
     }
 
     [Fact]
+    public async Task A_word_comes_before_newer_products_that_contain_its_letters()
+    {
+        var table = await main.AddProductAsync($"{_word} Side-table");
+        var lamp = await main.AddProductAsync($"{_word} Adjustable lamp", details: new() { Description = "For a table." });
+        var cloth = await main.AddProductAsync($"{_word} Cloth", details: new() { Description = "For a table." });
+
+        Assert.Equal([table, lamp, cloth], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table")));
+        Assert.Equal([cloth, lamp, table], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table&sort=newest")));
+    }
+
+    [Fact]
     public async Task A_search_finds_words_of_titles_and_descriptions()
     {
         var stool = await main.AddProductAsync($"{_word} stool", details: new() { Description = "Made of solid ash." });

@@ -19,6 +19,15 @@ public sealed class SimilarTitlesTests
     [InlineData("Chair 24", "25", false)]
     [InlineData("Sun glasses", "sunglasses", true)]
     [InlineData("Red kettle", "ketle blue", false)]
+    [InlineData("Linen T-Shirt", "t-shirts", true)]
+    [InlineData("Toy e-car", "e-cars", true)]
+    [InlineData("Vase, white and blue", "blue/white", true)]
+    [InlineData("Salt and pepper mill", "(salt & pepper)", true)]
+    [InlineData("Frame 13 x 18", "13*18", true)]
+    [InlineData("Frame 13*18 cm", "13×18cm", true)]
+    [InlineData("Salt mill", "&", false)]
+    [InlineData("Lamp AB-1043", "AB1042", false)]
+    [InlineData("Box of 50, 70 cm", "50x70", false)]
     public async Task A_word_can_have_one_error_and_a_long_word_two(string title, string word, bool expected)
     {
         var indexed = await TitleList.ReadAsync(new[] { new TitleRow(1, title) }.ToAsyncEnumerable());

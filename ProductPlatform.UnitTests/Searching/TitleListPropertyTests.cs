@@ -44,7 +44,9 @@ public sealed class TitleListPropertyTests
         var changes = Next(Gen.Int[1, 2 * size + 5].Select(Title.Null(), (id, title) => new TitleRow(id, title)).List[30]);
         changes.ForEach(change => titles[change.Id] = change.Title);
         list = list.Apply(changes);
-        var keys = titles.Where(title => title.Value is not null).ToDictionary(title => title.Key, title => SearchKey.From(title.Value!));
+        var keys = titles
+            .Where(title => title.Value is not null)
+            .ToDictionary(title => title.Key, title => SearchKey.FromTitle(title.Value!));
 
         foreach (var search in Next(Search.Array[300]))
         {

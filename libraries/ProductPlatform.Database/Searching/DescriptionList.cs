@@ -34,8 +34,8 @@ public sealed class DescriptionList
         var characters = 0;
         await foreach (var row in rows)
         {
-            var titleKey = row.Description is null ? "" : SearchKey.From(row.Title);
-            var words = row.Description is null ? "" : SeparateWords(SearchKey.From(row.Description.Replace(Keycap, ' ')));
+            var titleKey = row.Description is null ? "" : SearchKey.FromTitle(row.Title);
+            var words = row.Description is null ? "" : ListWords(row.Description.Replace(Keycap, ' '));
             products++;
             characters += titleKey.Length + words.Length;
             list.IsFull = products > MaxProducts || characters > MaxCharacters;
@@ -62,6 +62,17 @@ public sealed class DescriptionList
             .Select(product => product.Id);
     }
 
+    /// <summary>Only the words with umlauts are repeated in their other spelling, because the list has a limited size.</summary>
+    private static string ListWords(string description)
+    {
+        var words = SeparateWords(SearchKey.From(description));
+        if (!Umlauts.OccurIn(description))
+            return words;
+
+        var withUmlauts = string.Join(' ', description.Split().Where(Umlauts.OccurIn).Distinct());
+        return $"{words}\n{SeparateWords(SearchKey.From(Umlauts.SpellOut(withUmlauts)))}";
+    }
+
     /// <summary>Thai, Chinese, Japanese and other scripts from U+0E00 have no spaces between words, so they match anywhere.</summary>
     private static string GetPattern(string key) =>
         SeparateWords(key) switch
@@ -70,21 +81,24 @@ public sealed class DescriptionList
             var words => words,
         };
 
-    /// <summary>Returns the words without punctuation, each after one space. A symbol or an emoji is a word of its own.</summary>
+    /// <summary>Returns the words without punctuation, each after one space. A number, a symbol or an emoji is a word of its own.</summary>
     private static string SeparateWords(string key)
     {
         var words = new StringBuilder(key.Length + 1);
         Span<char> buffer = stackalloc char[2];
         var isInWord = false;
+        var isInNumber = false;
         foreach (var rune in key.EnumerateRunes())
         {
             var isGap = rune.Value == ' ' || Rune.IsPunctuation(rune);
             var isSymbol =
                 Rune.IsSymbol(rune) || Rune.GetUnicodeCategory(rune) is UnicodeCategory.PrivateUse or UnicodeCategory.OtherNotAssigned;
+            var continuesWord = isInWord && !isSymbol && isInNumber == Rune.IsDigit(rune);
             if (!isGap)
-                words.Append(isInWord && !isSymbol ? "" : " ").Append(buffer[..rune.EncodeToUtf16(buffer)]);
+                words.Append(continuesWord ? "" : " ").Append(buffer[..rune.EncodeToUtf16(buffer)]);
 
             isInWord = !isGap && !isSymbol;
+            isInNumber = Rune.IsDigit(rune);
         }
 
         return words.ToString();

@@ -69,6 +69,14 @@ internal sealed class RowSet : IDisposable
             own[i] &= others[i];
     }
 
+    internal void ExceptWith(RowSet other)
+    {
+        var own = Vectors;
+        var others = other.Vectors;
+        for (var i = 0; i < own.Length; i++)
+            own[i] &= ~others[i];
+    }
+
     internal IEnumerable<int> Ascending(int first = 0)
     {
         for (var i = first / GroupSize; i < _length; i++)

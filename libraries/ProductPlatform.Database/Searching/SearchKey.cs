@@ -36,6 +36,11 @@ public static class SearchKey
         return key.ToString().TrimEnd(' ').Normalize(NormalizationForm.FormC);
     }
 
+    /// <summary>Returns the key of a title, followed by that of its spelling without <see cref="Umlauts"/>.</summary>
+    /// <remarks>No key of a search has a line break, so no phrase reaches from one spelling into the other.</remarks>
+    internal static string FromTitle(string title) =>
+        Umlauts.OccurIn(title) ? $"{From(title)} \n {From(Umlauts.SpellOut(title))}" : From(title);
+
     private static void Append(StringBuilder key, char letter)
     {
         if (letter != ' ' || (key.Length > 0 && key[^1] != ' '))
@@ -49,6 +54,7 @@ public static class SearchKey
             '`' or '´' or '‘' or '’' or '‚' or '‛' or 'ʼ' or 'ʻ' or '′' => "'",
             '“' or '”' or '„' or '‟' or '″' => "\"",
             '‐' or '‑' or '‒' or '–' or '—' or '−' => "-",
+            '×' or '✕' or '⨯' => "x",
 
             // The Turkish capital of this letter is I.
             'ı' => "i",

@@ -10,19 +10,19 @@ public static partial class SearchText
     public const int MaxLength = 1000;
 
     // Whitespace, and invisible characters that are often copied with text.
-    private const string Space = @"\s\u200B\u200E\u200F\u2060\uFEFF";
+    private const string Space = @"\s\u200B\u200E\u200F\u202A-\u202E\u2060\u2066-\u2069\uFEFF";
     private const string Quotes = "\"“”„‟«»「」『』＂";
     private const string SingleQuotes = "'‘’‚‛‹›";
 
+    private static readonly char[] OpeningMarks = [.. "¿¡"];
+    private static readonly char[] ClosingMarks = [.. ",;:.!?…、。，；：！？،؟"];
+
     /// <summary>Returns the words and phrases. A quotation mark inside a word, as in 5", belongs to the word.</summary>
-    public static IReadOnlyList<string> Parse(string text) =>
-        [
-            .. Terms()
-                .Matches(text)
-                .Select(match => match.Groups["phrase"] is { Success: true } phrase ? phrase.Value.Trim() : match.Value)
-                .Where(term => term.Length > 0)
-                .Distinct(StringComparer.Ordinal),
-        ];
+    public static IReadOnlyList<string> Parse(string text) => Parse(text, word => word);
+
+    /// <summary>Also removes the punctuation of a sentence around the words, unless the search has nothing else.</summary>
+    internal static IReadOnlyList<string> ParseSentence(string text) =>
+        Parse(text, word => word.TrimStart(OpeningMarks).TrimEnd(ClosingMarks)) is { Count: > 0 } terms ? terms : Parse(text);
 
     /// <summary>Filters rows other than products in the database. They must match every word and phrase, in either canonical form.</summary>
     /// <param name="matches">Creates the condition for one word or phrase.</param>
@@ -36,6 +36,15 @@ public static partial class SearchText
         Parse(text)
             .Select(term => GetForms(term).Concat(findSynonyms?.Invoke(term) ?? []))
             .Aggregate(rows, (found, forms) => found.Where(forms.Select(matches).Aggregate(Or)));
+
+    private static List<string> Parse(string text, Func<string, string> trimWord) =>
+        [
+            .. Terms()
+                .Matches(text)
+                .Select(match => match.Groups["phrase"] is { Success: true } phrase ? phrase.Value.Trim() : trimWord(match.Value))
+                .Where(term => term.Length > 0)
+                .Distinct(StringComparer.Ordinal),
+        ];
 
     private static IEnumerable<string> GetForms(string term) =>
         new[] { term, CanonicalForm.Compose(term), CanonicalForm.Decompose(term) }.Distinct(StringComparer.Ordinal);

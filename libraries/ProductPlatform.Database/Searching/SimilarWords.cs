@@ -14,16 +14,17 @@ internal sealed class SearchBudget
     }
 }
 
-/// <summary>Looks up a word with typing errors among the different words of the titles. When the budget ends, it finds fewer titles.</summary>
+/// <summary>Looks up a <see cref="LooseWord"/> among the different words of the titles. When the budget ends, it finds fewer titles.</summary>
 internal sealed class SimilarWords
 {
-    private const int PhraseCost = 10_000;
+    private const int MinLookupCost = 10_000;
 
     private readonly WordTable _words;
     private readonly WordIndex _index;
 
-    /// <summary>The words with enough letters to be similar, which excludes numbers.</summary>
-    private readonly List<(int Word, uint Letters)> _candidates = [];
+    /// <summary>The words with enough letters for typing errors, which excludes numbers.</summary>
+    private readonly List<(int Word, uint Characters)> _withLetters = [];
+    private readonly List<(int Word, uint Characters)> _withPunctuation = [];
 
     internal SimilarWords(WordTable words, WordIndex index)
     {
@@ -31,55 +32,68 @@ internal sealed class SimilarWords
         _index = index;
         for (var word = 0; word < words.Count; word++)
         {
-            var (letters, count) = GetLetters(words[word]);
+            var (letters, count) = Collect(words[word], char.IsLetter);
             if (count >= TypingErrors.MinLength - 1)
-                _candidates.Add((word, letters));
+                _withLetters.Add((word, letters));
+            if (Collect(words[word], char.IsPunctuation).Count > 0)
+                _withPunctuation.Add((word, Collect(words[word], char.IsLetterOrDigit).Characters));
         }
     }
 
-    /// <summary>Returns the titles that contain this key or a similar word.</summary>
-    internal RowSet Find(string key, SearchBudget budget)
+    /// <summary>Returns the titles that contain this term or a similar word.</summary>
+    internal RowSet Find(SearchTerm term, SearchBudget budget)
     {
-        var found = _index.Find(key);
-        var errors = TypingErrors.CountAllowed(key);
-        if (errors == 0)
-            return found;
+        var found = _index.Find(term.Key);
+        var loose = term.Loose;
+        foreach (var spelling in loose.Spellings.Where(spelling => spelling != term.Key))
+            AddTitlesWithAll([spelling], found, budget);
+        if (loose.IndependentParts.Count > 0)
+            AddTitlesWithAll(loose.IndependentParts, found, budget);
 
-        // The error can be a missing space.
-        for (var at = 1; at < key.Length && budget.TrySpend(PhraseCost); at++)
+        var wanted = Collect(loose.Joined, char.IsLetterOrDigit).Characters;
+        var costPerLetter = loose.MaxErrors > 0 ? loose.Joined.Length : 1;
+        foreach (var (word, characters) in loose.MaxErrors > 0 ? _withLetters : _withPunctuation)
         {
-            using var separated = _index.Find(key.Insert(at, " "));
-            found.UnionWith(separated);
-        }
-
-        var wanted = GetLetters(key).Letters;
-        foreach (var (word, letters) in _candidates)
-        {
-            // Each letter that a word lacks is at least one error.
-            var isPossible = BitOperations.PopCount(wanted & ~letters) <= errors;
-            if (!budget.TrySpend(isPossible ? key.Length * _words[word].Length : 1))
+            // Each character that a word lacks is at least one error.
+            var isPossible = BitOperations.PopCount(wanted & ~characters) <= loose.MaxErrors;
+            if (!budget.TrySpend(isPossible ? costPerLetter * _words[word].Length : 1))
                 break;
-            if (isPossible && TypingErrors.IsSimilar(_words[word], key, errors))
+            if (isPossible && loose.IsIn(_words[word]))
                 _index.AddTitles(word, found);
         }
 
         return found;
     }
 
-    /// <returns>A bit for each letter, which several letters share, and the number of letters.</returns>
-    private static (uint Letters, int Count) GetLetters(ReadOnlySpan<char> word)
+    private void AddTitlesWithAll(List<string> keys, RowSet found, SearchBudget budget)
     {
-        var letters = 0u;
+        if (!budget.TrySpend(keys.Sum(key => Math.Max(MinLookupCost, _index.CountCandidates(key)))))
+            return;
+
+        using var titles = _index.Find(keys[0]);
+        foreach (var key in keys.Skip(1))
+        {
+            using var further = _index.Find(key);
+            titles.IntersectWith(further);
+        }
+
+        found.UnionWith(titles);
+    }
+
+    /// <returns>A bit for each character of a kind, which several characters share, and the number of these characters.</returns>
+    private static (uint Characters, int Count) Collect(ReadOnlySpan<char> word, Func<char, bool> isOfKind)
+    {
+        var characters = 0u;
         var count = 0;
         foreach (var character in word)
         {
-            if (char.IsLetter(character))
+            if (isOfKind(character))
             {
-                letters |= 1u << character;
+                characters |= 1u << character;
                 count++;
             }
         }
 
-        return (letters, count);
+        return (characters, count);
     }
 }

@@ -39,7 +39,7 @@ public sealed class TitleList
         WordUses uses = new();
         await foreach (var title in titles)
         {
-            var key = SearchKey.From(title.Title!).AsSpan();
+            var key = SearchKey.FromTitle(title.Title!).AsSpan();
             var position = 0;
             foreach (var range in key.Split(' '))
             {
@@ -76,7 +76,7 @@ public sealed class TitleList
             if (title is null)
                 changed.Remove(id);
             else
-                changed[id] = SearchKey.From(title);
+                changed[id] = SearchKey.FromTitle(title);
             if (_ids.BinarySearch(id) is >= 0 and var row)
                 unchanged.Remove(row);
         }
@@ -84,36 +84,55 @@ public sealed class TitleList
         return new TitleList(_ids, _words, _similar, unchanged, changed);
     }
 
-    internal TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, _words.Find), query.Matches);
+    internal TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, FindRows), query.Matches);
 
-    /// <summary>Returns the rows that have all terms that allow no typing errors. They cost no budget, and often leave no title for the others.</summary>
-    internal RowSet FindCandidates(TitleQuery query) => Narrow(_unchanged, query.Terms.Where(term => term.MaxErrors == 0), _words.Find);
+    /// <summary>Returns the rows that have all terms that can't vary. They cost no budget, and often leave no title for the others.</summary>
+    internal RowSet FindCandidates(TitleQuery query) => Narrow(_unchanged, query.Terms.Where(term => !term.CanVary), FindRows);
 
     /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
-    internal TitleMatches FindExact(TitleQuery query, RowSet candidates) =>
-        Collect(Narrow(candidates, query.Terms.Where(term => term.MaxErrors > 0), _words.Find), query.Matches);
+    internal TitleMatches FindExact(TitleQuery query, RowSet candidates) => Collect(FindExactRows(query, candidates), query.Matches);
+
+    /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
+    internal (TitleMatches AtWordStarts, TitleMatches InsideWords) FindRanked(TitleQuery query, RowSet candidates)
+    {
+        var others = FindExactRows(query, candidates);
+        var starts = Narrow(others, query.Terms, term => _words.Find(term.Key, atStart: true));
+        others.ExceptWith(starts);
+        return (
+            Collect(starts, query.MatchesWordStarts),
+            Collect(others, (id, title) => query.Matches(id, title) && !query.MatchesWordStarts(id, title))
+        );
+    }
 
     /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
     internal TitleMatches FindSimilar(TitleQuery query, RowSet candidates)
     {
-        var terms = query.Terms.OrderBy(term => term.MaxErrors).ToList();
+        var exact = query.Terms.FindAll(term => !term.CanVary);
+        var varying = query.Terms.Where(term => term.CanVary && !term.Loose.IsNegligible);
+        if (exact.Count == 0 && !varying.Any())
+            return FindExact(query, candidates);
+
         var budget = new SearchBudget();
         return Collect(
-            Narrow(candidates, terms.Where(term => term.MaxErrors > 0), key => _similar.Find(key, budget)),
-            (_, title) =>
-                terms.TrueForAll(term =>
-                    budget.TrySpend(title.Length * term.Key.Length) && TypingErrors.IsSimilar(title, term.Key, term.MaxErrors)
-                )
+            Narrow(candidates, varying, term => _similar.Find(term, budget)),
+            (id, title) =>
+                exact.TrueForAll(term => term.Matches(id, title))
+                && varying.All(term => budget.TrySpend(title.Length * term.Key.Length) && term.Loose.Matches(title))
         );
     }
 
+    private RowSet FindExactRows(TitleQuery query, RowSet candidates) =>
+        Narrow(candidates, query.Terms.Where(term => term.CanVary), FindRows);
+
+    private RowSet FindRows(SearchTerm term) => _words.Find(term.Key);
+
     /// <summary>Returns a new set with those of the rows that have all terms.</summary>
-    private RowSet Narrow(RowSet all, IEnumerable<SearchTerm> terms, Func<string, RowSet> findRows)
+    private RowSet Narrow(RowSet all, IEnumerable<SearchTerm> terms, Func<SearchTerm, RowSet> findRows)
     {
         var rows = all.Copy();
         foreach (var term in terms.TakeWhile(_ => !rows.IsEmpty))
         {
-            using var found = findRows(term.Key);
+            using var found = findRows(term);
             if (term.Id is { } id && _ids.BinarySearch(id) is >= 0 and var row)
                 found.Add(row);
             rows.IntersectWith(found);

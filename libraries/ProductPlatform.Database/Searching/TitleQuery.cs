@@ -5,8 +5,10 @@ namespace ProductPlatform.Database.Searching;
 /// <param name="Id">The product that matches whatever its title is.</param>
 internal sealed record SearchTerm(string Key, int? Id)
 {
-    /// <summary>The number of typing errors that a similar title may have for this term.</summary>
-    internal int MaxErrors { get; } = TypingErrors.CountAllowed(Key);
+    /// <summary>Whether a similar title may write this term differently.</summary>
+    internal bool CanVary { get; } = LooseWord.CanVary(Key);
+
+    internal LooseWord Loose => field ??= new LooseWord(Key);
 
     internal bool Matches(int id, string titleKey) => id == Id || (Key.Length > 0 && titleKey.Contains(Key, StringComparison.Ordinal));
 }
@@ -18,7 +20,7 @@ public sealed class TitleQuery
     public TitleQuery(string text, Func<string, int?>? parseId = null)
     {
         // Long terms come first, because they match the fewest titles. A part of another term excludes no further title.
-        var terms = SearchText.Parse(text).Select(term => new SearchTerm(SearchKey.From(term), parseId?.Invoke(term)));
+        var terms = SearchText.ParseSentence(text).Select(term => new SearchTerm(SearchKey.From(term), parseId?.Invoke(term)));
         foreach (var term in terms.OrderByDescending(term => term.Key.Length))
         {
             if (!Terms.Exists(longer => longer.Id is null && longer.Key.Contains(term.Key, StringComparison.Ordinal)))
@@ -29,4 +31,7 @@ public sealed class TitleQuery
     internal List<SearchTerm> Terms { get; } = [];
 
     internal bool Matches(int id, string titleKey) => Terms.TrueForAll(term => term.Matches(id, titleKey));
+
+    internal bool MatchesWordStarts(int id, string titleKey) =>
+        Terms.TrueForAll(term => id == term.Id || WordParts.HasAtStart(titleKey, term.Key));
 }

@@ -1,6 +1,6 @@
 namespace ProductPlatform.Database.Searching;
 
-/// <summary>A search for exact and similar titles. The terms that allow no typing errors are looked up once for both.</summary>
+/// <summary>A search for exact and similar titles. The terms that can't vary are looked up once for both.</summary>
 public sealed class TitleSearch : IDisposable
 {
     private readonly TitleList _titles;
@@ -16,7 +16,10 @@ public sealed class TitleSearch : IDisposable
 
     public TitleMatches FindExact() => _titles.FindExact(_query, _candidates);
 
-    /// <summary>Finds the products that match if the words of the search may have typing errors.</summary>
+    /// <summary>Divides the results of <see cref="FindExact"/> into the titles in which each term begins a word, and the others.</summary>
+    public (TitleMatches AtWordStarts, TitleMatches InsideWords) FindRanked() => _titles.FindRanked(_query, _candidates);
+
+    /// <summary>Finds the products that match if the words of the search may have typing errors or other punctuation.</summary>
     public TitleMatches FindSimilar() => _titles.FindSimilar(_query, _candidates);
 
     public void Dispose() => _candidates.Dispose();

@@ -10,6 +10,9 @@ internal sealed class WordIndex
     private readonly WordTable _words;
     private readonly Dictionary<(char First, char Second), int> _pairs = [];
     private readonly ILookup<char, int> _pairsByFirstLetter;
+
+    /// <summary>The pairs whose second letter begins a word, by that letter.</summary>
+    private readonly ILookup<char, int> _startingPairs;
     private readonly IntLists _wordsWithPair;
     private readonly IntLists _titlesWithWord;
     private readonly Dictionary<int, RowSet> _titlesWithFrequentWord = [];
@@ -24,6 +27,9 @@ internal sealed class WordIndex
         foreach (var (pair, _) in words.Pairs())
             _pairs.TryAdd(pair, _pairs.Count);
         _pairsByFirstLetter = _pairs.ToLookup(pair => pair.Key.First, pair => pair.Value);
+        _startingPairs = _pairs
+            .Where(pair => WordParts.IsStart(pair.Key.First, pair.Key.Second))
+            .ToLookup(pair => pair.Key.Second, pair => pair.Value);
         _wordsWithPair = new IntLists(_pairs.Count, words.Pairs().Select(entry => (_pairs[entry.Pair], entry.Word)));
 
         var counts = new int[words.Count];
@@ -42,21 +48,30 @@ internal sealed class WordIndex
     }
 
     /// <summary>Returns the titles whose key contains this <see cref="SearchKey"/>.</summary>
-    internal RowSet Find(string key)
+    /// <param name="atStart">Whether a word must begin with it.</param>
+    internal RowSet Find(string key, bool atStart = false)
     {
         if (key.Length == 1)
-            return FindLetter(key[0]);
+            return atStart ? FindPairs(_startingPairs[key[0]]) : FindLetter(key[0]);
         if (key.Contains(' ', StringComparison.Ordinal))
-            return FindPhrase(key.Split(' '));
+            return FindPhrase(key.Split(' '), atStart);
 
         RowSet found = new(_titles);
         foreach (var word in FindCandidates(key))
         {
-            if (Contains(word, key))
+            if (Contains(word, key, atStart))
                 AddTitles(word, found);
         }
 
         return found;
+    }
+
+    /// <summary>Returns the number of words that <see cref="Find"/> compares at most.</summary>
+    internal int CountCandidates(string key)
+    {
+        var parts = key.Contains(' ', StringComparison.Ordinal) ? GetPhraseParts(key.Split(' ')) : [key];
+        var counts = Array.ConvertAll(parts, part => FindCandidates(part).Length);
+        return counts.Contains(0) ? 0 : counts.Sum();
     }
 
     internal void AddTitles(int word, RowSet found)
@@ -68,13 +83,13 @@ internal sealed class WordIndex
             found.Add(title);
     }
 
-    private RowSet FindLetter(char letter)
-    {
-        if (_titlesWithFrequentLetter.TryGetValue(letter, out var known))
-            return known.Copy();
+    private RowSet FindLetter(char letter) =>
+        _titlesWithFrequentLetter.TryGetValue(letter, out var known) ? known.Copy() : FindPairs(_pairsByFirstLetter[letter]);
 
+    private RowSet FindPairs(IEnumerable<int> pairs)
+    {
         RowSet found = new(_titles);
-        foreach (var pair in _pairsByFirstLetter[letter])
+        foreach (var pair in pairs)
         {
             foreach (var word in _wordsWithPair[pair])
                 AddTitles(word, found);
@@ -84,9 +99,12 @@ internal sealed class WordIndex
     }
 
     /// <summary>A phrase is the end of a word, whole words, and the beginning of a word, at consecutive positions.</summary>
-    private RowSet FindPhrase(string[] words)
+    private static string[] GetPhraseParts(string[] words) =>
+        [$"{words[0]} ", .. words[1..^1].Select(word => $" {word} "), $" {words[^1]}"];
+
+    private RowSet FindPhrase(string[] words, bool atStart)
     {
-        string[] parts = [$"{words[0]} ", .. words[1..^1].Select(word => $" {word} "), $" {words[^1]}"];
+        var parts = GetPhraseParts(words);
 
         // The titles that have all parts so far, by the position at which the phrase starts.
         Dictionary<int, RowSet>? starts = null;
@@ -96,7 +114,7 @@ internal sealed class WordIndex
             foreach (var word in FindCandidates(part))
             {
                 var start = _words.GetPosition(word) - offset;
-                if (start >= 0 && starts?.ContainsKey(start) != false && Contains(word, part))
+                if (start >= 0 && starts?.ContainsKey(start) != false && Contains(word, part, atStart && offset == 0))
                     AddTitles(word, GetSet(next, start));
             }
 
@@ -135,7 +153,8 @@ internal sealed class WordIndex
     }
 
     /// <summary>Whether a candidate contains the text. The candidates of a single pair do.</summary>
-    private bool Contains(int candidate, string text) => text.Length == 2 || _words[candidate].IndexOf(text) >= 0;
+    private bool Contains(int candidate, string text, bool atStart) =>
+        atStart ? WordParts.HasAtStart(_words[candidate], text) : text.Length == 2 || _words[candidate].IndexOf(text) >= 0;
 
     private bool IsFrequent(int titles) => titles > _titles / BitsPerListedTitle;
 
