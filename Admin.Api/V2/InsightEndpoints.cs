@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Admin.Data.Insights;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ProductPlatform.Web.Versioned;
@@ -11,7 +12,12 @@ internal sealed record ProductInsightResponse(int ProductId, long Views, long Cl
 
 /// <param name="Text">In lower case. It is null for the other searches, whose texts exceeded the limit of a day.</param>
 /// <param name="Found">Whether the searches matched a product. A text with both outcomes is listed twice.</param>
-internal sealed record SearchInsightResponse(string? Text, long Searches, bool Found);
+internal sealed record SearchInsightResponse(string? Text, long Searches, bool Found)
+{
+    /// <summary>The number of these searches that have shown only similar products. It is left out if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Similar { get; init; }
+}
 
 /// <param name="Source">
 /// A host name without <c>www.</c>. It is empty if the browsers named no site, and null for the hosts that exceeded the limit of a day.
@@ -84,7 +90,13 @@ internal static class InsightEndpoints
 
         var skip = CountSkipped(after);
         var rows = await db.SumSearchesAsync(days, found, skip, limit + 1, cancellationToken);
-        return TypedResults.Ok(rows.ToPage(limit, row => new SearchInsightResponse(row.Text, row.Searches, row.Found), _ => skip + limit));
+        return TypedResults.Ok(
+            rows.ToPage(
+                limit,
+                row => new SearchInsightResponse(row.Text, row.Searches, row.Found) { Similar = row.Similar },
+                _ => skip + limit
+            )
+        );
     }
 
     private static async Task<Results<Ok<Page<SourceInsightResponse>>, ValidationProblem>> ListSourcesAsync(

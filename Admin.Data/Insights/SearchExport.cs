@@ -12,7 +12,7 @@ public static class SearchExport
     public static async Task<IAsyncEnumerable<SearchSum>> ReadAsync(AdminDbContext db, DayRange days, CancellationToken cancellationToken)
     {
         const string statement = """
-            SELECT text_key, MAX(day), CAST(SUM(searches) AS SIGNED) AS total, found
+            SELECT text_key, MAX(day), CAST(SUM(searches) AS SIGNED) AS total, found, CAST(SUM(similar) AS SIGNED)
             FROM searches
             WHERE day BETWEEN {0} AND {1} AND searches > 0
             GROUP BY text_key, found
@@ -23,7 +23,7 @@ public static class SearchExport
                 db.ReadRowsAsync(
                     statement,
                     [days.From, days.To],
-                    row => new Sum(row.GetInt64(0), row.GetFieldValue<DateOnly>(1), row.GetInt64(2), row.GetBoolean(3)),
+                    row => new Sum(row.GetInt64(0), row.GetFieldValue<DateOnly>(1), row.GetInt64(2), row.GetBoolean(3), row.GetInt64(4)),
                     token
                 ),
             cancellationToken
@@ -59,9 +59,9 @@ public static class SearchExport
             // The retention can have removed a text meanwhile.
             var texts = rows.DistinctBy(row => row.Key).ToDictionary();
             foreach (var sum in part.Where(sum => texts.ContainsKey(sum.Key)))
-                yield return new SearchSum(texts[sum.Key], sum.Total, sum.Found);
+                yield return new SearchSum(texts[sum.Key], sum.Total, sum.Found, sum.Similar);
         }
     }
 
-    private readonly record struct Sum(long Key, DateOnly LastDay, long Total, bool Found);
+    private readonly record struct Sum(long Key, DateOnly LastDay, long Total, bool Found, long Similar);
 }

@@ -1,7 +1,8 @@
 namespace Admin.Data.Insights;
 
 /// <param name="Text">Null for the searches whose texts exceeded a limit.</param>
-public sealed record SearchSum(string? Text, long Searches, bool Found);
+/// <param name="Similar">The number of these searches that have shown only similar products.</param>
+public sealed record SearchSum(string? Text, long Searches, bool Found, long Similar = 0);
 
 public static class SearchReport
 {
@@ -22,9 +23,11 @@ public static class SearchReport
                 SELECT
                     (SELECT text FROM searches WHERE day = sums.last_day AND text_key = sums.text_key LIMIT 1) AS Text,
                     sums.total AS Searches,
-                    sums.found AS Found
+                    sums.found AS Found,
+                    sums.only_similar AS Similar
                 FROM (
-                    SELECT text_key, found, MAX(day) AS last_day, CAST(SUM(searches) AS SIGNED) AS total
+                    SELECT text_key, found, MAX(day) AS last_day, CAST(SUM(searches) AS SIGNED) AS total,
+                        CAST(SUM(similar) AS SIGNED) AS only_similar
                     FROM searches
                     WHERE day BETWEEN {days.From} AND {days.To} AND found IN ({found ?? false}, {found ?? true}) AND searches > 0
                     GROUP BY text_key, found

@@ -61,22 +61,34 @@ public sealed class VisitCounter : IBatchHandler<AdminDbContext, VisitsCounted>
             .Searches.Where(row => row.Day == day && !row.IsSample && row.TextKey != SearchCount.OtherKey)
             .Select(row => row.TextKey)
             .ToHashSetAsync(cancellationToken);
-        Dictionary<(string? Text, bool Found), long> sums = [];
-        foreach (var (text, found, count) in searches)
+        Dictionary<(string? Text, bool Found), (long Searches, long Similar)> sums = [];
+        foreach (var search in searches)
         {
-            var key = SearchCount.GetKey(text);
-            if (text is not null && texts.Count < MaxTextsPerDay)
+            var key = SearchCount.GetKey(search.Text);
+            if (search.Text is not null && texts.Count < MaxTextsPerDay)
                 texts.Add(key);
 
-            var row = (texts.Contains(key) ? text : null, found);
-            sums[row] = sums.GetValueOrDefault(row) + count;
+            var row = (texts.Contains(key) ? search.Text : null, search.Found);
+            var sum = sums.GetValueOrDefault(row);
+            sums[row] = (sum.Searches + search.Searches, sum.Similar + search.Similar);
         }
 
         await SumRows.AddAsync(
             db,
-            "searches (day, text_key, found, is_sample, text, searches)",
-            "searches = searches + VALUES(searches)",
-            sums.Select(sum => new object?[] { day, SearchCount.GetKey(sum.Key.Text), sum.Key.Found, false, sum.Key.Text, sum.Value }),
+            "searches (day, text_key, found, is_sample, text, searches, similar)",
+            "searches = searches + VALUES(searches), similar = similar + VALUES(similar)",
+            sums.Select(sum =>
+                new object?[]
+                {
+                    day,
+                    SearchCount.GetKey(sum.Key.Text),
+                    sum.Key.Found,
+                    false,
+                    sum.Key.Text,
+                    sum.Value.Searches,
+                    sum.Value.Similar,
+                }
+            ),
             cancellationToken
         );
     }

@@ -42,6 +42,9 @@ public sealed class SearchCount
 
     public long Searches { get; init; }
 
+    /// <summary>The number of these searches that have shown only similar products.</summary>
+    public long Similar { get; init; }
+
     internal static long GetKey(string? text) =>
         text is null ? OtherKey : BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }
@@ -88,6 +91,7 @@ internal sealed class VisitModel
             s.IsSample,
         });
         searches.Property(s => s.Text).HasMaxLength(VisitsCounted.MaxTextLength);
+        searches.Property(s => s.Similar).HasDefaultValue(0L);
         searches.HasIndex(s => s.IsSample).HasDatabaseName("ix_searches_is_sample");
     }
 

@@ -474,6 +474,12 @@ namespace Admin.Data.Migrations
                         .HasColumnType("bigint")
                         .HasColumnName("searches");
 
+                    b.Property<long>("Similar")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("similar");
+
                     b.Property<string>("Text")
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")

@@ -13,7 +13,8 @@ internal enum VisitKind
 
 /// <summary>What a browser reports: a view of a product, a click on its button, a search, or the arrival of a visitor.</summary>
 /// <param name="Product">0 for a search and an arrival.</param>
-internal readonly record struct Visit(VisitKind Kind, int Product, string Text = "", bool Found = false)
+/// <param name="Similar">Whether a search without a match has shown similar products.</param>
+internal readonly record struct Visit(VisitKind Kind, int Product, string Text = "", bool Found = false, bool Similar = false)
 {
     /// <returns>Null unless the body has exactly the members of one report.</returns>
     internal static Visit? Parse(ReadOnlySequence<byte> body)
@@ -28,6 +29,7 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
                     ?? ReadProduct(report, "click"u8, VisitKind.Click)
                     ?? ReadArrival(report),
                 2 => ReadSearch(report),
+                3 => ReadSimilarSearch(report),
                 _ => null,
             };
         }
@@ -46,6 +48,14 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
         && search.GetString() is { } text
         && report.TryGetProperty("found"u8, out var found)
             ? new Visit(VisitKind.Search, Product: 0, text, found.GetBoolean())
+            : null;
+
+    private static Visit? ReadSimilarSearch(JsonElement report) =>
+        ReadSearch(report) is { } search && report.TryGetProperty("similar"u8, out var similar)
+            ? search with
+            {
+                Similar = similar.GetBoolean() && !search.Found,
+            }
             : null;
 
     private static Visit? ReadArrival(JsonElement report) =>

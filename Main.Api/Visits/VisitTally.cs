@@ -15,7 +15,7 @@ internal sealed class VisitTally(TimeProvider time)
 
     private readonly Lock _lock = new();
     private Dictionary<(DateOnly Day, int Id), (int Views, int Clicks)> _products = [];
-    private Dictionary<(DateOnly Day, string? Text, bool Found), int> _searches = [];
+    private Dictionary<(DateOnly Day, string? Text, bool Found), (int Searches, int Similar)> _searches = [];
     private Dictionary<(DateOnly Day, string? Source), int> _arrivals = [];
 
     /// <param name="visit">A search must have a text of <see cref="SearchedText"/>, and an arrival one of <see cref="ArrivalSource"/>.</param>
@@ -39,7 +39,10 @@ internal sealed class VisitTally(TimeProvider time)
         lock (_lock)
         {
             var products = _products.ToLookup(sum => sum.Key.Day, sum => new CountedProduct(sum.Key.Id, sum.Value.Views, sum.Value.Clicks));
-            var searches = _searches.ToLookup(sum => sum.Key.Day, sum => new CountedSearch(sum.Key.Text, sum.Key.Found, sum.Value));
+            var searches = _searches.ToLookup(
+                sum => sum.Key.Day,
+                sum => new CountedSearch(sum.Key.Text, sum.Key.Found, sum.Value.Searches) { Similar = sum.Value.Similar }
+            );
             var arrivals = _arrivals.ToLookup(sum => sum.Key.Day, sum => new CountedSource(sum.Key.Source, sum.Value));
             _products = [];
             _searches = [];
@@ -68,7 +71,10 @@ internal sealed class VisitTally(TimeProvider time)
     private void AddSearch(DateOnly day, Visit visit)
     {
         var hasRoom = _searches.Count < MaxTexts || _searches.ContainsKey((day, visit.Text, visit.Found));
-        CollectionsMarshal.GetValueRefOrAddDefault(_searches, (day, hasRoom ? visit.Text : null, visit.Found), out _)++;
+        ref var sums = ref CollectionsMarshal.GetValueRefOrAddDefault(_searches, (day, hasRoom ? visit.Text : null, visit.Found), out _);
+        sums.Searches++;
+        if (visit.Similar)
+            sums.Similar++;
     }
 
     private void AddArrival(DateOnly day, string source)

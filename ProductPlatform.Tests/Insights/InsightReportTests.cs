@@ -77,7 +77,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var export = await catalogue.Staff.ReadAsync("/admin/likes/export?table=searches&to=1999-01-02");
 
         Assert.Equal(
-            searches.Reverse().Select(search => $"{search.Text},{search.Searches},False"),
+            searches.Reverse().Select(search => $"{search.Text},{search.Searches},False,0"),
             export.Trim().ReplaceLineEndings("\n").Split('\n').Skip(1)
         );
     }
@@ -102,6 +102,23 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
     }
 
     [Fact]
+    public async Task Searches_with_similar_products_are_told_from_those_without_any()
+    {
+        await CountAsync("2015-01-01", [], [new("teekannen", false, 9) { Similar = 9 }, new("krüge", false, 4) { Similar = 1 }]);
+        await CountAsync("2015-01-01", [], [new("krüge", false, 1) { Similar = 1 }, new("gutschein", false, 2)]);
+
+        var page = await catalogue.Staff.ReadAsync("/admin/likes?to=2015-01-01");
+        var export = await catalogue.Staff.ReadAsync("/admin/likes/export?table=searches&to=2015-01-01");
+
+        Assert.Matches("(?s)teekannen.*>only similar products<.*>only similar products: 2, nothing: 3<.*gutschein(?!.*only similar)", page);
+        Assert.EndsWith(
+            "teekannen,9,False,9\nkrüge,5,False,2\ngutschein,2,False,0\n",
+            export.ReplaceLineEndings("\n"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task The_texts_of_visitors_stay_text()
     {
         await CountAsync("2005-01-01", [], [new("=1+1", false, 3), new("<b>mug</b>", false, 2), new(null, true, 1)]);
@@ -110,7 +127,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var export = await catalogue.Staff.ReadAsync("/admin/likes/export?table=searches&to=2005-01-01");
 
         Assert.Contains("<bdi>&lt;b&gt;mug&lt;/b&gt;</bdi>", page, StringComparison.Ordinal);
-        Assert.Equal("text,searches,found\n'=1+1,3,False\n<b>mug</b>,2,False\n,1,True\n", export.ReplaceLineEndings("\n"));
+        Assert.Equal("text,searches,found,similar\n'=1+1,3,False,0\n<b>mug</b>,2,False,0\n,1,True,0\n", export.ReplaceLineEndings("\n"));
         Assert.Equal(200, await catalogue.Staff.StatusAsync("/admin/likes/export?table=searches&format=xlsx&to=2005-01-01"));
     }
 

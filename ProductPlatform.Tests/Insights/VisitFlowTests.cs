@@ -43,13 +43,16 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
         await ReportAsync(first, """{"search":" Café 🏺","found":false}""");
         await ReportAsync(second, View(mug));
         await ReportAsync(second, $$"""{"click":{{mug}}}""");
-        await ReportAsync(second, """{"found":false,"search":"CAFÉ  🏺"}""");
+        await ReportAsync(second, """{"found":false,"search":"CAFÉ  🏺","similar":true}""");
         await ReportAsync(second, """{"search":"cafe 🫖","found":true}""");
         await apis.Shop.ExpectAsync(204, "PUT", $"/storefront/v1/shoppers/ann/likes/{mug}");
         await stopping.DisposeAsync();
 
         await WaitForAsync("products", $$"""{"productId":{{mug}},"views":2,"clicks":1,"likes":1}""");
-        await WaitForAsync("searches", """[{"text":"café 🏺","searches":2,"found":false},{"text":"cafe 🫖","searches":1,"found":true}]""");
+        await WaitForAsync(
+            "searches",
+            """[{"text":"café 🏺","searches":2,"found":false,"similar":1},{"text":"cafe 🫖","searches":1,"found":true}]"""
+        );
         await using var admin = apis.Scenario.OpenAdmin();
         Assert.False(await admin.ProductVisits.AnyAsync(row => row.ProductId == hidden || row.ProductId == int.MaxValue));
     }

@@ -6,6 +6,16 @@ namespace ProductPlatform.UnitTests.Visits;
 public sealed class FindingTests
 {
     [Fact]
+    public void A_search_is_described_by_its_more_frequent_outcome()
+    {
+        var similar = Findings.Find([Create("Mug", 100)], [new("vases", 9, false, Similar: 7)]);
+        var nothing = Findings.Find([Create("Mug", 100)], [new("vases", 9, false, Similar: 3)]);
+
+        Assert.Equal([new Finding(FindingKind.OnlySimilar, "vases", null, 7)], similar);
+        Assert.Equal([new Finding(FindingKind.NotFound, "vases", null, 6)], nothing);
+    }
+
+    [Fact]
     public void Nothing_stands_out_among_few_views() =>
         Assert.Empty(Findings.Find([Create("Mug", 60) with { HasButton = false }, Create("Lamp", 39)], [new("vase", 50, false)]));
 

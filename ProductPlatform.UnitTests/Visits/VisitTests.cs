@@ -127,6 +127,7 @@ public sealed class VisitTests
     [InlineData("""{"day":"2026-12-26","products":null,"searches":[]}""")]
     [InlineData("""{"day":"2026-12-26","products":[null],"searches":[]}""")]
     [InlineData("""{"day":"2026-12-26","products":[{"id":1,"views":-1,"clicks":0}],"searches":[]}""")]
+    [InlineData("""{"day":"2026-12-26","products":[],"searches":[{"text":"a","found":false,"searches":1,"similar":2}]}""")]
     [InlineData("""{"day":"2026-12-26","products":[],"searches":[{"text":"","found":true,"searches":1}]}""")]
     [InlineData("""{"day":"2026-12-26","products":[],"searches":[{"text":"\ud800","found":true,"searches":1}]}""")]
     public void An_invalid_event_is_refused(string body) =>

@@ -8,7 +8,7 @@ namespace Admin.Api.Dashboard.Insights;
 internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvider time) : PageModel
 {
     private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
-    private static readonly string[] SearchColumns = ["text", "searches", "found"];
+    private static readonly string[] SearchColumns = ["text", "searches", "found", "similar"];
     private static readonly string[] SourceColumns = ["source", "arrivals"];
 
     public async Task<IActionResult> OnGetAsync(
@@ -61,7 +61,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
     private async Task<IAsyncEnumerable<object[]>> ReadSearchesAsync(InsightFilter filter, CancellationToken cancellationToken)
     {
         var searches = await SearchExport.ReadAsync(db, filter.Days, cancellationToken);
-        return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found });
+        return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found, search.Similar });
     }
 
     private async Task<IAsyncEnumerable<object[]>> ReadSourcesAsync(InsightFilter filter, CancellationToken cancellationToken)

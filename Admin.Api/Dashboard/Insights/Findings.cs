@@ -25,6 +25,7 @@ internal enum FindingKind
     LikedButSoldOut,
     RarelyClicked,
     NotFound,
+    OnlySimilar,
     OftenClicked,
 }
 
@@ -63,13 +64,19 @@ internal static class Findings
                 .Select(product => Create(FindingKind.LikedButSoldOut, product, product.Figures.Likes))
                 .MaxBy(finding => finding.Count),
             rates.Find(finding => finding.Kind == FindingKind.RarelyClicked),
-            notFound
-                .Where(search => search is { Text: not null, Searches: >= MinEvents })
-                .Select(search => new Finding(FindingKind.NotFound, search.Text!, Product: null, search.Searches))
-                .FirstOrDefault(),
+            notFound.Where(search => search.Text is not null).Select(DescribeSearch).FirstOrDefault(finding => finding.Count >= MinEvents),
             rates.Where(finding => finding.Kind == FindingKind.OftenClicked).MaxBy(finding => finding.Rate),
         ];
         return [.. findings.OfType<Finding>().Take(MaxFindings)];
+    }
+
+    /// <summary>Describes the more frequent outcome of a search without a match.</summary>
+    private static Finding DescribeSearch(SearchSum search)
+    {
+        var empty = search.Searches - search.Similar;
+        return search.Similar > empty
+            ? new Finding(FindingKind.OnlySimilar, search.Text!, Product: null, search.Similar)
+            : new Finding(FindingKind.NotFound, search.Text!, Product: null, empty);
     }
 
     /// <returns>Null unless the rate of clicks is at most half or at least twice that of the other products.</returns>

@@ -1,7 +1,7 @@
 // Reports arrivals, views, clicks on the button and searches. A report has no cookie, and the script stores nothing in the browser.
 const endpoint = new URL('../visits', import.meta.url);
 
-/** @param {{ view: number } | { click: number } | { search: string, found: boolean } | { arrival: string }} visit */
+/** @param {{ view: number } | { click: number } | { search: string, found: boolean, similar?: true } | { arrival: string }} visit */
 function report(visit) {
   fetch(endpoint, {
     method: 'POST',
@@ -53,7 +53,9 @@ function reportPage() {
 
   const [view, search] = [findData('view'), findData('search')];
   if (view) report({ view: Number(view) });
-  if (search) report({ search, found: findData('found') === 'true' });
+  if (!search) return;
+  if (findData('similar') === 'true') report({ search, found: false, similar: true });
+  else report({ search, found: findData('found') === 'true' });
 }
 
 /** The page of a product asks about that product, and My likes about those that have a heart. */

@@ -28,6 +28,7 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         );
 
         await tab.GoAsync("/?q=zzzz");
+        await tab.GoAsync("/?q=mugs");
         await tab.Page.GotoAsync("/?q=mug", new() { Referer = "http://social.example/posts/1" });
         await tab.Page.Locator(".sort summary").ClickAsync();
         await FollowAsync(tab.Link("Most liked"), "/?q=mug&sort=likes");
@@ -43,6 +44,8 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
             [
                 """{"arrival":""} omit""",
                 """{"search":"zzzz","found":false} omit""",
+                """{"arrival":""} omit""",
+                """{"search":"mugs","found":false,"similar":true} omit""",
                 """{"arrival":"social.example"} omit""",
                 """{"search":"mug","found":true} omit""",
                 $$"""{"view":{{mug}}} omit""",

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
@@ -7,7 +8,12 @@ namespace ProductPlatform.Messaging.Contracts;
 public sealed record CountedProduct(int Id, int Views, int Clicks);
 
 /// <param name="Text">Null for the searches whose texts exceeded a limit.</param>
-public sealed record CountedSearch(string? Text, bool Found, int Searches);
+public sealed record CountedSearch(string? Text, bool Found, int Searches)
+{
+    /// <summary>The number of these searches that have shown only similar products.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Similar { get; init; }
+}
 
 /// <summary>What the visitors of one process have done since its last event. The receiver adds it to the sums of the day, in UTC.</summary>
 public sealed record VisitsCounted(DateOnly Day, IReadOnlyList<CountedProduct> Products, IReadOnlyList<CountedSearch> Searches)
@@ -44,6 +50,9 @@ public sealed record VisitsCounted(DateOnly Day, IReadOnlyList<CountedProduct> P
                     $"Each of 'searches' needs a positive number, and a 'text' of 1 to {MaxTextLength} characters or null."
                 );
             }
+
+            if (!visits.Searches.All(search => search.Similar >= 0 && search.Similar <= search.Searches))
+                throw new InvalidMessageException("'similar' must be between 0 and the number of the searches.");
 
             return visits;
         }
