@@ -19,12 +19,12 @@ internal sealed record Enquiry(string Link)
 
     private string Target => Link.Split('?')[0];
 
-    /// <returns>Null for a link to a web page.</returns>
-    internal static Enquiry? From(string? link) => ProductDetails.IsContactLink(link) ? new Enquiry(link!) : null;
-
-    /// <summary>Returns the way to ask about a product that has no button because it is sold out.</summary>
-    internal static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>
-        From(shop.GetLink(item.Content with { Display = ProductDisplay.None })) ?? From(shop.FindContact([]))?.WithMail(item.Content.Title);
+    /// <summary>Returns the way to ask about a product; null if it has none, or if its button opens a web page.</summary>
+    internal static Enquiry? ForProduct(Item item, ShopIdentity shop, HttpRequest request)
+    {
+        var enquiry = item.IsSoldOut ? ForSoldOut(item, shop) : From(shop.GetLink(item.Content));
+        return enquiry is { IsMail: true } ? enquiry.WithDefaultBody(AbsoluteUrl.Create(request, item.Address)) : enquiry;
+    }
 
     /// <summary>Returns a mail that has a line for each product. If they don't fit, it ends with the address of the whole list.</summary>
     /// <param name="listUrl">The relative address of the whole list.</param>
@@ -44,6 +44,22 @@ internal sealed record Enquiry(string Link)
             lines.RemoveAt(lines.Count - 1);
 
         return contact.WithMail(subject, [.. lines, "…", whole]);
+    }
+
+    private static Enquiry? From(string? link) => ProductDetails.IsContactLink(link) ? new Enquiry(link!) : null;
+
+    private static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>
+        From(shop.GetLink(item.Content with { Display = ProductDisplay.None })) ?? From(shop.FindContact([]))?.WithMail(item.Content.Title);
+
+    /// <summary>Titles repeat, so the subject doesn't tell the owner which product a mail is about.</summary>
+    private Enquiry WithDefaultBody(string body)
+    {
+        // A number sign in a typed subject would end the link before the body.
+        var query = Link[Target.Length..].TrimStart('?').Replace("#", "%23", StringComparison.Ordinal);
+        var fields = query.Split('&', StringSplitOptions.RemoveEmptyEntries);
+        return fields.Any(field => field.StartsWith("body=", StringComparison.OrdinalIgnoreCase))
+            ? this
+            : new Enquiry($"{Target}?{string.Join('&', fields.Append("body=" + Uri.EscapeDataString(body)))}");
     }
 
     private Enquiry WithMail(string subject, List<string>? lines = null)

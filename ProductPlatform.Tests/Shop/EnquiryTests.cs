@@ -7,6 +7,8 @@ namespace ProductPlatform.Tests.Shop;
 /// <summary>Tests how visitors ask about products, and where sold-out products stand.</summary>
 public sealed class EnquiryTests : IAsyncLifetime
 {
+    private const string Body = "body={page}";
+
     private static readonly ProductDisplay SoldOut = new() { SoldOut = true };
 
     private readonly MainApiFixture _main = new();
@@ -18,28 +20,35 @@ public sealed class EnquiryTests : IAsyncLifetime
     [Theory]
     [InlineData(
         "mailto:ann%2Bshop@example.org?subject={title}",
-        "mailto:ann%2Bshop@example.org?subject=Mug%20%26%20jug",
+        "mailto:ann%2Bshop@example.org?subject=Mug%20%26%20jug&" + Body,
         "Ask about this",
         "ann+shop@example.org"
     )]
+    [InlineData(
+        "mailto:kai@ton.example?subject=Nr.#4",
+        "mailto:kai@ton.example?subject=Nr.%234&" + Body,
+        "Ask about this",
+        "kai@ton.example"
+    )]
+    [InlineData("mailto:kai@ton.example?Body=Hallo", "mailto:kai@ton.example?Body=Hallo", "Ask about this", "kai@ton.example")]
     [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+442079460000")]
     [InlineData("https://shop.example/", "https://shop.example/", "Buy", null)]
     public async Task A_button_for_a_mail_or_a_call_also_shows_its_address(string defaultLink, string link, string text, string? address)
     {
         await _main.SetIdentityAsync(ShopIdentity.Default with { DefaultLink = defaultLink });
 
-        var page = await ReadAsync($"/products/{await _main.AddProductAsync("Mug & jug")}");
+        var page = await ReadAsync($"/products/{await _main.AddProductAsync("Mug & jug", id: 7)}");
 
         var button = page.QuerySelector(".buy")!;
         Assert.Equal(
-            (link, text, address),
+            (InsertPage(link), text, address),
             (button.GetAttribute("href"), button.TextContent, page.QuerySelector(".contact bdi")?.TextContent)
         );
     }
 
     [Theory]
-    [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org")]
-    [InlineData("https://shop.example/mug", "mailto:shop@example.org?subject={title}", null, "mailto:shop@example.org?subject=Mug")]
+    [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org?" + Body)]
+    [InlineData("https://shop.example/mug", "mailto:shop@example.org?subject={title}", null, "mailto:shop@example.org?subject=Mug&" + Body)]
     [InlineData(null, "https://shop.example/", "tel:+442079460000", "tel:+442079460000")]
     [InlineData("https://shop.example/mug", null, "https://social.example/", null)]
     public async Task A_sold_out_product_keeps_a_quiet_way_to_ask(string? own, string? defaultLink, string? footerLink, string? expected)
@@ -52,10 +61,12 @@ public sealed class EnquiryTests : IAsyncLifetime
             }
         );
 
-        var page = await ReadAsync($"/products/{await _main.AddProductAsync("Mug", details: new() { Link = own }, display: SoldOut)}");
+        var page = await ReadAsync(
+            $"/products/{await _main.AddProductAsync("Mug", details: new() { Link = own }, display: SoldOut, id: 7)}"
+        );
 
         Assert.Null(page.QuerySelector(".buy"));
-        Assert.Equal(expected, page.QuerySelector(".ask")?.GetAttribute("href"));
+        Assert.Equal(InsertPage(expected), page.QuerySelector(".ask")?.GetAttribute("href"));
     }
 
     [Fact]
@@ -142,4 +153,7 @@ public sealed class EnquiryTests : IAsyncLifetime
 
     private async Task<IDocument> ReadAsync(string path) =>
         await new HtmlParser().ParseDocumentAsync(await _main.Http.GetStringAsync(path));
+
+    private string? InsertPage(string? link) =>
+        link?.Replace("{page}", Uri.EscapeDataString($"{_main.Http.BaseAddress}products/7"), StringComparison.Ordinal);
 }

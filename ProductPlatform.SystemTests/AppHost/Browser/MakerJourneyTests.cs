@@ -18,7 +18,10 @@ public sealed partial class MakerJourneyTests : IDisposable
         });
         """;
 
-    private static readonly string[] Pieces = "Mug Bowl Plate Vase Jug Cup Pot Dish Tile Lamp Jar Tray Urn Bell Spoon".Split(' ');
+    private static readonly string[] Pieces =
+        "Kännchen,Große Schüssel,Teller,Vase Skåne,Krug,Café cup,Übertopf,Butter dish,Kachel,Lamp,Salz & Pfeffer,Tray,Ölflasche,Bell,Löffel".Split(
+            ','
+        );
 
     private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-").FullName;
     private readonly Uri _admin = new($"http://localhost:{LoopbackPort.Find()}");
@@ -49,11 +52,11 @@ public sealed partial class MakerJourneyTests : IDisposable
         await NameShopAsync(maker);
         await AddPiecesAsync(maker);
         await maker.Link("Tell visitors how to buy or ask").ClickAsync();
-        await maker.Field("Email address").FillAsync("ann@example.org");
+        await maker.Field("Email address").FillAsync("\u202Akontakt@keramik-kuhn.example\u202C");
         await maker.Button("Save").ClickAsync();
         await Expect(maker.Page.Locator(".next-steps .done")).ToHaveCountAsync(3);
         await WaitForShopAsync(visitor, "/", "15 products");
-        await WaitForShopAsync(visitor, "/products/1", "ann@example.org");
+        await WaitForShopAsync(visitor, "/products/1", "kontakt@keramik-kuhn.example");
         await TryOwnShopAsync(maker);
 
         await AskAsync(visitor);
@@ -68,14 +71,14 @@ public sealed partial class MakerJourneyTests : IDisposable
             "Insights has the arrival, view, like and clicks of the visitor, and none of the maker"
         );
         await Expect(maker.Page.Locator(".sources li")).ToHaveTextAsync(["social.example 1"]);
-        await Expect(maker.Page.Locator(".ranking tbody tr").First).ToHaveTextAsync("Mug 1 – 1 2 – –");
+        await Expect(maker.Page.Locator(".ranking tbody tr").First).ToHaveTextAsync("Kännchen 1 – 1 2 – –");
     }
 
     private static async Task NameShopAsync(Tab maker)
     {
         await maker.Link("Name the shop").ClickAsync();
-        await maker.Page.FillAsync("[name=name]", "Ann’s clay");
-        await maker.Field("Note beneath prices").FillAsync("incl. VAT");
+        await maker.Page.FillAsync("[name=name]", "Töpferei Käthe Kuhn");
+        await maker.Field("Note beneath prices").FillAsync("inkl. MwSt.");
         await maker.Button("Save").ClickAsync();
         await Expect(maker.Message).ToContainTextAsync("The shop was changed.");
         await maker.GoAsync("/admin");
@@ -98,7 +101,7 @@ public sealed partial class MakerJourneyTests : IDisposable
                     }
             )
         );
-        await maker.Field("Price (USD) Mug-1.png").FocusAsync();
+        await maker.Field("Price (USD) Kännchen-1.png").FocusAsync();
         foreach (var price in Enumerable.Range(10, Pieces.Length))
         {
             await maker.Page.Keyboard.InsertTextAsync($"{price}");
@@ -132,7 +135,7 @@ public sealed partial class MakerJourneyTests : IDisposable
         await visitor.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await visitor.Page.GotoAsync("/products/1", new() { Referer = "http://www.social.example/posts/7" });
         await Expect(visitor.Page.Locator(".thumbnails a")).ToHaveCountAsync(3);
-        await Expect(visitor.Page.Locator(".about :is(.price, .price-note)")).ToHaveTextAsync(["US$10.00", "incl. VAT"]);
+        await Expect(visitor.Page.Locator(".about :is(.price, .price-note)")).ToHaveTextAsync(["US$10.00", "inkl. MwSt."]);
         Assert.Equal(0, await visitor.MeasureLayoutShiftAsync());
         Assert.EndsWith(
             "-small.webp",
@@ -141,22 +144,25 @@ public sealed partial class MakerJourneyTests : IDisposable
         );
         await visitor.AssertAccessibleAsync();
         await visitor.Link("Ask about this").ClickAsync();
-        Assert.Equal("mailto:ann@example.org?subject=Mug", await visitor.Page.EvaluateAsync<string>("mail"));
+        Assert.Equal(
+            $"mailto:kontakt@keramik-kuhn.example?subject=Kännchen&body={_shop}products/1",
+            await visitor.Page.EvaluateAsync<string>("mail")
+        );
         await visitor.Button("Copy").ClickAsync();
         await Expect(visitor.Page.Locator(".contact [role=status]")).ToHaveTextAsync("Copied.");
-        Assert.Equal("ann@example.org", await visitor.Page.EvaluateAsync<string>("navigator.clipboard.readText()"));
+        Assert.Equal("kontakt@keramik-kuhn.example", await visitor.Page.EvaluateAsync<string>("navigator.clipboard.readText()"));
 
-        await visitor.Button("Like Mug").ClickAsync();
-        await visitor.Button("Like Spoon").ClickAsync();
+        await visitor.Button("Like Kännchen").ClickAsync();
+        await visitor.Button("Like Löffel").ClickAsync();
         await Expect(visitor.Page.Locator("#heart-count")).ToHaveTextAsync("2");
         await visitor.Link("My likes").ClickAsync();
         await Expect(visitor.Heading).ToHaveTextAsync("My likes");
         await visitor.WaitForLoadAsync();
-        await visitor.Button("Liked Spoon").ClickAsync();
+        await visitor.Button("Liked Löffel").ClickAsync();
         await Expect(visitor.Page.Locator("#heart-count")).ToHaveTextAsync("1");
         await visitor.Link("Ask about these").ClickAsync();
         Assert.Equal(
-            $"mailto:ann@example.org?subject=My likes&body=Mug: {_shop}products/1",
+            $"mailto:kontakt@keramik-kuhn.example?subject=My likes&body=Kännchen: {_shop}products/1",
             await visitor.Page.EvaluateAsync<string>("mail")
         );
         await visitor.AssertAccessibleAsync();
