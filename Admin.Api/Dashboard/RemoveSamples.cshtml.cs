@@ -9,7 +9,13 @@ internal sealed class RemoveSamplesModel(SampleRemoval removal) : PageModel
 {
     internal UnchangedSamples Samples { get; private set; } = null!;
 
-    public async Task OnGetAsync(CancellationToken cancellationToken) => Samples = await removal.FindAsync(cancellationToken);
+    internal IReadOnlyList<Product> Changed { get; private set; } = [];
+
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        Samples = await removal.FindAsync(cancellationToken);
+        Changed = await removal.FindChangedAsync(Samples, cancellationToken);
+    }
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {

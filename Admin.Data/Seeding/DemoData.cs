@@ -36,7 +36,14 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
         var ids = await db.Products.Select(product => product.Id).ToListAsync(cancellationToken);
         var deletion = await batches.DeleteAsync(ids, Samples.Actor, cancellationToken);
         await SampleVisits.RemoveAsync(db, cancellationToken);
-        await db.LikePeriods.Where(period => period.IsSample).ExecuteDeleteAsync(cancellationToken);
+        await db.InTransactionAsync(
+            async token =>
+            {
+                await SampleLikes.RemoveAsync(db, time.GetUtcNow().UtcDateTime, token);
+                return true;
+            },
+            cancellationToken
+        );
         return await AddMissingAsync(cancellationToken) with { Deleted = deletion.Count };
     }
 

@@ -50,14 +50,13 @@ internal static class SampleLikes
         await ApplyAsync(db, counts, counts, now, cancellationToken);
     }
 
-    /// <summary>Removes the likes from the existing products. A deleted product keeps them in both services, in case it is restored.</summary>
+    /// <summary>Removes the likes in both services, also from deleted products, which can be restored.</summary>
     internal static async Task RemoveAsync(AdminDbContext db, DateTime now, CancellationToken cancellationToken)
     {
         // The lock makes a second removal wait, which would otherwise subtract the same likes.
         await ShopStore.LockForEventAsync(db, cancellationToken);
         var periods = db.LikePeriods.Where(period => period.IsSample);
         var differences = await periods
-            .Where(period => db.Products.Any(product => product.Id == period.ProductId))
             .GroupBy(period => period.ProductId)
             .Select(same => new SampleLikeCount(same.Key, -same.Sum(period => (int)period.Likes)))
             .ToListAsync(cancellationToken);
@@ -77,18 +76,13 @@ internal static class SampleLikes
             return;
 
         var shop = await ShopStore.LockForEventAsync(db, cancellationToken);
-        foreach (var (id, difference) in differences.OrderBy(count => count.Id))
-        {
-            await db.Database.ExecuteSqlAsync(
-                $"UPDATE product SET likes = GREATEST(CAST(likes AS SIGNED) + {difference}, CAST(initial_likes AS SIGNED)) WHERE id = {id}",
-                cancellationToken
-            );
-        }
+        var counts = await LockedCounts.LockAsync(db, differences.Select(count => count.Id), cancellationToken);
+        var bounded = differences.ToDictionary(count => count.Id, count => (int)Math.Max(count.Likes, -(counts.Find(count.Id) ?? 0)));
+        await counts.AddAsync(bounded, cancellationToken);
 
         // Main applies the events of a batch in the order of their versions.
         shop.Version = ProductVersions.Next(shop.Version);
         db.Outbox.Add(OutgoingEvents.SampleLikesChanged(shop, results, now));
         await db.SaveChangesAsync(cancellationToken);
-        await db.CountChangeAsync(cancellationToken);
     }
 }

@@ -17,11 +17,18 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
     public async Task<UnchangedSamples> FindAsync(CancellationToken cancellationToken)
     {
         var samples = new UnchangedSamples(
-            await FindProductsAsync(cancellationToken),
+            await SampleProducts.FindUnchangedAsync(db, cancellationToken),
             await FindUsersAsync(cancellationToken),
             await SampleVisits.ExistAsync(db, cancellationToken)
         );
         return samples with { HasShop = !samples.IsEmpty && await SampleShop.ExistsAsync(db, cancellationToken) };
+    }
+
+    /// <summary>Returns the sample products that stay, because a person has changed them.</summary>
+    public async Task<List<Product>> FindChangedAsync(UnchangedSamples unchanged, CancellationToken cancellationToken)
+    {
+        var all = await SampleProducts.FindAllAsync(db, cancellationToken);
+        return [.. all.ExceptBy(unchanged.Products.Select(product => product.Id), product => product.Id)];
     }
 
     /// <summary>Removes the samples in one transaction and returns them. Likes that sample users gave to other products stay.</summary>
@@ -58,8 +65,9 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
 
     private async Task<List<Product>> RemoveProductsAsync(string actor, CancellationToken cancellationToken)
     {
-        var found = await FindProductsAsync(cancellationToken);
-        var deleted = await batches.DeleteWhereAsync([.. found.Select(product => product.Id)], IsUnchanged, actor, cancellationToken);
+        var found = await SampleProducts.FindUnchangedAsync(db, cancellationToken);
+        var times = found.ToDictionary(product => product.Id, product => product.UpdatedAt);
+        var deleted = await batches.DeleteWhereAsync(times.Keys, locked => locked.UpdatedAt == times[locked.Id], actor, cancellationToken);
         var ids = deleted.Select(product => product.Id).ToList();
         await db.LikePeriods.Where(period => ids.Contains(period.ProductId)).ExecuteDeleteAsync(cancellationToken);
         await db.ProductVisits.Where(visits => ids.Contains(visits.ProductId)).ExecuteDeleteAsync(cancellationToken);
@@ -73,31 +81,6 @@ public sealed class SampleRemoval(AdminDbContext db, ProductBatches batches, Aud
         await db.Users.Where(user => ids.Contains(user.Id)).ExecuteDeleteAsync(cancellationToken);
         return ids;
     }
-
-    private async Task<List<Product>> FindProductsAsync(CancellationToken cancellationToken)
-    {
-        var titles = Samples.Products.Select(sample => sample.Title).ToList();
-        var images = Samples.Products.Select(sample => sample.Image).ToList();
-        var candidates = await db
-            .Products.AsNoTracking()
-            .Where(product => titles.Contains(product.Title) && images.Contains(product.Image))
-            .Where(product => !db.ProductHistory.Any(entry => entry.ProductId == product.Id && entry.Actor != Samples.Actor))
-            .Select(product => new { Product = product, HasHistory = db.ProductHistory.Any(entry => entry.ProductId == product.Id) })
-            .ToListAsync(cancellationToken);
-        return
-        [
-            .. from candidate in candidates
-            let product = candidate.Product
-            join sample in Samples.Products on (product.Title, product.Image) equals (sample.Title, sample.Image)
-            // After the history has expired, only the ID distinguishes a sample from a copy that a person has made.
-            where IsUnchanged(product) && (candidate.HasHistory || product.Id == sample.Id)
-            orderby product.Id
-            select product,
-        ];
-    }
-
-    // The version can't show this, because 'resync' also increases it.
-    private static bool IsUnchanged(Product product) => product.UpdatedAt == product.CreatedAt;
 
     private async Task<List<int>> FindUsersAsync(CancellationToken cancellationToken)
     {

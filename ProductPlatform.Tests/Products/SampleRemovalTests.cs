@@ -113,6 +113,28 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         );
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_sample_that_only_moved_is_removed_and_a_changed_one_is_named(bool hasHistoryExpired)
+    {
+        using var staff = await _dashboard.VisitAsSuperuserAsync();
+        await staff.PostStatusAsync("/admin/products/featured?handler=Move", ("id", "3"), ("to", "0"));
+        Assert.Equal(2, (await _dashboard.QueryAsync(db => db.Products.SingleAsync(product => product.Id == 1))).Featured);
+        await _dashboard.WithAsync(services =>
+            services
+                .GetRequiredService<ProductStore>()
+                .UpdateAsync(2, new(lamp => lamp with { Details = new() { Price = 5 } }, "ann"), null, default)
+        );
+        if (hasHistoryExpired)
+            await ExpireHistoryAsync();
+
+        Assert.Matches("(?s)11 sample products.*someone changed them.*Desk lamp.*Cancel", await staff.ReadAsync(Page));
+        await staff.PostStatusAsync(Page);
+
+        Assert.Equal([2], await _dashboard.QueryAsync(db => db.Products.Select(product => product.Id).ToListAsync()));
+    }
+
     [Fact]
     public async Task The_user_must_be_allowed_to_delete_both_products_and_users()
     {
@@ -150,7 +172,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Both_services_agree_on_the_sample_likes_and_a_product_that_stays_keeps_only_real_ones()
+    public async Task Both_services_agree_on_the_sample_likes_and_a_product_that_stays_or_is_restored_keeps_only_real_ones()
     {
         await using var platform = await FullPlatform.StartAsync();
         await using var app = AdminApp.Start(platform.Scenario.AdminDatabase, platform.Scenario.Broker);
@@ -167,8 +189,13 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         await platform.LikeAsync(product: 1, user: 1);
         await platform.ChangeAsync(store => store.UpdateAsync(1, new(content => content with { Title = "My mug" }, "ann"), null, default));
         await WaitForAsync(invented + 1, "Oak & Ember", pages: 1);
+        var batches = scope.ServiceProvider.GetRequiredService<ProductBatches>();
+        await batches.DeleteAsync([2], "ann", default);
         await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
+        await batches.RestoreAsync([2, 3], "ann", default);
 
+        Assert.Equal(3, await admin.Products.CountAsync());
+        await platform.WaitUntilProductsMatchAsync();
         await WaitForAsync(1, ShopIdentity.Default.Name, pages: 0);
         Assert.Equal(1, await admin.LikePeriods.SumAsync(period => (long)period.Likes));
         Assert.False(await admin.Arrivals.AnyAsync());
