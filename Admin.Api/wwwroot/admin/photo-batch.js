@@ -30,7 +30,11 @@ class PhotoBatch {
     this.form.classList.add('live');
     const isTouch = matchMedia('(pointer: coarse)').matches;
     if (!isTouch) find(this.form, '.hint span', HTMLElement).textContent = T('Drop photos here, or click to choose');
-    acceptDrops(this.form, files => this.take(files));
+    acceptDrops(
+      this.form,
+      files => this.take(files),
+      text => this.showError(text),
+    );
     this.files.addEventListener('change', () => {
       this.take([...(this.files.files ?? [])]);
       this.files.value = '';
@@ -214,6 +218,7 @@ class PhotoBatch {
 
   /** @param {string} text */
   showError(text) {
+    this.form.classList.add('open');
     say(this.status, [text]);
     this.status.scrollIntoView({ block: 'center' });
   }

@@ -20,7 +20,7 @@ for (const field of document.querySelectorAll('[data-photo]')) {
     const photos = files.filter(mayBePhoto);
     if (photos.length > 0) gallery.add(photos);
     else say(status, [T('This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.')]);
-  });
+  }, text => say(status, [text]));
   field.addEventListener('change', event => {
     if (event.target.name !== 'existing') return;
     setImage(event.target.value);

@@ -1,4 +1,5 @@
 // Receives photos from the user and sends them to the server.
+import { readFiles } from './folders.js';
 import { T } from './texts.js';
 
 /** @typedef {{ name?: string, image?: string, small?: string, error?: string, canRetry?: boolean }} Upload */
@@ -64,11 +65,12 @@ export const mayBePhoto = file => file.type.startsWith('image/') || /\.(heic|hei
 const hasFiles = event => event.dataTransfer?.types.includes('Files');
 
 /**
- * Accepts files that are dropped anywhere on the page, because a browser would otherwise leave the page to show them.
+ * Accepts files and folders that are dropped anywhere on the page, because a browser would otherwise leave the page to show them.
  * @param {Element} target
  * @param {(files: File[]) => void} take
+ * @param {(text: string) => void} showError
  */
-export const acceptDrops = (target, take) => {
+export const acceptDrops = (target, take, showError) => {
   let depth = 0;
   const mark = () => target.classList.toggle('dropping', depth > 0);
   addEventListener('dragenter', event => {
@@ -86,12 +88,18 @@ export const acceptDrops = (target, take) => {
   addEventListener('dragover', event => {
     if (hasFiles(event)) event.preventDefault();
   });
-  addEventListener('drop', event => {
+  addEventListener('drop', async event => {
     if (!hasFiles(event)) return;
     event.preventDefault();
     depth = 0;
     mark();
-    take([...(event.dataTransfer?.files ?? [])]);
+    const entries = [...(event.dataTransfer?.items ?? [])].flatMap(item => item.webkitGetAsEntry() ?? []);
+    if (!entries.some(entry => entry.isDirectory)) return take([...(event.dataTransfer?.files ?? [])]);
+
+    const files = await Promise.all(entries.map(readFiles)).catch(() => []);
+    const photos = files.flat().filter(mayBePhoto);
+    if (photos.length > 0) take(photos);
+    else showError(T('This folder has no photos that can be read. Open it, and choose the photos.'));
   });
   addEventListener('paste', event => {
     const photos = [...(event.clipboardData?.files ?? [])].filter(mayBePhoto);

@@ -74,6 +74,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
     [InlineData("mug-2.png vase.png Mug_1.png mug(3).png", "Mug|Vase")]
     [InlineData("bowl.png bowl-2.png cup1.png cup2.png", "Bowl|Cup")]
     [InlineData("IMG_1.png IMG_2.png DSC01.png DSC02.png 1.png 2.png", "IMG 1|IMG 2|DSC01|DSC02|1|2")]
+    [InlineData("SAM_0001.png SAM_0002.png 100_0001.png 100_0002.png", "SAM 0001|SAM 0002|100 0001|100 0002")]
     [InlineData("poster-50.png poster-70.png vase-1.png vase-9.png", "Poster 50|Poster 70|Vase 1|Vase 9")]
     public async Task Only_the_numbered_photos_of_one_product_are_proposed_as_a_group(string files, string titles)
     {
