@@ -34,13 +34,13 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         await Expect(tab.Page.Locator(".errors")).ToContainTextAsync(["hard to read", "Enter a complete address"]);
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
-        await tab.Field("Address 1").FillAsync("shop@example.org");
+        await tab.Field("Address 1").FillAsync("werkstatt@weiß-keramik.example");
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Message).ToContainTextAsync("Visitors see it");
         var shop = await ReadAsync();
         Assert.Equal(("Oak & <Ash>", "EUR", "#767676", 60), (shop.Name, shop.Currency, shop.Accent, shop.Logo!.Width));
-        Assert.Equal([new("Contact", "mailto:shop@example.org")], shop.FooterLinks);
+        Assert.Equal([new("Contact", "mailto:werkstatt@weiß-keramik.example")], shop.FooterLinks);
 
         await tab.Field("Remove the logo").CheckAsync();
         await tab.Button("Save").ClickAsync();
@@ -106,7 +106,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         await Expect(tab.Page.Locator("option[value=GBP]")).ToHaveTextAsync("British Pound (£)");
         await tab.Page.FillAsync("#id_name", "Oak");
         await tab.Field("Show the name beside the logo").UncheckAsync();
-        await tab.Field("Default link").FillAsync("shop@example.org?subject={title}");
+        await tab.Field("Default link").FillAsync("werkstatt@weiß-keramik.example?subject={title}");
         await tab.Field("Shape of pictures").SelectOptionAsync("portrait");
         await tab.Button("Save").ClickAsync();
         await Expect(tab.Page.Locator(".brand")).ToHaveTextAsync("Oak admin");
@@ -120,7 +120,10 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
 
         await Expect(tab.Page).ToHaveTitleAsync("Shop settings · Ash admin");
         var shop = await ReadAsync();
-        Assert.Equal((true, "portrait", "mailto:shop@example.org?subject={title}"), (shop.HidesName, shop.TileShape, shop.DefaultLink));
+        Assert.Equal(
+            (true, "portrait", "mailto:werkstatt@weiß-keramik.example?subject={title}"),
+            (shop.HidesName, shop.TileShape, shop.DefaultLink)
+        );
     }
 
     [Fact]

@@ -12,10 +12,10 @@ public sealed class ProductEditingTests(BrowserFixture dashboard) : IClassFixtur
         var product = await dashboard.AddAsync(BrowserFixture.Word());
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync($"/admin/products/{product.Id}");
-        await tab.Page.FillAsync("[name=title]", product.Title + " saved");
+        await tab.Page.FillAsync("[name=title]", product.Title + " Käsebrett, 30 × 20 cm");
         await tab.Page.Keyboard.PressAsync("Control+s");
 
-        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} saved was changed.");
+        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} Käsebrett, 30 × 20 cm was changed.");
         tab.AssertNoErrors();
     }
 

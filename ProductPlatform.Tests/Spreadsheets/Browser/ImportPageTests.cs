@@ -9,15 +9,15 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
     public async Task The_preview_names_the_format_and_puts_changes_first()
     {
         var word = BrowserFixture.Word();
-        await dashboard.AddAsync($"{word} wok");
+        await dashboard.AddAsync($"{word} Große Schüssel");
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync("/admin/products/import");
-        await tab.Page.FillAsync("textarea", $"Title,Price\n{word} pan,30\n{word} wok,40\n");
+        await tab.Page.FillAsync("textarea", $"Titel;Preis\n{word} Krug „Skåne“;30,50\n{word} Große Schüssel;1.040,00\n");
         await tab.Button("Preview").ClickAsync();
 
         await Expect(tab.Page.GetByLabel("Format of the file")).ToHaveValueAsync("plain");
         await Expect(tab.Page.Locator("select[name=column-title]")).ToBeHiddenAsync();
-        await Expect(tab.Page.Locator("tbody tr").First).ToContainTextAsync($"{word} wok");
+        await Expect(tab.Page.Locator("tbody tr").First).ToContainTextAsync($"{word} Große Schüssel");
         await tab.AssertAccessibleAsync();
         await tab.Button("Import 2 products").ClickAsync();
         await Expect(tab.Message).ToContainTextAsync("1 product added, 1 changed.");
