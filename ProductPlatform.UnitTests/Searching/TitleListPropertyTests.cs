@@ -62,6 +62,13 @@ public sealed class TitleListPropertyTests
             Assert.True(expected.OrderDescending().SequenceEqual(found.Descending()), search);
             Assert.True(expected.Where(id => id > size).SequenceEqual(found.Ascending(size)), search);
             Assert.True(expected.SequenceEqual(titles.Keys.Order().Where(found.Contains)), search);
+
+            var query = new TitleQuery(search);
+            using var started = new TitleSearch(list, query);
+            var (atWordStarts, insideWords) = started.FindRanked();
+            var groups = list.Find(query).Ascending().ToLookup(id => query.MatchesWordStarts(keys[id]));
+            Assert.True(groups[true].SequenceEqual(atWordStarts.Ascending()), search);
+            Assert.True(groups[false].SequenceEqual(insideWords.Ascending()), search);
         }
 
         Assert.Equal(0, list.Find(new TitleQuery("\u0308")).Count);

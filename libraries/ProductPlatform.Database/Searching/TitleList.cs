@@ -90,17 +90,28 @@ public sealed class TitleList
     internal RowSet FindCandidates(TitleQuery query) => Narrow(_unchanged, query.Terms.Where(term => !term.CanVary), FindRows);
 
     /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
-    internal TitleMatches FindExact(TitleQuery query, RowSet candidates) => Collect(FindExactRows(query, candidates), query.Matches);
+    internal TitleMatches FindExact(TitleQuery query, RowSet candidates) =>
+        Collect(Narrow(candidates, query.Terms.Where(term => term.CanVary), FindRows), query.Matches);
 
     /// <param name="candidates">The result of <see cref="FindCandidates"/>.</param>
     internal (TitleMatches AtWordStarts, TitleMatches InsideWords) FindRanked(TitleQuery query, RowSet candidates)
     {
-        var others = FindExactRows(query, candidates);
-        var starts = Narrow(others, query.Terms, term => _words.Find(term.Key, atStart: true));
+        var others = candidates.Copy();
+        using var possibleStarts = candidates.Copy();
+        foreach (var term in query.Terms.Where(term => term.CanVary).TakeWhile(_ => !others.IsEmpty))
+        {
+            var (anywhere, atStart) = _words.FindBoth(term.Key);
+            others.IntersectWith(anywhere);
+            possibleStarts.IntersectWith(atStart);
+            anywhere.Dispose();
+            atStart.Dispose();
+        }
+
+        var starts = Narrow(possibleStarts, query.Terms.Where(term => !term.CanVary), term => _words.Find(term.Key, atStart: true));
         others.ExceptWith(starts);
         return (
-            Collect(starts, query.MatchesWordStarts),
-            Collect(others, (id, title) => query.Matches(id, title) && !query.MatchesWordStarts(id, title))
+            Collect(starts, (_, title) => query.MatchesWordStarts(title)),
+            Collect(others, (id, title) => query.Matches(id, title) && !query.MatchesWordStarts(title))
         );
     }
 
@@ -120,9 +131,6 @@ public sealed class TitleList
                 && varying.All(term => budget.TrySpend(title.Length * term.Key.Length) && term.Loose.Matches(title))
         );
     }
-
-    private RowSet FindExactRows(TitleQuery query, RowSet candidates) =>
-        Narrow(candidates, query.Terms.Where(term => term.CanVary), FindRows);
 
     private RowSet FindRows(SearchTerm term) => _words.Find(term.Key);
 

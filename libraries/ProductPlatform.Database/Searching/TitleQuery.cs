@@ -32,6 +32,5 @@ public sealed class TitleQuery
 
     internal bool Matches(int id, string titleKey) => Terms.TrueForAll(term => term.Matches(id, titleKey));
 
-    internal bool MatchesWordStarts(int id, string titleKey) =>
-        Terms.TrueForAll(term => id == term.Id || WordParts.HasAtStart(titleKey, term.Key));
+    internal bool MatchesWordStarts(string titleKey) => Terms.TrueForAll(term => WordParts.HasAtStart(titleKey, term.Key));
 }

@@ -17,6 +17,7 @@ public sealed class TitleSearch : IDisposable
     public TitleMatches FindExact() => _titles.FindExact(_query, _candidates);
 
     /// <summary>Divides the results of <see cref="FindExact"/> into the titles in which each term begins a word, and the others.</summary>
+    /// <remarks>For a query that finds no products by their IDs.</remarks>
     public (TitleMatches AtWordStarts, TitleMatches InsideWords) FindRanked() => _titles.FindRanked(_query, _candidates);
 
     /// <summary>Finds the products that match if the words of the search may have typing errors or other punctuation.</summary>

@@ -66,6 +66,24 @@ internal sealed class WordIndex
         return found;
     }
 
+    /// <summary>Returns both results of <see cref="Find"/> for a key without spaces, and compares its candidates only once.</summary>
+    internal (RowSet Anywhere, RowSet AtStart) FindBoth(string key)
+    {
+        if (key.Length == 1)
+            return (Find(key), Find(key, atStart: true));
+
+        RowSet anywhere = new(_titles);
+        RowSet atStart = new(_titles);
+        foreach (var word in FindCandidates(key))
+        {
+            if (Contains(word, key, atStart: false))
+                AddTitles(word, Contains(word, key, atStart: true) ? atStart : anywhere);
+        }
+
+        anywhere.UnionWith(atStart);
+        return (anywhere, atStart);
+    }
+
     /// <summary>Returns the number of words that <see cref="Find"/> compares at most.</summary>
     internal int CountCandidates(string key)
     {
@@ -110,14 +128,7 @@ internal sealed class WordIndex
         Dictionary<int, RowSet>? starts = null;
         foreach (var (offset, part) in parts.Index().OrderBy(part => FindCandidates(part.Item).Length).TakeWhile(_ => starts?.Count != 0))
         {
-            Dictionary<int, RowSet> next = [];
-            foreach (var word in FindCandidates(part))
-            {
-                var start = _words.GetPosition(word) - offset;
-                if (start >= 0 && starts?.ContainsKey(start) != false && Contains(word, part, atStart && offset == 0))
-                    AddTitles(word, GetSet(next, start));
-            }
-
+            var next = FindPhrasePart(part, offset, atStart && offset == 0, starts);
             foreach (var (start, titles) in starts ?? [])
             {
                 next.GetValueOrDefault(start)?.IntersectWith(titles);
@@ -132,6 +143,31 @@ internal sealed class WordIndex
         {
             found.UnionWith(titles);
             titles.Dispose();
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns the titles with one part of a phrase, by the position at which the phrase would start.</summary>
+    /// <param name="starts">Has the positions that are still possible; null for all.</param>
+    private Dictionary<int, RowSet> FindPhrasePart(string part, int offset, bool atStart, Dictionary<int, RowSet>? starts)
+    {
+        Dictionary<int, RowSet> found = [];
+        var start = -1;
+        var isPossible = false;
+        RowSet? titles = null;
+        foreach (var word in FindCandidates(part))
+        {
+            // Article numbers make long runs of words at one position, which is then looked up once.
+            if (_words.GetPosition(word) - offset != start)
+            {
+                start = _words.GetPosition(word) - offset;
+                isPossible = start >= 0 && starts?.ContainsKey(start) != false;
+                titles = null;
+            }
+
+            if (isPossible && Contains(word, part, atStart))
+                AddTitles(word, titles ??= GetSet(found, start));
         }
 
         return found;
