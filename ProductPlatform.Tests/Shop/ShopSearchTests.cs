@@ -27,9 +27,9 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
     [Fact]
     public async Task A_word_comes_before_newer_products_that_contain_its_letters()
     {
-        var table = await main.AddProductAsync($"{_word} Side-table");
-        var lamp = await main.AddProductAsync($"{_word} Adjustable lamp", details: new() { Description = "For a table." });
-        var cloth = await main.AddProductAsync($"{_word} Cloth", details: new() { Description = "For a table." });
+        var table = await main.AddProductAsync($"{_word} Side-table", id: 1);
+        var lamp = await main.AddProductAsync($"{_word} Adjustable lamp", details: new() { Description = "For a table." }, id: 2);
+        var cloth = await main.AddProductAsync($"{_word} Cloth", details: new() { Description = "For a table." }, id: 3);
 
         Assert.Equal([table, lamp, cloth], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table")));
         Assert.Equal([cloth, lamp, table], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table&sort=newest")));
