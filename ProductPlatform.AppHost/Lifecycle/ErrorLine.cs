@@ -32,8 +32,8 @@ internal static partial class ErrorLine
         return resource is ProjectResource ? texts.FirstOrDefault() : texts.FirstOrDefault(ServerError().IsMatch);
     }
 
-    /// <summary>Matches the orchestrator's timestamp and the escape sequences of colors.</summary>
-    [GeneratedRegex(@"^\d{4}-\d\d-\d\dT\S+|\e\[[\d;]*m", RegexOptions.None, TimeoutMilliseconds)]
+    /// <summary>Matches the orchestrator's timestamp, the escape sequences of colors, and a stack trace with inner exceptions.</summary>
+    [GeneratedRegex(@"^\d{4}-\d\d-\d\dT\S+|\e\[[\d;]*m|\n( --->|   at) .*", RegexOptions.Singleline, TimeoutMilliseconds)]
     private static partial Regex Decoration();
 
     [GeneratedRegex(@"\[error\]\s*\S|^error\b", RegexOptions.IgnoreCase, TimeoutMilliseconds)]

@@ -46,7 +46,11 @@ public sealed class OtherSystemTests : IDisposable
 
         // The installer also finds servers outside PATH.
         var installer = Path.Combine(_root, "eng/install-servers");
-        File.WriteAllText(installer, File.ReadAllText(installer).Replace("/usr/sbin/", $"{_root}/", StringComparison.Ordinal));
+        var text = File.ReadAllText(installer)
+            .Replace("/usr/sbin/", $"{_root}/", StringComparison.Ordinal)
+            .Replace(" /usr/bin/", $" {_programs.Folder}/", StringComparison.Ordinal)
+            .Replace("/etc/os-release", "os-release", StringComparison.Ordinal);
+        File.WriteAllText(installer, text);
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -87,6 +91,40 @@ public sealed class OtherSystemTests : IDisposable
         Assert.Contains("Or start Docker", result.StandardError, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("./run", false)]
+    [InlineData("./test", false)]
+    [InlineData("./run", true)]
+    public async Task A_system_with_an_old_database_server_is_refused_before_the_build(string script, bool isInstalled)
+    {
+        await ImitateUbuntuAsync("22.04");
+        if (isInstalled)
+            _programs.Add("mariadbd", "echo 'mariadbd  Ver 10.6.22-MariaDB-0ubuntu0.22.04.1 for debian-linux-gnu'");
+
+        var result = await RunAsync(script);
+
+        Assert.Equal((1, ""), (result.ExitCode, result.StandardOutput));
+        Assert.Matches("needs MariaDB 10.11.*Ubuntu 24.04.*\nOr start Docker", result.StandardError);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_launcher_of_a_missing_snap_is_neither_installed_nor_used(bool hasChrome)
+    {
+        await ImitateUbuntuAsync("24.04");
+        _programs.Add("mariadbd", "exit 0").Add("rabbitmq-server", "exit 0").Add("chromium-browser", "exit 1");
+        if (hasChrome)
+            _programs.Add("google-chrome", "exit 0");
+
+        var result = await RunAsync("eng/install-servers browser");
+
+        Assert.Equal((0, ""), (result.ExitCode, result.StandardOutput));
+        Assert.Matches(hasChrome ? "^$" : "^The browser tests need Google Chrome.*$", result.StandardError);
+        var chrome = Path.Combine(_programs.Folder, "google-chrome");
+        Assert.Equal(hasChrome ? chrome : null, Requires.FindStarting(Path.Combine(_programs.Folder, "chromium-browser"), chrome));
+    }
+
     [Fact]
     public async Task A_build_holds_the_lock_and_can_fail_without_flock()
     {
@@ -96,6 +134,12 @@ public sealed class OtherSystemTests : IDisposable
 
         Assert.Equal(1, result.ExitCode);
         Assert.Contains("The folder is locked", result.StandardError, StringComparison.Ordinal);
+    }
+
+    private Task ImitateUbuntuAsync(string version)
+    {
+        _programs.Add("apt-get", "exit 100");
+        return File.WriteAllTextAsync(Path.Combine(_root, "os-release"), $"ID=ubuntu\nVERSION_ID=\"{version}\"\n");
     }
 
     private async Task<BufferedCommandResult> RunAsync(string command) =>

@@ -34,7 +34,7 @@ public sealed class TestScriptTests : IDisposable
         Requires.Linux("shell scripts");
         _root = Directory.CreateTempSubdirectory("productplatform-test-script-").FullName;
         _programs = new FakePrograms(_root).Add("dotnet", Sdk);
-        _programs.Add("installer", "[ \"$2\" != unavailable ] && echo install $* >>steps");
+        _programs.Add("installer", "[ \"$1\" != check ] || exit 0; [ \"$2\" != unavailable ] && echo install $* >>steps");
 
         Directory.CreateDirectory(Path.Combine(_root, "eng"));
         foreach (var script in (string[])["test", "eng/dotnet", "eng/test-report.sh"])

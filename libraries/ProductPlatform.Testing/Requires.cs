@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ProductPlatform.Hosting;
 
 namespace ProductPlatform.Testing;
@@ -7,6 +8,11 @@ internal static class Requires
 {
     /// <summary>With this variable, Linux runs only the tests that other systems run.</summary>
     private const string PortableVariable = "ONLY_PORTABLE_TESTS";
+
+    /// <summary>The headless shell is first, because it is faster. eng/install-servers has the same list.</summary>
+    private static readonly Lazy<string?> Browser = new(() =>
+        FindStarting("/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome", "/usr/bin/chromium-browser")
+    );
 
     /// <param name="feature">What the test uses, for example "process signals".</param>
     internal static void Linux(string feature)
@@ -24,9 +30,11 @@ internal static class Requires
         return names.Select(ServerPrograms.FindProgram).FirstOrDefault(path => path is not null) ?? throw NotInstalled(program);
     }
 
-    // Prefer the headless shell, which is faster.
-    internal static string Chromium() =>
-        Program("/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome");
+    internal static string Chromium()
+    {
+        Linux("a browser");
+        return Browser.Value ?? throw NotInstalled("chromium-headless-shell");
+    }
 
     /// <summary>Returns the server programs, for tests that configure, stop or kill a server.</summary>
     internal static ServerPrograms NativeServers()
@@ -43,6 +51,20 @@ internal static class Requires
 
     internal static MissingRequirementException NotInstalled(string program) =>
         new($"{program}, which 'eng/install-servers tests' installs");
+
+    /// <summary>Returns the first program that answers <c>--version</c>. Ubuntu's Chromium only launches a snap, which may be missing.</summary>
+    internal static string? FindStarting(params string[] programs) => programs.Where(File.Exists).FirstOrDefault(Starts);
+
+    private static bool Starts(string program)
+    {
+        var start = new ProcessStartInfo(program, "--version") { RedirectStandardOutput = true, RedirectStandardError = true };
+        using var process = Process.Start(start)!;
+        if (process.WaitForExit(TimeSpan.FromMinutes(1)))
+            return process.ExitCode == 0;
+
+        process.Kill(entireProcessTree: true);
+        return false;
+    }
 }
 
 /// <summary>The test can't run on this machine. The test framework reports it as skipped, with this message as the reason.</summary>

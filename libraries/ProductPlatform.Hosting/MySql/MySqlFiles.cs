@@ -1,6 +1,7 @@
 using CliWrap;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Database.Schema;
+using ProductPlatform.Operations;
 
 namespace ProductPlatform.Hosting.MySql;
 
@@ -49,8 +50,16 @@ internal sealed partial class MySqlFiles(MySqlProgram program, string directory)
     {
         await OrphanedServer.StopAsync(PidFile, cancellationToken);
         Directory.CreateDirectory(Temporary);
-        if (!Directory.Exists(Data))
-            await InitializeAsync(logger, cancellationToken);
+        try
+        {
+            if (!Directory.Exists(Data))
+                await InitializeAsync(logger, cancellationToken);
+        }
+        catch (OperationException exception) when (AppArmorProfile.FindAdvice(program, directory) is { } advice)
+        {
+            throw new OperationException($"{exception.Message}\n{advice}", exception);
+        }
+
         AtomicFile.WritePrivate(InitFile, CreateStatements(password, databases));
     }
 
