@@ -96,5 +96,8 @@ app.MapRazorPages().WithStaticAssets();
 // Health and metrics
 app.MapDefaultEndpoints();
 
+if (args is [SettingsValidation.Argument, .. var options])
+    return SettingsValidation.Run(app.Services, writesJson: options.Contains(SettingsValidation.JsonOption));
+
 app.Run();
 return 0;

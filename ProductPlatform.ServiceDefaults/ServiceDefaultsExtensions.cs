@@ -17,6 +17,7 @@ public static class ServiceDefaultsExtensions
         builder.AddSecretFiles();
         builder.Services.AddVersionLog();
         builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton<PrintedCommands>();
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);
 

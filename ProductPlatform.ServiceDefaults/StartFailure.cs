@@ -1,9 +1,10 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 
 namespace ProductPlatform.ServiceDefaults;
 
 /// <summary>Reports an invalid configuration at startup in one line, which names the setting, instead of a stack trace.</summary>
-public static class StartFailure
+public static partial class StartFailure
 {
     private static int _isRegistered;
 
@@ -13,13 +14,14 @@ public static class StartFailure
         var line = exception switch
         {
             ConfigurationException problem => problem.Message,
-            OptionsValidationException invalid => $"{GetSection(invalid)}: {string.Join(' ', invalid.Failures)}",
+            OptionsValidationException invalid => $"{GetSection(invalid)}: {string.Join(' ', invalid.Failures.Select(Shorten))}",
             AggregateException all when all.InnerExceptions.All(one => Explain(one) is not null) => string.Join(
                 ' ',
                 all.InnerExceptions.Select(Explain)
             ),
             // A value has the wrong type, or a key is unknown.
-            InvalidOperationException { Source: "Microsoft.Extensions.Configuration.Binder" } unbound => unbound.Message,
+            InvalidOperationException { Source: "Microsoft.Extensions.Configuration.Binder" } unbound => Conversion()
+                .Replace(unbound.Message, DescribeConversion),
             _ => null,
         };
         return line?.ReplaceLineEndings(" ");
@@ -41,6 +43,41 @@ public static class StartFailure
         Environment.Exit(1);
     }
 
+    /// <summary>Removes the name of the class, which means nothing to an operator.</summary>
+    private static string Shorten(string failure) =>
+        Annotation().Match(failure) is { Success: true } match
+        && match.Groups["error"].Value is var error
+        && error.Contains(match.Groups["members"].Value, StringComparison.Ordinal)
+            ? error
+            : failure;
+
+    private static string DescribeConversion(Match failure)
+    {
+        var form = failure.Groups["type"].Value switch
+        {
+            nameof(Boolean) => "true or false",
+            nameof(Int32) or nameof(Int64) or nameof(UInt16) => "a whole number without a unit or separators",
+            nameof(Double) => "a number such as 0.5",
+            nameof(TimeSpan) => "a duration such as 00:15:00 for 15 minutes, or 30.00:00:00 for 30 days",
+            _ => null,
+        };
+        return form is null ? failure.Value : $"The value {failure.Groups["setting"].Value} is not valid. Write {form}.";
+    }
+
+    [GeneratedRegex(
+        @"^DataAnnotation validation failed for '\w+' members: '(?<members>\w*)' with the error: '(?<error>.*)'\.$",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex Annotation();
+
+    [GeneratedRegex(
+        @"^Failed to convert configuration value (?<setting>.*) to type 'System\.(?<type>\w+)'\.$",
+        RegexOptions.Singleline,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex Conversion();
+
     /// <summary>Returns the section of the options, or the name of a package's options, such as <c>AdminUsers-standard</c>.</summary>
     private static object GetSection(OptionsValidationException invalid) =>
         invalid
@@ -50,4 +87,4 @@ public static class StartFailure
 }
 
 /// <summary>A setting is invalid. The message has one line, which names the setting and says what to do.</summary>
-public sealed class ConfigurationException(string message) : InvalidOperationException(message);
+public sealed class ConfigurationException(string message, Exception? cause = null) : InvalidOperationException(message, cause);

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Admin.Data.Import;
 using MySqlConnector;
 using Npgsql;
+using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Import;
 
@@ -23,7 +24,7 @@ internal static class ImportCommand
         return new Command(
             "import",
             "Imports products, users and accounts from the Python services, whose databases are only read. Set "
-                + "ConnectionStrings__django and ConnectionStrings__flask. To import the likes, run Main.Worker import afterwards."
+                + "ConnectionStrings__django and ConnectionStrings__flask. To import the likes, run the import of Main.Worker afterward."
         )
         {
             Engine,
@@ -50,8 +51,10 @@ internal static class ImportCommand
                     AuditPhrase.Problems.With(problems)
                 )
         );
+        var commands = services.GetRequiredService<PrintedCommands>();
         await output.WriteLineAsync(
-            "Admin.Api publishes the products. When Main has them, run Main.Worker import, then Admin.Worker reconcile."
+            $"Admin.Api publishes the products. When Main has them, run {commands.Create("main-worker", "import")}, "
+                + $"then {commands.Create(AdminWorker.Name, "reconcile")}."
         );
         return problems == 0 ? 0 : 2;
     }

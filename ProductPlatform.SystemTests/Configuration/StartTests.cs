@@ -27,7 +27,7 @@ public sealed class StartTests
         "The broker's address is not valid. Set ConnectionStrings__messaging"
     )]
     [InlineData("Main.Api", "Proxy__Hops", "0", "Proxy:Hops = '0' is not a number from 1")]
-    [InlineData("Main.Api", "LikeLimits__PagePerMinute", "0", "LikeLimits: ")]
+    [InlineData("Main.Api", "LikeLimits__PagePerMinute", "0", "LikeLimits: The field PagePerMinute must be between 1 and")]
     [InlineData("Main.Api", "AdminUsers__Retries", "many", "'many' at 'AdminUsers:Retries'")]
     [InlineData("Main.Api", "AdminUsers__Resilience__Retry__MaxRetryAttempts", "0", "AdminUsers-standard: ")]
     [InlineData("Main.Worker", "DatabaseSecret__Timeout", "never", "'never' at 'DatabaseSecret:Timeout'")]

@@ -79,6 +79,9 @@ public static class DatabaseExtensions
                     provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName)
                 )
         );
+        services.AddSingleton<SettingsRule>(provider =>
+            provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName).ValidateSettings
+        );
         services.AddSingleton<IHostedService>(provider => provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName));
     }
 }

@@ -40,6 +40,7 @@ public static class DatabaseCommand
         var queues = Topology.WorkerQueues(TWorker.Queue);
         return new Command("database", "Reads or replaces the whole database. The commands 'backup' and 'restore' use it.")
         {
+            CreateAction("connect", "Only tests the connection.", (_, _, _, _) => Task.CompletedTask),
             CreateAction(
                 "rows",
                 "Prints the number of rows of each table as JSON.",

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Workers;
 
@@ -88,7 +89,7 @@ internal static class DeadLetterCommand<TWorker>
     {
         var id = parse.GetRequiredValue(IdOrNumber);
         if (await services.GetRequiredService<DeadLetterStore>().FindAsync(TWorker.Queue, id, cancellationToken) is not { } found)
-            return await ReportMissingAsync(parse, id);
+            return await ReportMissingAsync(services, parse, id);
 
         await WriteAsync(parse, parse.GetValue(Json) ? DeadLetterText.ToJson(found) : DeadLetterText.FormatContent(found));
         return 0;
@@ -103,7 +104,7 @@ internal static class DeadLetterCommand<TWorker>
     {
         var (id, text) = (parse.GetValue(Id), parse.GetValue(Matching));
         var count = await TWorker.SettleAsync(services, isReplay, id, text, isReplay ? ReplayAsync : DiscardAsync);
-        return count == 0 && id is not null ? await ReportMissingAsync(parse, id) : 0;
+        return count == 0 && id is not null ? await ReportMissingAsync(services, parse, id) : 0;
 
         bool IsChosen(DeadLetter letter) => (id is null || letter.Id == id) && (text is null || letter.Matches(text));
 
@@ -127,10 +128,11 @@ internal static class DeadLetterCommand<TWorker>
 
     private static Task WriteAsync(ParseResult parse, string text) => parse.InvocationConfiguration.Output.WriteLineAsync(text);
 
-    private static async Task<int> ReportMissingAsync(ParseResult parse, string id)
+    private static async Task<int> ReportMissingAsync(IServiceProvider services, ParseResult parse, string id)
     {
+        var command = services.GetRequiredService<PrintedCommands>().Create(TWorker.Name, "dead-letters", "list");
         await parse.InvocationConfiguration.Error.WriteLineAsync(
-            $"The dead letter '{UntrustedText.Printable(id)}' does not exist. To list all dead letters, run: dead-letters list"
+            $"The dead letter '{UntrustedText.Printable(id)}' does not exist. To list all dead letters, run: {command}"
         );
         return 1;
     }

@@ -22,7 +22,7 @@ public static class WorkerHost
         var path = new Argument<string>("path") { DefaultValueFactory = _ => Probe.DefaultPath, Description = "The path of the request." };
         var probe = new Command(Probe.Argument, "Checks the health of the running worker. Container engines use this command.") { path };
         probe.SetAction((parse, cancellationToken) => Probe.RunAsync(parse.GetRequiredValue(path), cancellationToken));
-        var root = new RootCommand(TWorker.Description) { DeadLetterCommand<TWorker>.Create(), probe };
+        var root = new RootCommand(TWorker.Description) { DeadLetterCommand<TWorker>.Create(), probe, CreateSettingsCheck<TWorker>() };
         foreach (var command in commands)
             root.Add(command);
         root.SetAction(
@@ -129,4 +129,19 @@ public static class WorkerHost
                 $"The connection string '{name}' is missing. Set ConnectionStrings__{name}, for example to "
                     + "'Server=db.example;Database=main;User ID=reader;Password=…'."
             );
+
+    private static Command CreateSettingsCheck<TWorker>()
+        where TWorker : IWorker
+    {
+        var json = new Option<bool>(SettingsValidation.JsonOption) { Description = "Prints the valid keys and the warnings as JSON." };
+        var command = new Command(SettingsValidation.Argument, "Validates the settings without starting the worker.") { json };
+        command.SetAction(
+            async (parse, _) =>
+            {
+                await using var app = Build<TWorker>();
+                return SettingsValidation.Run(app.Services, parse.GetValue(json));
+            }
+        );
+        return command;
+    }
 }

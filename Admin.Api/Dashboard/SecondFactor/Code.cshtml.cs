@@ -27,6 +27,8 @@ internal sealed class CodeModel(
 
     internal User Account { get; private set; } = null!;
 
+    internal string[] Command => ["remove-second-factor", Account.UserName ?? Account.Email!];
+
     public async Task<IActionResult> OnGetAsync() => await LoadAsync() is null ? StartAgain() : Page();
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)

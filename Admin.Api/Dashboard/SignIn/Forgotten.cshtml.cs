@@ -6,16 +6,14 @@ namespace Admin.Api.Dashboard.SignIn;
 /// <summary>Sends a link for a new password. The response is the same whether the account exists or not.</summary>
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class ForgottenModel(PasswordLinkQueue requests, IHostEnvironment environment) : PageModel
+internal sealed class ForgottenModel(PasswordLinkQueue requests) : PageModel
 {
     [BindProperty]
     public string? Username { get; set; }
 
     internal bool IsAvailable => requests.IsAvailable(HttpContext);
 
-    /// <summary>The command that sets a password. Outside of Development, the start of a command depends on the deployment.</summary>
-    internal string Command =>
-        environment.IsDevelopment() ? "./run admin-worker change-password admin" : "Admin.Worker change-password <user name>";
+    internal string[] Command { get; } = ["change-password", "admin"];
 
     public IActionResult OnPost()
     {

@@ -41,6 +41,14 @@ internal sealed partial class DatabaseAddresses(
         return _fromSecret ?? GetFromSettings();
     }
 
+    /// <summary>Validates the settings, unless a secret can complete them. It doesn't read the secret.</summary>
+    /// <exception cref="ConfigurationException">No database is configured, or a setting is invalid.</exception>
+    internal void ValidateSettings()
+    {
+        if (secret.Name is null)
+            ReadSettings();
+    }
+
     /// <summary>Looks for newer credentials after the server has rejected the used ones. Concurrent calls cause one read.</summary>
     internal Task HandleRejectionAsync(string rejected, CancellationToken cancellationToken) =>
         Get() is var used && used.Hosts.Any(host => host.ConnectionString == rejected)

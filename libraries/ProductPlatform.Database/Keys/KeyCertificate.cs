@@ -11,7 +11,7 @@ internal static class KeyCertificate
 
     /// <summary>Loads the configured certificate with its private key from a PFX file, or from a PEM file with the key in the same or
     /// another file. Null when none is configured.</summary>
-    /// <exception cref="InvalidOperationException">The certificate can't be used. The message names the setting.</exception>
+    /// <exception cref="ConfigurationException">The certificate can't be used. The message names the setting.</exception>
     internal static X509Certificate2? Load(IConfiguration configuration)
     {
         var certificate = Load(configuration, Current);
@@ -40,11 +40,11 @@ internal static class KeyCertificate
             using var rsa = certificate.GetRSAPrivateKey();
             return rsa is not null
                 ? certificate
-                : throw new InvalidOperationException($"{setting}File: {file} has no RSA private key. Use a certificate with one.");
+                : throw new ConfigurationException($"{setting}File: {file} has no RSA private key. Use a certificate with one.");
         }
         catch (Exception exception) when (exception is CryptographicException or IOException or UnauthorizedAccessException)
         {
-            throw new InvalidOperationException(
+            throw new ConfigurationException(
                 $"{setting}File: {file} can't be read as a certificate with a private key ({exception.Message}). "
                     + $"If the key is in another PEM file, set {setting}KeyFile. If it is encrypted, set {setting}Password.",
                 exception
