@@ -22,6 +22,8 @@ public static partial class StartFailure
             // A value has the wrong type, or a key is unknown.
             InvalidOperationException { Source: "Microsoft.Extensions.Configuration.Binder" } unbound => Conversion()
                 .Replace(unbound.Message, DescribeConversion),
+            InvalidOperationException { Source: "Microsoft.Extensions.Logging.Configuration" } level =>
+                $"Logging:LogLevel: {level.Message} Write {ListNames(typeof(LogLevel))}.",
             _ => null,
         };
         return line?.ReplaceLineEndings(" ");
@@ -51,15 +53,22 @@ public static partial class StartFailure
             ? error
             : failure;
 
+    private static string ListNames(Type values) => $"one of {string.Join(", ", Enum.GetNames(values))}";
+
     private static string DescribeConversion(Match failure)
     {
-        var form = failure.Groups["type"].Value switch
+        var name = failure.Groups["type"].Value;
+        var type = AppDomain
+            .CurrentDomain.GetAssemblies()
+            .Select(assembly => assembly.GetType(name))
+            .FirstOrDefault(found => found is not null);
+        var form = type?.Name switch
         {
             nameof(Boolean) => "true or false",
             nameof(Int32) or nameof(Int64) or nameof(UInt16) => "a whole number without a unit or separators",
             nameof(Double) => "a number such as 0.5",
             nameof(TimeSpan) => "a duration such as 00:15:00 for 15 minutes, or 30.00:00:00 for 30 days",
-            _ => null,
+            _ => type is { IsEnum: true } ? ListNames(type) : null,
         };
         return form is null ? failure.Value : $"The value {failure.Groups["setting"].Value} is not valid. Write {form}.";
     }
@@ -72,7 +81,7 @@ public static partial class StartFailure
     private static partial Regex Annotation();
 
     [GeneratedRegex(
-        @"^Failed to convert configuration value (?<setting>.*) to type 'System\.(?<type>\w+)'\.$",
+        @"^Failed to convert configuration value (?<setting>.*) to type '(?<type>[\w.]+)'\.$",
         RegexOptions.Singleline,
         matchTimeoutMilliseconds: 1000
     )]

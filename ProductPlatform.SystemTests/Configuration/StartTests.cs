@@ -26,6 +26,8 @@ public sealed class StartTests
         "localhost:5672",
         "The broker's address is not valid. Set ConnectionStrings__messaging"
     )]
+    [InlineData("Admin.Api", "Smtp__TlsMode", "ssl", "Write one of Auto, StartTls, Implicit.")]
+    [InlineData("Main.Worker", "Logging__LogLevel__Default", "Verbose", "Write one of Trace, Debug, ")]
     [InlineData("Main.Api", "Proxy__Hops", "0", "Proxy:Hops = '0' is not a number from 1")]
     [InlineData("Main.Api", "LikeLimits__PagePerMinute", "0", "LikeLimits: The field PagePerMinute must be between 1 and")]
     [InlineData("Main.Api", "AdminUsers__Retries", "many", "'many' at 'AdminUsers:Retries'")]
