@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using ProductPlatform.Server.Platform;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server;
 
@@ -22,7 +24,7 @@ internal static class ServerProgram
         }
         catch (Exception exception) when (exception is OperationException or IOException or UnauthorizedAccessException)
         {
-            await Console.Error.WriteLineAsync(exception.Message);
+            await Console.Error.WriteLineAsync(AdaptCommands(exception.Message));
             return 1;
         }
 
@@ -40,4 +42,14 @@ internal static class ServerProgram
             interruption.Cancel();
         }
     }
+
+    /// <summary>Until the platform is installed, only the archive has the commands that a message names.</summary>
+    private static string AdaptCommands(string message) =>
+        File.Exists(Paths.Command)
+            ? message
+            : message.Replace(
+                PrintedCommands.ServerPrefix,
+                $"sudo {PrintedCommands.Quote(Release.Own.Launcher)}",
+                StringComparison.Ordinal
+            );
 }

@@ -5,6 +5,7 @@ using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using Command = System.CommandLine.Command;
 
 namespace ProductPlatform.Server;
@@ -35,13 +36,17 @@ internal static class ServerCommands
             new VersionOption(),
             InstallCommand.Create(),
             new Command("status", "Says whether all is well. The exit code is 1 if it isn't.").Reading(StatusReport.PrintAsync),
-            new Command("restart", "Applies the settings: restarts the services and checks their health.").Changing(
+            new Command("check-settings", "Checks the settings without applying them.").Changing(
+                (_, token) => SettingsCheck.RunAsync(token)
+            ),
+            new Command("test-mail", "Sends a mail to the address of the alerts.").Reading(ServerMail.SendTestAsync),
+            new Command("restart", "Checks and applies the settings. If a service fails, the last working ones return.").Changing(
                 (_, token) => Restart.RunAsync(token)
             ),
             CreateLogs(),
             new Command(
                 "repair",
-                "Rebuilds a broker that can't use its data, and brings the shop and the dashboard into agreement."
+                "Repairs the broker and the accounts, ends an interrupted command, and brings the shop and the dashboard into agreement."
             ).Changing((_, token) => Repair.RunAsync(token)),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
                 (_, token) => ServerBackup.RunAsync(InstalledPlatform.Open(), token)
@@ -143,6 +148,13 @@ internal static class ServerCommands
                 try
                 {
                     await run(parse, cancellationToken);
+                }
+                catch (Exception)
+                {
+                    Progress.End();
+                    if (await OutageNotice.FindAsync() is { } notice)
+                        await Console.Error.WriteLineAsync(notice);
+                    throw;
                 }
                 finally
                 {

@@ -1,6 +1,7 @@
 using CliWrap;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.AppHost.Backups;
 
@@ -33,6 +34,8 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
 
     public string? PictureFolder =>
         Read(Service.AdminWorker, "Pictures__Bucket") is null ? Read(Service.AdminWorker, "Pictures__Folder") : null;
+
+    public string CommandPrefix => Read(Service.AdminWorker, PrintedCommands.PrefixVariable) ?? "./run";
 
     public string RestoreMarker => Path.Combine(Folder, Installation.RestoreMarker);
 

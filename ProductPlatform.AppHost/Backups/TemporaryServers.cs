@@ -4,6 +4,7 @@ using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting.RabbitMq;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.AppHost.Backups;
 
@@ -72,6 +73,7 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         // In Development, the migration would add sample data to a backup without products.
         _variables["ASPNETCORE_ENVIRONMENT"] = _variables["DOTNET_ENVIRONMENT"] = "Production";
         _variables["SECRET_NAME"] = settings["SECRET_NAME"] ?? "";
+        _variables[PrintedCommands.PrefixVariable] = CommandPrefix.Create(builder);
         _variables["Internal__Secret"] = RandomNumberGenerator.GetHexString(32);
         _variables["Storefront__Address"] = settings["Storefront:Address"] ?? $"http://localhost:{settings["Ports:MainApi"] ?? "5000"}";
         _variables["services__admin_api__http__0"] = _addresses[Service.AdminApi];

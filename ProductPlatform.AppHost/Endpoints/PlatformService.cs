@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
+using ProductPlatform.ServiceDefaults;
 
 // WithoutHttpsCertificate is an evaluation API in Aspire 13.6.
 #pragma warning disable ASPIRECERTIFICATES001
@@ -36,6 +38,7 @@ internal static class PlatformService
             // Resources don't inherit the environment name of the AppHost.
             .WithEnvironment("ASPNETCORE_ENVIRONMENT", builder.Environment.EnvironmentName)
             .WithEnvironment("DOTNET_ENVIRONMENT", builder.Environment.EnvironmentName)
+            .WithEnvironment(PrintedCommands.PrefixVariable, CommandPrefix.Create(builder))
             // The AppHost provides the databases. Without an empty name, a service in Production would ask AWS for its default secret.
             .WithEnvironment("SECRET_NAME", builder.Configuration["SECRET_NAME"] ?? "")
             .WithEnvironment(

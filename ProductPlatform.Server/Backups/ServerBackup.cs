@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 
 namespace ProductPlatform.Server.Backups;
 
@@ -13,7 +14,7 @@ internal static class ServerBackup
         try
         {
             var options = platform.Options;
-            var backup = await CreateAsync(platform, cancellationToken);
+            var backup = await CreateIfWholeAsync(platform, cancellationToken);
             Console.WriteLine(backup.Folder);
             try
             {
@@ -36,6 +37,27 @@ internal static class ServerBackup
             // Catch everything: the owner must learn of every failure.
             (BackupStatus.Read() with { Problem = exception.Message }).Save();
             throw;
+        }
+    }
+
+    /// <summary>Refuses lost or damaged data, which must not become the latest backup. The message then has the remedy.</summary>
+    public static async Task<Backup> CreateIfWholeAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        UnfinishedRestore.Refuse();
+        var database = await DatabaseCheck.ExamineAsync(platform.Settings, readsAllRows: false, cancellationToken);
+        if (database.State is DatabaseState.Empty or DatabaseState.DamagedFiles)
+            throw new OperationException($"The databases cannot be saved.\n{database.Describe(platform.Settings)}");
+
+        try
+        {
+            return await CreateAsync(platform, cancellationToken);
+        }
+        catch (OperationException exception)
+        {
+            database = await DatabaseCheck.ExamineAsync(platform.Settings, readsAllRows: true, cancellationToken);
+            if (database.State == DatabaseState.Working)
+                throw;
+            throw new OperationException($"{exception.Message}\n{database.Describe(platform.Settings)}", exception);
         }
     }
 

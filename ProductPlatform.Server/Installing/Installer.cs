@@ -1,5 +1,7 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Installing;
@@ -9,7 +11,8 @@ internal static class Installer
 {
     public static async Task RunAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
     {
-        InstalledPlatform.RefuseUnfinishedRestore();
+        UnfinishedRestore.Refuse();
+        await RefuseDamagedDataAsync(cancellationToken);
         site = await Preflight.RunAsync(site, skipsDns, cancellationToken);
         var platform = await SiteChange.FindPublishedAsync(cancellationToken) is { } published
             ? await new SiteChange(published, site).RunAsync(() => ApplyAsync(site, cancellationToken), cancellationToken)
@@ -62,6 +65,20 @@ internal static class Installer
         && site.ShopAliases.Any(name => site.PictureAddress == $"https://{name}")
         && !await IsPublishedAsync(site, cancellationToken);
 
+    /// <summary>An installed shop whose tables are lost must not silently become an empty one. After <c>uninstall</c>, it can.</summary>
+    private static async Task RefuseDamagedDataAsync(CancellationToken cancellationToken)
+    {
+        var settings = SettingsFile.Read();
+        // A restore needs the accounts in the settings, and only this command creates them there.
+        if (Site.Find() is null || settings["ConnectionStrings__maindb"] is null || settings["ConnectionStrings__admindb"] is null)
+            return;
+
+        var database = await DatabaseCheck.ExamineAsync(settings, readsAllRows: false, cancellationToken);
+        var isLost = database.State == DatabaseState.Empty && Release.Current is not null;
+        if (isLost || database.State is DatabaseState.DamagedFiles or DatabaseState.DamagedTable)
+            throw new OperationException(database.Describe(settings));
+    }
+
     private static async Task<InstalledPlatform> ApplyAsync(Site site, CancellationToken cancellationToken)
     {
         var platform = await ProvideAsync(site, cancellationToken);
@@ -76,13 +93,18 @@ internal static class Installer
         await platform.MigrateAsync(cancellationToken);
 
         Progress.Step("Starting the services");
-        await Units.WriteAsync(platform, cancellationToken);
-        await platform.RestartAsync(known, cancellationToken);
+        await WorkingSettings.ApplyAsync(platform, StartAsync, cancellationToken);
         await RegisterAsync(platform);
 
         await ConfigureWebServerAsync(site, cancellationToken);
         await MovePicturesAsync(platform, cancellationToken);
         return platform;
+
+        async Task StartAsync(InstalledPlatform started, CancellationToken token)
+        {
+            await Units.WriteAsync(started, token);
+            await started.RestartAsync(known, token);
+        }
     }
 
     private static async Task<InstalledPlatform> ProvideAsync(Site site, CancellationToken cancellationToken)
@@ -98,6 +120,8 @@ internal static class Installer
         settings.Save();
         await PrepareServersAsync(site, settings, cancellationToken);
         var platform = new InstalledPlatform(release, site, settings);
+        await InstalledPlatform.CreateUserAsync(cancellationToken);
+        await SettingsCheck.RequireValidAsync(platform, cancellationToken);
         await platform.PrepareFoldersAsync(cancellationToken);
         return platform;
     }

@@ -11,15 +11,16 @@ internal static class Preflight
     private const long RequiredSpace = 3072 * Disk.Mebibyte;
     private const long RequiredSpaceToRepeat = 1024 * Disk.Mebibyte;
 
-    private static readonly string[] Systems = ["debian 12", "debian 13", "ubuntu 24.04"];
-
     /// <summary>Returns the site with its ports and its further names.</summary>
     /// <exception cref="OperationException">The message lists what to correct.</exception>
     public static async Task<Site> RunAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
     {
         Progress.Step("Checking the system, memory, disk, ports and DNS");
-        // This check is first, because the others need systemd.
-        if ((FindSystemProblem(Files.Read("/etc/os-release"), RuntimeInformation.OSArchitecture) ?? FindSupervisorProblem()) is { } problem)
+        var hasInstallation = Site.Find() is not null;
+        if (SystemCheck.Run(Files.Read("/etc/os-release"), RuntimeInformation.OSArchitecture, hasInstallation) is { } warning)
+            Console.WriteLine($"  Warning: {warning}");
+        // The other checks need systemd.
+        if (FindSupervisorProblem() is { } problem)
             throw new OperationException($"Nothing was changed. {problem}");
 
         site = site with { Ports = await ServicePorts.ChooseAsync(site, cancellationToken) };
@@ -46,16 +47,6 @@ internal static class Preflight
         }
 
         return await Aliases.ChooseAsync(site, Site.Find(), skipsDns, cancellationToken);
-    }
-
-    /// <param name="release">The content of /etc/os-release.</param>
-    internal static string? FindSystemProblem(string release, Architecture architecture)
-    {
-        var system = new SettingsFile(release);
-        return Systems.Contains($"{system["ID"]} {system["VERSION_ID"]}") && architecture is Architecture.X64 or Architecture.Arm64
-            ? null
-            : $"This is {system["PRETTY_NAME"] ?? "an unknown system"} on {architecture}. "
-                + "Use Debian 12, Debian 13 or Ubuntu 24.04 on X64 or Arm64, or the containers of docs/deployment.md.";
     }
 
     /// <param name="information">The content of /proc/meminfo, which begins with the total in KiB.</param>

@@ -1,5 +1,7 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 
 namespace ProductPlatform.Server.Installing;
 
@@ -11,14 +13,16 @@ internal static class ServerRestore
         Progress.Step("Verifying the backup");
         var backup = await Backup.OpenAsync(options.Folder, cancellationToken);
         var isInstalled = Release.Current is not null;
+        var found = await RecoverServersAsync(isInstalled, options with { Folder = backup.Folder }, cancellationToken);
         // The data can be restored while the names still lead to the old server.
         var platform = isInstalled
             ? InstalledPlatform.Open()
             : await Installer.PrepareAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
 
-        Progress.Step("Restoring the backup");
+        Progress.Step("Checking the current data");
         var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
+        var checkedSettings = platform.Settings.Text;
         restoration.Undo = await BackupSecrets.RestoreAsync(
             backup,
             platform.Settings,
@@ -26,6 +30,9 @@ internal static class ServerRestore
             InstalledPlatform.User,
             cancellationToken
         );
+        if (platform.Settings.Text != checkedSettings)
+            await SettingsCheck.RequireValidAsync(platform, cancellationToken);
+
         // The password of a laptop must stop working before the dashboard starts.
         var isFromServer = BackupSecrets.FindSite(backup) is not null;
         if (!isFromServer)
@@ -36,17 +43,24 @@ internal static class ServerRestore
             await Installer.RegisterAsync(platform);
         }
 
+        // After an interrupted upgrade, the units can be those of another version.
+        if (File.Exists(Paths.UpgradeMarker))
+            await platform.Release.ConfigureAsync(cancellationToken);
+
+        Progress.Step("Restoring the backup");
         try
         {
+            UnfinishedRestore.Record(backup);
             await restoration.RunAsync(cancellationToken);
         }
         catch (OperationException exception) when (File.Exists(platform.RestoreMarker))
         {
-            throw new OperationException(
-                $"{exception.Message}\nThe shop stays offline until a restore succeeds. Repeat the command.",
-                exception
-            );
+            throw new OperationException($"{exception.Message}\nThe restore is unfinished. {UnfinishedRestore.Advice}", exception);
         }
+
+        File.Delete(Paths.UpgradeMarker);
+        WorkingSettings.Save(platform.Settings);
+        RepairNotes.Complete();
 
         // An interrupted attempt on a new server can have installed the services without publishing them.
         if (
@@ -56,12 +70,36 @@ internal static class ServerRestore
         {
             await Installer.PublishAsync(platform, cancellationToken);
         }
+        else if (found != DatabaseState.Working)
+        {
+            // The latest backup can have failed, or have only what was left of the data.
+            Progress.Step("Making a backup");
+            new BackupStatus((await ServerBackup.CreateAsync(platform, cancellationToken)).Time, Problem: null).Save();
+        }
 
         Progress.End();
         // Only the latest link works, so it is created last.
         if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
             Console.WriteLine($"\n{instructions}");
         restoration.Complete();
+    }
+
+    /// <returns>The state in which it has found the databases.</returns>
+    private static async Task<DatabaseState> RecoverServersAsync(
+        bool isInstalled,
+        RestoreOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = SettingsFile.Read();
+        if (isInstalled)
+            await SettingsCheck.RequireValidAsync(InstalledPlatform.Open(), cancellationToken);
+        // After 'uninstall', the servers remain, and the settings have the account of the broker.
+        else if (Site.Find() is null || settings["ConnectionStrings__messaging"] is null)
+            return DatabaseState.Working;
+
+        await ServerRecovery.RecoverBrokerAsync(settings, cancellationToken);
+        return await ServerRecovery.RecoverDatabaseAsync(settings, options, cancellationToken);
     }
 
     private static Task<string> ClaimAdminAsync(InstalledPlatform platform, CancellationToken cancellationToken) =>

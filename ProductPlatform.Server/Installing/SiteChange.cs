@@ -1,3 +1,4 @@
+using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Servers;
 
@@ -20,6 +21,10 @@ internal sealed class SiteChange(Site published, Site next)
     public async Task<T> RunAsync<T>(Func<Task<T>> changeAsync, CancellationToken cancellationToken)
     {
         var saved = Files.ToJson(published);
+        // The return after a failure restarts the services with these settings.
+        if (Files.ToJson(next) != saved)
+            await SettingsCheck.RequireValidAsync(InstalledPlatform.Open(), cancellationToken);
+
         try
         {
             await GetCertificatesAsync(cancellationToken);
@@ -80,6 +85,7 @@ internal sealed class SiteChange(Site published, Site next)
         await Units.WriteAsync(platform, none);
         await (published.WebServer == WebServer.Caddy ? Caddy.PublishAsync(published, none) : Caddy.WithdrawAsync(none));
         await platform.RestartAsync(known, none);
+        WorkingSettings.Save(platform.Settings);
         await Installer.MovePicturesAsync(platform, none);
     }
 }

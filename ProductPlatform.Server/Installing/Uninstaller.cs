@@ -15,7 +15,7 @@ internal static class Uninstaller
         await Units.DeleteAsync(platform, cancellationToken);
         Console.WriteLine(
             $"""
-            ProductPlatform is removed. Its data is kept, and 'install' continues with it:
+            The shop is offline, and ProductPlatform is removed. Its data is kept, and 'install' continues with it:
 
               Databases  {LocalDatabase.Describe(settings)}
               Queues     {(
@@ -33,6 +33,7 @@ internal static class Uninstaller
         if (platform.Site.WebServer != WebServer.Caddy)
             Console.WriteLine("Remove productplatform.conf from the configuration of your web server.");
 
+        WorkingSettings.Forget();
         // This is last, because the folder contains this program.
         File.Delete(Paths.Command);
         Files.Delete(Paths.UpgradeMarker);

@@ -1,5 +1,7 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Installing;
@@ -24,18 +26,19 @@ internal static class Upgrade
     public static async Task SwitchAsync(Release next, CancellationToken cancellationToken)
     {
         var installed = InstalledPlatform.Open();
+        await SettingsCheck.RequireValidAsync(installed with { Release = next }, cancellationToken);
         var known = await installed.FindFailuresAsync(cancellationToken);
         try
         {
             Progress.Step("Making a backup");
-            Console.WriteLine($"  The data is saved in {(await ServerBackup.CreateAsync(installed, cancellationToken)).Folder}");
+            Console.WriteLine($"  The data is saved in {(await ServerBackup.CreateIfWholeAsync(installed, cancellationToken)).Folder}");
             Progress.Step($"Migrating the databases, while version {installed.Release.Version} runs");
             await (installed with { Release = next }).MigrateAsync(cancellationToken);
         }
         catch (OperationException exception)
         {
             throw new OperationException(
-                $"{exception.Message}\nThe upgrade has failed. Version {installed.Release.Version} still runs.",
+                $"{exception.Message}\nThe upgrade has failed. Version {installed.Release.Version} is still installed.",
                 exception
             );
         }
@@ -47,7 +50,7 @@ internal static class Upgrade
     /// <summary>It makes no backup, because it changes no data, and the installed version may be too broken for one.</summary>
     public static async Task RollBackAsync(CancellationToken cancellationToken)
     {
-        InstalledPlatform.RefuseUnfinishedRestore();
+        UnfinishedRestore.Refuse();
         var installed = InstalledPlatform.Open();
         // After an interrupted upgrade, the installed version is the one that ran before it.
         var isInterrupted = File.Exists(Paths.UpgradeMarker) && Files.Read(Paths.UpgradeMarker) != "rollback";
@@ -57,6 +60,9 @@ internal static class Upgrade
                 $"This server has no version before {installed.Release.Version}. To use another one, run: sudo productplatform upgrade <archive>"
             );
 
+        if (WorkingSettings.Find()?.Text != installed.Settings.Text)
+            await SettingsCheck.RequireValidAsync(installed, cancellationToken);
+        await DatabaseCheck.RequireWorkingAsync(installed.Settings, cancellationToken);
         await ReplaceAsync(installed, previous, await installed.FindFailuresAsync(cancellationToken), "rollback", cancellationToken);
         Console.WriteLine($"Version {previous.Version} runs, with all data.");
         if (isInterrupted)
@@ -74,7 +80,11 @@ internal static class Upgrade
     {
         var installed = InstalledPlatform.Open();
         if (installed.Release != Release.Own)
+        {
             await Release.Own.SetPreviousAsync(installed.Release);
+            // The installed version may keep no copy.
+            await WorkingSettings.ObserveAsync(installed, cancellationToken);
+        }
 
         var platform = installed with { Release = Release.Own };
         if (InitialSettings.CorrectComments(platform.Settings) is var corrected && corrected.Text != platform.Settings.Text)
@@ -110,7 +120,10 @@ internal static class Upgrade
                 cancellationToken.IsCancellationRequested ? $"The {command} was interrupted." : exception.Message
             );
             Progress.Step($"Returning to version {version}");
-            await ActivateAsync(installed, known, CancellationToken.None);
+            if (await WorkingSettings.TryReturnAsync(installed, (platform, token) => ActivateAsync(platform, known, token)) is { } outcome)
+                await Console.Error.WriteLineAsync(outcome);
+            else
+                await ActivateAsync(installed, known, CancellationToken.None);
             throw new OperationException($"The {command} has failed. Version {version} runs again, with all data.", exception);
         }
         finally
@@ -126,6 +139,7 @@ internal static class Upgrade
         await platform.RestartAsync(known, cancellationToken);
         await Files.LinkAsync(Paths.Current, platform.Release.Folder);
         File.Delete(Paths.UpgradeMarker);
+        WorkingSettings.Save(platform.Settings);
         platform.Release.DeleteOthers();
     }
 }

@@ -19,12 +19,26 @@ internal static class Systemd
     public static async Task<bool> IsActiveAsync(string unit, CancellationToken cancellationToken) =>
         await ShowAsync(unit, "ActiveState", cancellationToken) == "active";
 
+    /// <summary>Returns the Unix time at which the process of a unit has last started; null if it never has.</summary>
+    public static async Task<long?> FindStartAsync(string unit, CancellationToken cancellationToken)
+    {
+        var show = Tool.Create("systemctl", "show", "--value", "--timestamp=unix", "--property=ExecMainStartTimestamp", unit);
+        return await show.TryRunAsync(cancellationToken) is ['@', .. var seconds]
+            ? long.Parse(seconds, CultureInfo.InvariantCulture)
+            : null;
+    }
+
     /// <summary>Returns the end of a unit's log, for an error message.</summary>
     public static async Task<string> ReadLogAsync(string unit, CancellationToken cancellationToken) =>
-        Programs.GetEnd(
-            await Tool.Create("journalctl", "--unit", unit, "--lines=200", "--output=cat", "--no-pager").TryRunAsync(cancellationToken)
-                ?? ""
-        );
+        Programs.GetEnd(await ReadJournalAsync(unit, cancellationToken));
+
+    public static async Task<string> ReadJournalAsync(string unit, CancellationToken cancellationToken) =>
+        await Tool.Create("journalctl", "--unit", unit, "--lines=200", "--output=cat", "--no-pager").TryRunAsync(cancellationToken) ?? "";
+
+    public static async Task<string> ReadJournalAsync(string unit, DateTimeOffset since, CancellationToken cancellationToken) =>
+        await Tool.Create("journalctl", "--unit", unit, $"--since=@{since.ToUnixTimeSeconds()}", "--output=cat", "--no-pager")
+            .TryRunAsync(cancellationToken)
+        ?? "";
 
     /// <summary>Adds settings to a unit of a package.</summary>
     public static void WriteDropIn(string unit, string text) => AtomicFile.Write($"{Paths.Units}/{unit}.d/{DropIn}", text);

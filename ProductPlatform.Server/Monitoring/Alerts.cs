@@ -1,21 +1,22 @@
-using MailKit.Net.Smtp;
-using MimeKit;
 using ProductPlatform.Mail;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
 
-/// <summary>The command <c>watch</c>. It sends the mails itself, because the dashboard can be what fails.</summary>
+/// <summary>The command <c>watch</c>.</summary>
 internal static class Alerts
 {
-    private static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(30);
-
     public static async Task<int> WatchAsync(CancellationToken cancellationToken)
     {
         var platform = InstalledPlatform.Open();
         await BrokerWatch.RunAsync(platform, cancellationToken);
-        var smtp = platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName);
-        if (!smtp.IsConfigured())
+        if (!OperationLock.IsHeld())
+            await WorkingSettings.ObserveAsync(platform, cancellationToken);
+
+        // A mistake in the settings of the mail server must not prevent the alert about it.
+        var hasMistake = platform.Settings.FindMistake<SmtpOptions>(SmtpOptions.SectionName) is not null;
+        var mailSettings = hasMistake && WorkingSettings.Find() is { } working ? working : platform.Settings;
+        if (!ServerMail.Read(mailSettings).IsConfigured())
             return 0;
 
         // A failed mail is no reason for another one.
@@ -34,12 +35,11 @@ internal static class Alerts
             """;
         try
         {
-            using var message = smtp.CreateMessage(MailboxAddress.Parse(platform.Site.Email), subject, text);
-            await SendAsync(smtp, message, cancellationToken);
+            await ServerMail.SendAsync(mailSettings, platform.Site.Email, subject, text, cancellationToken);
         }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationException exception)
         {
-            // Catch everything: the mail is tried again later, and 'status' shows the reason.
+            // The mail is tried again later, and 'status' shows the reason.
             (state with { Failure = new MailFailure(now, exception.Message) }).Save();
             throw new OperationException($"The mail '{subject}' cannot be sent: {exception.Message}", exception);
         }
@@ -58,15 +58,4 @@ internal static class Alerts
             Alert.Degraded => "the shop is degraded",
             _ => "the shop is not healthy",
         };
-
-    private static async Task SendAsync(SmtpOptions smtp, MimeMessage message, CancellationToken cancellationToken)
-    {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(SendTimeout);
-        using var client = new SmtpClient();
-        await client.ConnectAsync(smtp, timeout.Token);
-        await client.SendAsync(message, timeout.Token);
-        // The server has accepted the mail, so a failure after this point must not cause a second one.
-        await client.DisconnectAsync(quit: true, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
 }

@@ -17,5 +17,13 @@ internal enum Alert
 /// <param name="Alert">The kind of the problem; null if this part is well.</param>
 internal sealed record Finding(string Subject, string Text, Alert? Alert = null)
 {
-    public override string ToString() => $"{(Alert is null ? "ok     " : "PROBLEM")}  {Subject, -12}  {Text.ReplaceLineEndings(" ")}";
+    /// <summary>Whether the line has advice for a part that works. It causes neither an alert nor the exit code 1.</summary>
+    public bool IsNote { get; init; }
+
+    private string Level =>
+        Alert is not null ? "PROBLEM"
+        : IsNote ? "note"
+        : "ok";
+
+    public override string ToString() => $"{Level, -7}  {Subject, -12}  {Text.ReplaceLineEndings(" ")}";
 }

@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Monitoring;
@@ -17,6 +18,15 @@ internal static class ServerStatus
             .ToAsyncEnumerable()
             .Where(async (unit, token) => !await Systemd.IsActiveAsync(unit, token))
             .ToListAsync(cancellationToken);
+        var database = await DatabaseCheck.ExamineAsync(platform.Settings, readsAllRows: false, cancellationToken);
+        // During a restore, the tables are missing for a while.
+        var isRestoring = database.State == DatabaseState.Empty && File.Exists(Paths.RestoreMarker);
+        if (database.State != DatabaseState.Working && !isRestoring)
+        {
+            var list = stopped is [] ? "" : $"Not running: {Join(stopped)}. ";
+            return new(Subject, list + database.Describe(platform.Settings), Alert.Outage);
+        }
+
         if (stopped.Count > 0)
         {
             var cause = stopped.Contains(LocalBroker.Unit) && BrokerLog.FindCause() is { } found ? $"{found} " : "";

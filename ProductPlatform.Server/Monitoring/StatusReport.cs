@@ -1,6 +1,7 @@
 using ProductPlatform.Mail;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Monitoring;
@@ -17,7 +18,11 @@ internal static class StatusReport
         var findings = await CollectAsync(InstalledPlatform.Open(), cancellationToken);
         var problems = findings.Count(finding => finding.Alert is not null);
         findings.ForEach(Console.WriteLine);
-        Console.WriteLine(problems == 0 ? "All is well." : "Something needs your attention. Logs: sudo productplatform logs");
+        Console.WriteLine(
+            problems > 0 ? "Something needs your attention. Logs: sudo productplatform logs"
+            : findings.Exists(finding => finding.IsNote) ? "All is well. Read the notes to keep it so."
+            : "All is well."
+        );
         return problems == 0 ? 0 : 1;
     }
 
@@ -46,7 +51,10 @@ internal static class StatusReport
                 ? DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
                 : new("Backup", "Its timer is stopped. Run: sudo productplatform restart", Alert.Backup),
             disks.Find(disk => disk.Alert is not null) ?? disks[0],
-            DescribeAlerts(platform),
+            DescribeAlerts(platform, failures),
+            SettingsStatus.Describe(platform.Settings),
+            UpdateStatus.DescribeBuild(platform.Release.Built, platform.Release.RuntimeVersion, DateOnly.FromDateTime(now.UtcDateTime)),
+            await UpdateStatus.DescribeSystemAsync(cancellationToken),
         ];
     }
 
@@ -105,9 +113,15 @@ internal static class StatusReport
                     : "upgrade"
             : File.Exists(Paths.RepairMarker) ? "repair"
             : null;
+        var remedy = unfinished switch
+        {
+            "restore" => UnfinishedRestore.Advice,
+            "repair" => "Run: sudo productplatform repair",
+            _ => "Repeat it, or keep this version: sudo productplatform repair",
+        };
         return unfinished is null ? new("Version", release.Version)
             : OperationLock.IsHeld() ? new("Version", $"{release.Version}; '{unfinished}' is running")
-            : new("Version", $"{release.Version}; '{unfinished}' was interrupted. Repeat it.", Alert.Outage);
+            : new("Version", $"{release.Version}; '{unfinished}' was interrupted. {remedy}", Alert.Outage);
     }
 
     private static Finding DescribeServices(List<HealthFailure> failures) =>
@@ -145,10 +159,19 @@ internal static class StatusReport
             ? new("Ports", $"{string.Join(", ", open)} listen on public addresses; close them in a firewall")
             : new("Ports", "the services and their servers listen only on this machine");
 
-    private static Finding DescribeAlerts(InstalledPlatform platform) =>
-        !platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName).IsConfigured()
-            ? new("Alerts", $"off; set Smtp__Host in {Paths.Settings}")
-        : AlertState.Read().Failure is { } failure
-            ? new("Alerts", $"The mail to {platform.Site.Email} has failed: {failure.Reason}", Alert.Degraded)
-        : new("Alerts", $"by mail to {platform.Site.Email}");
+    private static Finding DescribeAlerts(InstalledPlatform platform, List<HealthFailure> failures)
+    {
+        const string subject = "Alerts";
+        if (platform.Settings.FindMistake<SmtpOptions>(SmtpOptions.SectionName) is not null)
+            return new(subject, "The settings of the mail server are invalid.", Alert.Degraded);
+        if (!ServerMail.Read(platform.Settings).IsConfigured())
+            return new(subject, $"off; set Smtp__Host in {Paths.Settings}");
+        if (AlertState.Read().Failure is { } failure)
+            return new(subject, $"The mail to {platform.Site.Email} has failed: {failure.Reason}", Alert.Degraded);
+        if (failures.Exists(found => found.Check == "mail"))
+            return new(subject, "The mail server takes no mail. For the reason, run: sudo productplatform test-mail", Alert.Degraded);
+        return WorkingSettings.DifferFrom(platform.Settings, "Smtp__")
+            ? new(subject, "The mail server has changed. Run: sudo productplatform test-mail") { IsNote = true }
+            : new(subject, $"by mail to {platform.Site.Email}");
+    }
 }

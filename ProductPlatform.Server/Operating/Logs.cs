@@ -23,7 +23,7 @@ internal static class Logs
     public static string[] Names => [.. Sources.Keys];
 
     /// <param name="follows">Whether new lines are shown until the command is interrupted.</param>
-    public static Task<int> ShowAsync(string? name, int lines, bool follows, CancellationToken cancellationToken)
+    public static async Task<int> ShowAsync(string? name, int lines, bool follows, CancellationToken cancellationToken)
     {
         string[] options = follows ? [$"--lines={lines}", "--follow"] : [$"--lines={lines}"];
         var units = name is null ? [.. Service.All.Select(Units.GetName), Units.BackupService, Units.WatchService] : Sources[name];
@@ -32,6 +32,19 @@ internal static class Logs
             name == Broker && BrokerLog.ListFiles() is [_, ..] files
                 ? Tool.Create("tail", [.. options, .. files])
                 : Tool.Create("journalctl", [.. options, "--no-pager", "--all", .. units.Select(unit => $"--unit={unit}")]);
-        return command.RunOnConsoleAsync(cancellationToken);
+        var mask = new SecretMask(SettingsFile.Read());
+        try
+        {
+            var result = await command
+                .WithStandardOutputPipe(PipeTarget.ToDelegate(line => Console.WriteLine(mask.Apply(line))))
+                .WithStandardErrorPipe(PipeTarget.ToDelegate(line => Console.Error.WriteLine(line)))
+                .WithValidation(CommandResultValidation.None)
+                .ExecuteAsync(cancellationToken);
+            return result.ExitCode;
+        }
+        catch (OperationCanceledException)
+        {
+            return 0;
+        }
     }
 }

@@ -1,5 +1,6 @@
-using ProductPlatform.Mail;
+using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 
 namespace ProductPlatform.Server.Operating;
 
@@ -11,27 +12,28 @@ internal static class Restart
 
     public static async Task RunAsync(CancellationToken cancellationToken)
     {
-        var platform = Open();
-        await RestartServicesAsync(platform, cancellationToken);
+        UnfinishedRestore.Refuse();
+        var platform = InstalledPlatform.Open();
+        if (File.Exists(Paths.UpgradeMarker))
+        {
+            throw new OperationException(
+                $"An upgrade or a rollback was interrupted. Repeat it, or keep version {platform.Release.Version}: sudo productplatform repair"
+            );
+        }
+
+        var verdict = await SettingsCheck.RequireValidAsync(platform, cancellationToken);
+        await DatabaseCheck.RequireWorkingAsync(platform.Settings, cancellationToken);
+        if (WorkingSettings.DifferFrom(platform.Settings, "Smtp__"))
+            await ServerMail.RequireSignInAsync(platform.Settings, cancellationToken);
+        await WorkingSettings.ApplyAsync(platform, RestartServicesAsync, cancellationToken);
 
         Progress.Step("Checking the health of the services");
         using var health = new Health(platform.Site, platform.Settings);
         await health.WaitAsync(Service.All, _ => true, cancellationToken, TimeSpan.FromMinutes(1));
         Progress.End();
         Console.WriteLine($"All four services are healthy, with the settings of {Paths.Settings}.");
-    }
-
-    /// <exception cref="OperationException">The installation is between two states, or a setting is invalid.</exception>
-    public static InstalledPlatform Open()
-    {
-        InstalledPlatform.RefuseUnfinishedRestore();
-        if (File.Exists(Paths.UpgradeMarker))
-            throw new OperationException("An upgrade or a rollback was interrupted. Repeat it first.");
-
-        var platform = InstalledPlatform.Open();
-        platform.Settings.Bind<ServerOptions>(ServerOptions.SectionName);
-        platform.Settings.Bind<SmtpOptions>(SmtpOptions.SectionName);
-        return platform;
+        if (verdict.Warnings is not [])
+            Console.WriteLine("Read the warnings of step 1.");
     }
 
     public static async Task RestartServicesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
@@ -42,18 +44,7 @@ internal static class Restart
         foreach (var service in Order)
         {
             Progress.Step($"Restarting {service.Name}");
-            try
-            {
-                await platform.RestartAsync(service, cancellationToken);
-            }
-            catch (OperationException exception)
-            {
-                throw new OperationException(
-                    $"{exception.Message}\n{service.Name} doesn't work, so no further service was restarted. "
-                        + $"If you have changed {Paths.Settings}, correct it and repeat the command.",
-                    exception
-                );
-            }
+            await platform.RestartAsync(service, cancellationToken);
         }
     }
 }

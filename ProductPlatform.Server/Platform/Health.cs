@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json;
 
 namespace ProductPlatform.Server.Platform;
@@ -22,7 +23,18 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
     /// <summary>After this many restarts by systemd, waiting longer doesn't help.</summary>
     private const int MaxRestarts = 3;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    /// <summary>The beginnings of the line with which a service ends.</summary>
+    private static readonly string[] CrashPrefixes = ["Unhandled exception", "Configuration error"];
+
+    private readonly DateTimeOffset _created = TimeProvider.System.GetUtcNow();
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler
+        {
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            RequestHeaderEncodingSelector = (_, _) => Encoding.UTF8,
+        }
+    )
     {
         Timeout = TimeSpan.FromSeconds(15),
     };
@@ -58,12 +70,15 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    private static async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
+    private async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
     {
         var unit = Units.GetName(failure.Service);
-        return new(
-            $"{failure}. The end of 'sudo productplatform logs {failure.Service.Name}':\n{await Systemd.ReadLogAsync(unit, cancellationToken)}"
-        );
+        // After a crash, the end of the log has only its effects.
+        var cause = (await Systemd.ReadJournalAsync(unit, since: _created, cancellationToken))
+            .Split('\n')
+            .LastOrDefault(line => CrashPrefixes.Any(start => line.StartsWith(start, StringComparison.Ordinal)));
+        var log = cause is null ? await Systemd.ReadLogAsync(unit, cancellationToken) : $"  {cause}";
+        return new($"{failure}. From 'sudo productplatform logs {failure.Service.Name}':\n{new SecretMask(settings).Apply(log)}");
     }
 
     private async Task<List<HealthFailure>> AskAsync(Service service, CancellationToken cancellationToken)

@@ -1,3 +1,5 @@
+using ProductPlatform.ServiceDefaults;
+
 namespace ProductPlatform.Server.Platform;
 
 /// <summary>The services of a release with the settings of this server.</summary>
@@ -8,6 +10,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
 
     public string RestoreMarker => Paths.RestoreMarker;
+
+    public string CommandPrefix => PrintedCommands.ServerPrefix;
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 
@@ -20,12 +24,6 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
             : throw new OperationException(
                 "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>"
             );
-
-    public static void RefuseUnfinishedRestore()
-    {
-        if (File.Exists(Paths.RestoreMarker))
-            throw new OperationException("A restore was interrupted, so the data is incomplete. Repeat the restore first.");
-    }
 
     /// <summary>Returns the program with the user and the variables of its unit, and without the variables of the operator's shell.</summary>
     public Command GetProgram(Service service) =>
@@ -80,15 +78,18 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
         }
     }
 
-    /// <summary>Creates the user of the services, and gives it its folders and the pictures that root has restored.</summary>
-    public async Task PrepareFoldersAsync(CancellationToken cancellationToken)
+    public static async Task CreateUserAsync(CancellationToken cancellationToken)
     {
         if (await Tool.Create("id", User).TryRunAsync(cancellationToken) is null)
         {
             await Tool.Create("useradd", "--system", "--user-group", "--home-dir", Paths.Home, "--shell", "/usr/sbin/nologin", User)
                 .RunAsync(cancellationToken);
         }
+    }
 
+    /// <summary>Gives the user of the services its folders, and the pictures that root has restored.</summary>
+    public async Task PrepareFoldersAsync(CancellationToken cancellationToken)
+    {
         Directory.CreateDirectory(Paths.State);
         Directory.CreateDirectory(Paths.Home);
         if (PictureFolder is { } pictures)

@@ -10,7 +10,7 @@ internal static class OperatorCommand
     {
         // Without a command, the program would start a second worker.
         if (arguments is not ([[>= 'a' and <= 'z', ..], ..] or ["--help" or "--version"]))
-            throw new OperationException($"A command must follow {worker.Name}; 'productplatform {worker.Name} --help' lists them.");
+            throw new OperationException($"A command must follow {worker.Name}; 'sudo productplatform {worker.Name} --help' lists them.");
 
         // The value null removes a variable of the operator. The inputs stay, unless the settings replace them.
         var program = platform.GetProgram(worker);

@@ -38,6 +38,14 @@ internal sealed record Release(string Folder)
 
     public string Runtime => Path.Combine(Folder, "dotnet");
 
+    public string RuntimeVersion => Path.GetFileName(Directory.GetDirectories(Path.Combine(Runtime, "shared", "Microsoft.NETCore.App"))[0]);
+
+    /// <summary>The day on which the archive was built; null if the release doesn't record it.</summary>
+    public DateOnly? Built =>
+        DateOnly.TryParse(Files.Read(Path.Combine(Folder, "programs", ServerProgram, "built")), CultureInfo.InvariantCulture, out var day)
+            ? day
+            : null;
+
     /// <summary>The release that this one has replaced; null if its programs are gone.</summary>
     public Release? Previous => Disk.FindLinkTarget(PreviousLink) is { } folder && Directory.Exists(folder) ? new Release(folder) : null;
 

@@ -1,3 +1,5 @@
+using ProductPlatform.ServiceDefaults;
+
 namespace ProductPlatform.Server.Platform;
 
 /// <summary>The text of the systemd unit of a service, for <c>install</c> and for <c>./productplatform --production</c>.</summary>
@@ -27,6 +29,9 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
     /// <summary>Whether a drop-in can grant a capability, for example for a port below 1024.</summary>
     public bool AllowsCapabilities { get; init; }
 
+    /// <summary>The words before the name of a worker in the commands that the services print.</summary>
+    public string CommandPrefix { get; init; } = PrintedCommands.ServerPrefix;
+
     /// <summary>The services that also listen on a <see cref="SocketUnit"/>.</summary>
     public IReadOnlyList<Service> WithSocket { get; init; } = [];
 
@@ -35,6 +40,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
         new Dictionary<string, string>
         {
             ["DOTNET_ROOT"] = Release.Runtime,
+            [PrintedCommands.PrefixVariable] = CommandPrefix,
             ["services__admin_api__http__0"] = GetAddress(Service.AdminApi),
             ["services__main_worker__http__0"] = GetAddress(Service.MainWorker),
         };

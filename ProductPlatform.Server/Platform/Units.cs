@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Servers;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server.Platform;
 
@@ -35,6 +36,7 @@ internal static class Units
         var unit = new ServiceUnit(release, ServiceUnit.DefaultPorts)
         {
             SettingsFile = settingsFile,
+            CommandPrefix = $"sudo {PrintedCommands.Quote($"{release.Folder}/productplatform")} --production",
             MigratesAtStart = true,
             AllowsCapabilities = true,
         };

@@ -18,16 +18,19 @@ internal static class BrokerLog
     public static string? FindCause() =>
         ListFiles()
             .Where(file => TimeProvider.System.GetUtcNow() - File.GetLastWriteTimeUtc(file) < MaxAge)
-            .Select(file => FindCause(ReadEnd(file)))
+            .Select(file => FindCause(ReadEnd(file), HasDamagedFlags()))
             .FirstOrDefault(cause => cause is not null);
 
-    internal static string? FindCause(string log)
+    /// <param name="hasDamagedFlags">Whether the list of features can't be read. The log has the same error for an outdated one.</param>
+    internal static string? FindCause(string log, bool hasDamagedFlags = false)
     {
         var start = log.LastIndexOf(BootFailure, StringComparison.Ordinal);
         var failure = start < 0 ? "" : log[(start + BootFailure.Length)..];
         // A later start has succeeded.
         if (failure is "" || failure.Contains("Server startup complete", StringComparison.Ordinal))
             return null;
+        if (hasDamagedFlags)
+            return "RabbitMQ doesn't start, because its files are damaged.";
         if (failure.Contains("feature_flag", StringComparison.Ordinal))
             return "RabbitMQ can't read the data of its previous version, as after an upgrade of the system.";
 
@@ -41,6 +44,13 @@ internal static class BrokerLog
             .FirstOrDefault(line => line is not ("" or "Exception during startup:"));
         return reason is null ? null : $"RabbitMQ doesn't start: {reason}.";
     }
+
+    /// <summary>The file has one Erlang list.</summary>
+    private static bool HasDamagedFlags() =>
+        Directory.Exists(LocalBroker.Data)
+        && Directory
+            .GetFiles(LocalBroker.Data, "*-feature_flags")
+            .Any(file => Disk.FindLinkTarget(file) is null && ReadEnd(file).Trim() is not ['[', .., ']', '.']);
 
     private static string ReadEnd(string file)
     {

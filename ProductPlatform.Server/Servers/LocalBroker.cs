@@ -48,7 +48,10 @@ internal static class LocalBroker
             from store in Directory.Exists(stores) ? Directory.GetDirectories(stores) : []
             let file = new FileInfo(Path.Combine(store, ".vhost"))
             where file is { Exists: true, LinkTarget: null }
-            select File.ReadAllText(file.FullName),
+            let name = File.ReadAllText(file.FullName)
+            // A damaged file has no name.
+            where name.Length > 0 && !name.Any(letter => char.IsControl(letter) || letter == '\uFFFD')
+            select name,
         ];
 
     /// <summary>Whether the broker runs, but has lost the virtual host of the platform.</summary>

@@ -8,11 +8,17 @@ internal static class LocalDatabase
     public const string Package = "mariadb-server";
     public const int Port = 3306;
 
+    /// <summary>Every release writes this file only for a server that it installs.</summary>
+    private const string OwnConfiguration = $"{Paths.Units}/mariadb.socket.d/loopback.conf";
+
     /// <summary>With four processes, this stays below the server's default of 151 connections.</summary>
     private const int PoolSize = 30;
 
     /// <summary>A password doesn't meet the server's policy. In <c>ALTER USER</c>, MariaDB reports that with the second number.</summary>
     private static readonly string[] PolicyErrors = ["ERROR 1819 ", "ERROR 1396 "];
+
+    /// <summary>The privileges, the password, the host or the kind of an account are wrong, or it is missing.</summary>
+    private static readonly string[] AccessErrors = ["1044", "1045", "1130", "1698"];
 
     /// <summary>Each setting, and the name of its database and account.</summary>
     private static readonly (string Setting, string Name)[] Databases =
@@ -20,6 +26,13 @@ internal static class LocalDatabase
         ("ConnectionStrings__maindb", "productplatform_main"),
         ("ConnectionStrings__admindb", "productplatform_admin"),
     ];
+
+    public static IEnumerable<string> Names => Databases.Select(database => database.Name);
+
+    private static string Client => File.Exists("/usr/bin/mariadb") ? "mariadb" : "mysql";
+
+    /// <summary>Whether <c>install</c> has installed the server.</summary>
+    public static bool IsOwn(SettingsFile settings) => IsManaged(settings) && File.Exists(OwnConfiguration);
 
     /// <summary>Whether <c>install</c> provides the databases, because the settings name no others.</summary>
     public static bool IsManaged(SettingsFile settings) =>
@@ -41,7 +54,7 @@ internal static class LocalDatabase
 
     /// <summary>Returns the names of the databases, for the owner.</summary>
     public static string Describe(SettingsFile settings) =>
-        IsManaged(settings) ? string.Join(" and ", Databases.Select(database => database.Name)) : $"those that {Paths.Settings} names";
+        IsManaged(settings) ? string.Join(" and ", Names) : $"those that {Paths.Settings} names";
 
     /// <summary>Returns why a server that already runs can't be used, and what to do.</summary>
     public static async Task<string?> FindProblemAsync(CancellationToken cancellationToken)
@@ -76,7 +89,7 @@ internal static class LocalDatabase
     /// </summary>
     public static void Restrict() =>
         AtomicFile.Write(
-            $"{Paths.Units}/mariadb.socket.d/loopback.conf",
+            OwnConfiguration,
             $"[Socket]\nListenStream=\nListenStream=@mariadb\nListenStream=/run/mysqld/mysqld.sock\nListenStream=127.0.0.1:{Port}\n"
         );
 
@@ -132,6 +145,36 @@ internal static class LocalDatabase
         }
     }
 
+    /// <summary>Signs in as the services do. Returns an account of <see cref="PrepareAsync"/> that the server refuses.</summary>
+    public static async Task<string?> FindRefusedAccountAsync(SettingsFile settings, CancellationToken cancellationToken)
+    {
+        foreach (var (setting, name) in Databases.Where(database => Read(settings[database.Setting], "User ID") == database.Name))
+        {
+            var port = Read(settings[setting], "Port") ?? $"{Port}";
+            try
+            {
+                await Tool.Create(
+                        Client,
+                        "--no-defaults",
+                        "--connect-timeout=10",
+                        "--host=127.0.0.1",
+                        $"--port={port}",
+                        $"--user={name}",
+                        name
+                    )
+                    .WithEnvironmentVariables(variables => variables.Set("MYSQL_PWD", Read(settings[setting], "Password")))
+                    .RunAsync(cancellationToken);
+            }
+            catch (OperationException exception)
+                when (AccessErrors.Any(error => exception.Message.Contains($" {error} ", StringComparison.Ordinal)))
+            {
+                return name;
+            }
+        }
+
+        return null;
+    }
+
     private static async Task CreateAsync(string name, string password, CancellationToken cancellationToken)
     {
         var literal = password.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal);
@@ -172,8 +215,8 @@ internal static class LocalDatabase
     }
 
     /// <summary>Runs SQL as root. It is passed as input, because other users can see arguments.</summary>
-    private static Task<string> QueryAsync(string sql, CancellationToken cancellationToken) =>
-        Tool.Create(File.Exists("/usr/bin/mariadb") ? "mariadb" : "mysql", "--batch", "--skip-column-names")
+    public static Task<string> QueryAsync(string sql, CancellationToken cancellationToken) =>
+        Tool.Create(Client, "--connect-timeout=30", "--batch", "--skip-column-names")
             .WithStandardInputPipe(PipeSource.FromString(sql))
             .RunAsync(cancellationToken);
 }

@@ -12,6 +12,7 @@ internal static class InitialSettings
 
     private const string Template = $"""
         # The settings of ProductPlatform. See docs/settings.md and docs/production.md.
+        # Write Name=value, with __ where a name in the manual has a colon.
         # After a change, run: {RestartCommand}
 
         # A mail server, for alerts and forgotten passwords:

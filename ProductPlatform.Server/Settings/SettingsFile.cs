@@ -1,8 +1,18 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server.Settings;
+
+/// <summary>An assignment, or another line that is neither empty nor a comment.</summary>
+/// <param name="Name">The name of the variable; null if systemd ignores the line.</param>
+/// <param name="Text">The whole line. With a quoted value, it can continue in further lines.</param>
+internal sealed record SettingsLine(int Number, string? Name, string Text)
+{
+    /// <summary>Whether a quotation mark is never closed. systemd then reads the rest of the file as the value.</summary>
+    public bool HasOpenQuote { get; init; }
+}
 
 /// <summary>
 /// The variables of the services, in the syntax of systemd's <c>EnvironmentFile</c>. Changes keep all other lines, because the owner edits
@@ -33,14 +43,37 @@ internal sealed partial class SettingsFile(string text)
 
     public void Save() => AtomicFile.WritePrivate(Paths.Settings, Text);
 
+    public IEnumerable<SettingsLine> ReadLines()
+    {
+        var assignments = Assignment().Matches(Text).ToDictionary(assignment => assignment.Index);
+        var (number, start, end) = (1, 0, 0);
+        foreach (var line in Text.Split('\n'))
+        {
+            if (assignments.TryGetValue(start, out var assignment))
+            {
+                end = start + assignment.Length;
+                yield return new(number, assignment.Groups["name"].Value, assignment.Value)
+                {
+                    HasOpenQuote = assignment.Groups["rest"].Value is ['"' or '\'', ..],
+                };
+            }
+            else if (start >= end && line.Trim() is [not ('#' or ';'), ..])
+            {
+                yield return new(number, Name: null, line);
+            }
+
+            number++;
+            start += line.Length + 1;
+        }
+    }
+
     public void Set(string name, string value)
     {
         var line = $"{name}={Quote(value)}";
-        Text = Variables.ContainsKey(name)
-            ? Assignment()
-                .Replace(Text, found => name.Equals(found.Groups["name"].Value, StringComparison.OrdinalIgnoreCase) ? line : found.Value)
-            : $"{Text}{(Text is "" or [.., '\n'] ? "" : "\n")}{line}\n";
+        Text = Variables.ContainsKey(name) ? Replace(name, line) : $"{Text}{(Text is "" or [.., '\n'] ? "" : "\n")}{line}\n";
     }
+
+    public void Remove(string name) => Text = Replace(name, "");
 
     /// <summary>Sets a variable that is missing or empty.</summary>
     public void SetDefault(string name, string value) => Set(name, this[name] ?? value);
@@ -64,9 +97,29 @@ internal sealed partial class SettingsFile(string text)
         }
         catch (Exception exception) when (exception is InvalidOperationException or ValidationException)
         {
-            throw new OperationException($"Correct the settings {section}__… in {Paths.Settings}: {exception.Message}", exception);
+            var reason = SettingNames.Respell(new SecretMask(this).Apply(StartFailure.Explain(exception) ?? exception.Message));
+            throw new OperationException($"Correct the settings {section}__… in {Paths.Settings}: {reason}", exception);
         }
     }
+
+    /// <summary>Returns why a section can't be bound; null if it is valid.</summary>
+    public string? FindMistake<T>(string section)
+        where T : new()
+    {
+        try
+        {
+            Bind<T>(section);
+            return null;
+        }
+        catch (OperationException exception)
+        {
+            return exception.Message;
+        }
+    }
+
+    private string Replace(string name, string line) =>
+        Assignment()
+            .Replace(Text, found => name.Equals(found.Groups["name"].Value, StringComparison.OrdinalIgnoreCase) ? line : found.Value);
 
     private static string ReadValue(Match assignment)
     {

@@ -1,6 +1,7 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
+using ProductPlatform.SystemTests.OneServer;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.AppHost;
@@ -32,8 +33,10 @@ public sealed class WorkerCommandTests : IDisposable
 
         await Create("main-worker dead-letters list").ExecuteBufferedAsync();
         await Create("admin-worker reconcile").ExecuteBufferedAsync();
-        await ($"{Password}\n{Password}\n" | Create("admin-worker change-password admin")).ExecuteBufferedAsync();
         using var visitor = new Visitor(admin);
+        var printed = Advice.FindOnPage(await visitor.ReadAsync("/admin/forgotten"));
+        var shell = Cli.Wrap("bash").WithArguments(["-c", printed]).WithWorkingDirectory(Repository.Root);
+        await ($"{Password}\n{Password}\n" | shell).ExecuteBufferedAsync();
         Assert.Equal("/admin", await visitor.SignInAsync("admin", Password));
         await AssertRefusedAsync("admin-worker demo-data", "Development");
         await AssertRefusedAsync("admin-worker resink", "Unrecognized command or argument 'resink'");

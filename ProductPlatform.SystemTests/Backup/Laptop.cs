@@ -63,6 +63,7 @@ internal sealed class Laptop : IDisposable
     {
         var result = await TryRunAsync(command);
         Assert.True(result.IsSuccess, result.StandardOutput + result.StandardError);
+        Assert.DoesNotContain("Health check", result.StandardOutput, StringComparison.Ordinal);
         return result.StandardOutput.Trim().Split('\n')[^1];
     }
 

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using Microsoft.EntityFrameworkCore;
+using MySqlConnector;
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
 using ProductPlatform.Testing;
@@ -76,6 +77,29 @@ public sealed class FailedRestoreTests : IAsyncLifetime, IAsyncDisposable
         Assert.Empty(await db.Set<Catalogue.StoredPage>().Where(page => page.Slug != null).ToListAsync());
         Assert.Empty(await DatabaseImage.QueryAsync(_scenario.AdminDatabase, "SHOW TABLES LIKE '%kept%'"));
         Assert.Empty(await DatabaseImage.QueryAsync(_scenario.MainDatabase, "SHOW TABLES LIKE '%kept%'"));
+    }
+
+    [Fact]
+    public async Task An_interrupted_restore_can_be_ended_without_its_backup_and_one_without_a_database_leaves_no_marker()
+    {
+        await InterruptAsync();
+        await Restoration.EndInterruptedAsync(_platform, CancellationToken.None);
+        Assert.Equal(_before, await DescribeAsync());
+
+        var name = new MySqlConnectionStringBuilder(_scenario.AdminDatabase).Database;
+        await DatabaseImage.QueryAsync(_scenario.AdminDatabase, $"DROP DATABASE `{name}`");
+        var restoration = new Restoration(_platform, _backup, TextWriter.Null);
+        await Assert.ThrowsAsync<OperationException>(async () =>
+        {
+            await restoration.PrepareAsync(
+                new(_backup.Folder, MayReplace: true, SkipsBackup: true),
+                _platform.BackUpAsync,
+                CancellationToken.None
+            );
+            await restoration.RunAsync(CancellationToken.None);
+        });
+
+        Assert.False(File.Exists(_platform.RestoreMarker));
     }
 
     private async Task InterruptAsync()

@@ -1,5 +1,6 @@
 using ProductPlatform.Testing;
 using Xunit.Abstractions;
+using static ProductPlatform.SystemTests.OneServer.Advice;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
@@ -23,13 +24,24 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         Func<TestHost, PublicShop, Task>[] steps =
         [
             UpgradeAsync,
-            ChangeSettingsAsync,
+            SettingsSteps.GiveWrongValuesAsync,
+            SettingsSteps.GiveValueThatFailsAtTheStartAsync,
+            SettingsSteps.ChangeAsync,
+            SettingsSteps.AddMailServerAsync,
+            DamageSteps.ZeroFilesOfDatabaseAsync,
+            DamageSteps.ZeroTableAsync,
+            DamageSteps.DeleteFilesOfRunningDatabaseAsync,
+            DamageSteps.DropDatabaseAsync,
+            DamageSteps.LoseAccountsAsync,
+            DamageSteps.KillRestoreAndLoseAccountsAndBrokerAsync,
+            FollowNotesAsync,
             GiveWrongNamesAsync,
             GiveRightNameAsync,
             RollBackAndUpgradeAgainAsync,
             UpgradeSystemAsync,
             DeleteDataOfBrokerAsync,
             UninstallAndInstallAsync,
+            DamageSteps.RecoverWithArchiveAsync,
         ];
         foreach (var step in steps)
         {
@@ -71,6 +83,8 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         await host.RunAsync(
             $"printf '[Service]\\nExecReload=+cp {Migration} /run/during-reload\\n' | install -D -m 644 /dev/stdin {DropIn} && systemctl daemon-reload"
         );
+        // An upgrade reloads Caddy only if its configuration changes.
+        await host.RunAsync("echo '# Outdated' >>/etc/productplatform/Caddyfile");
 
         await host.RunWhilePostingAsync("productplatform upgrade /shared/second.tar.gz", shop);
 
@@ -83,39 +97,29 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
     }
 
-    private static async Task ChangeSettingsAsync(TestHost host, PublicShop shop)
+    private static async Task FollowNotesAsync(TestHost host, PublicShop shop)
     {
-        var restart = FindCommand(await host.RunAsync($"grep 'After a change' {Settings}"));
-        using var client = new Visitor(shop.Dashboard);
-        Assert.Equal(200, await client.StatusAsync("/openapi/v1.json"));
+        const string packages = "dpkg --get-selections | cut --fields=1";
+        var status = await host.RunAsync($"{packages} >/root/packages; productplatform status");
+        Assert.Matches(@"ok +Programs +built .*, with \.NET 10\.0\.\d+\nnote +System +Automatic updates are off", status);
+        await host.RunAsync($"{FindCommand(status, "Automatic")} --no-install-recommends >/dev/null");
+        Assert.EndsWith("automatic updates are on\nAll is well.", await host.RunAsync("productplatform status"), StringComparison.Ordinal);
 
-        await host.RunAsync($"echo Management__Key=a-key-for-the-operator >>{Settings}");
-        await host.RunAsync("systemctl stop productplatform-backup.timer");
-        Assert.Equal(restart, FindCommand(await host.FailAsync("productplatform status"), "Backup"));
-        await host.RunWhilePostingAsync(restart, shop);
-        Assert.Equal(401, await client.StatusAsync("/openapi/v1.json"));
-        await host.RunAsync("productplatform status");
-
-        // Only the APIs read this setting. The first one fails, so the shop isn't restarted.
-        var failure = await host.FailAsync($"echo Proxy__Hops=many >>{Settings}; {restart}");
-        Assert.Contains("Proxy:Hops = 'many' is not a number", failure, StringComparison.Ordinal);
-        await shop.LikeAsync();
-        Assert.Contains("'many' is not a number", await host.RunAsync(FindCommand(failure)), StringComparison.Ordinal);
-        Assert.Contains(
-            "'many' is not a number",
-            await host.RunAsync(FindCommand(await host.FailAsync("productplatform status"), "Logs")),
-            StringComparison.Ordinal
-        );
-        Assert.DoesNotContain("'many'", await host.RunAsync("productplatform logs main-api"), StringComparison.Ordinal);
-
+        status = await host.RunAsync("rm /etc/apt/apt.conf.d/20auto-upgrades && productplatform status");
+        await host.RunAsync($"{FindCommand(status, "Automatic")} && productplatform status | grep 'updates are on'");
+        // The host has no packages to upgrade these with the system.
         await host.RunAsync(
-            $"""
-            productplatform logs main-api --follow --lines 0 >/root/followed &
-            sed -i /^Proxy__Hops/d {Settings} && {restart}
-            until grep --quiet 'Started productplatform-main-api' /root/followed; do kill -0 $!; sleep 0.1; done
-            kill $! && wait $!
-            """
+            $"dpkg --purge $({packages} | grep --invert-match --line-regexp --fixed-strings --file /root/packages) >/dev/null"
         );
+
+        using var visitor = new Visitor(shop.Dashboard);
+        var command = FindCommand(FindOnPage(await visitor.ReadAsync("/admin/forgotten")));
+        foreach (var password in (string[])["Glasur-und-Ofen-1240", Owner.Password])
+        {
+            await host.RunAsync($"printf '{password}\\n{password}\\n' | {command}");
+            using var owner = new Visitor(shop.Dashboard);
+            Assert.Equal("/admin", await owner.SignInAsync("admin", password));
+        }
     }
 
     private static async Task GiveWrongNamesAsync(TestHost host, PublicShop shop)
@@ -261,14 +265,5 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         return await host.RunAsync(
             "mariadb productplatform_admin --skip-column-names --execute 'SELECT address FROM audit_log ORDER BY id DESC LIMIT 1'"
         );
-    }
-
-    /// <summary>Returns the first command that an output tells the owner to run, at or after a word.</summary>
-    private static string FindCommand(string output, string after = "")
-    {
-        const string sudo = "sudo ";
-        var start = output.IndexOf(sudo, output.IndexOf(after, StringComparison.Ordinal), StringComparison.Ordinal);
-        Assert.True(start >= 0, output);
-        return output[(start + sudo.Length)..].Split('\n', '\'')[0];
     }
 }

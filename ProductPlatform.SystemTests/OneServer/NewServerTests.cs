@@ -75,7 +75,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
         Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
-        Assert.Equal(10, (await host.RunAsync("productplatform status")).Split('\n').Length);
+        Assert.Equal(13, (await host.RunAsync("productplatform status")).Split('\n').Length);
         return owner;
     }
 
@@ -179,7 +179,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
             """
             cp --archive --link /shared/first /shared/broken && cd /shared/broken
             rm version programs/Main.Api/appsettings.json
-            echo broken >version && echo '{' >programs/Main.Api/appsettings.json
+            echo broken >version && echo '{ "Kestrel:Endpoints:Used:Url": "http://127.0.0.1:3306" }' >programs/Main.Api/appsettings.json
             mariadb productplatform_admin --execute "INSERT INTO __EFMigrationsHistory VALUES ('29990101000000_Later', '9.0.23')"
             """
         );

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
 using ProductPlatform.Server;
+using ProductPlatform.ServiceDefaults;
 using ProductPlatform.Testing;
 
 namespace ProductPlatform.UnitTests.OneServer;
@@ -27,6 +29,20 @@ public sealed partial class PrintedCommandTests
             var options = commands[name].Options.Select(option => option.Name).ToHashSet();
             Assert.All(words.Where(word => word.StartsWith("--", StringComparison.Ordinal)), word => Assert.Contains(word, options));
         }
+    }
+
+    [Theory]
+    [InlineData("Backups:StatusFile=/backup.json", "sudo productplatform admin-worker")]
+    [InlineData("Commands:Prefix=./run --production", "./run --production admin-worker")]
+    [InlineData("DOTNET_RUNNING_IN_CONTAINER=true", "dotnet /app/Admin.Worker.dll")]
+    public void A_command_begins_as_the_installation_needs_and_a_name_stays_one_argument(string setting, string start)
+    {
+        var commands = new PrintedCommands(new ConfigurationBuilder().AddCommandLine([setting]).Build());
+
+        Assert.Equal(
+            $@"{start} remove-second-factor 'o'\''neil; id'",
+            commands.Create("admin-worker", "remove-second-factor", "o'neil; id")
+        );
     }
 
     [GeneratedRegex("""sudo (\./)?productplatform (?<name>[a-z][a-z-]*)(?<rest>[^`'"|\n]*)""")]

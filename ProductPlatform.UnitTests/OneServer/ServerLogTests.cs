@@ -1,9 +1,9 @@
-using ProductPlatform.Server.Operating;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
-/// <summary>Tests the causes that are read from logs. The lines are shortened ones of RabbitMQ 4.0.5 and Caddy 2.6.2.</summary>
+/// <summary>Tests the causes that are read from logs. The lines are shortened ones of MariaDB 10.11, RabbitMQ 4.0.5 and Caddy 2.6.2.</summary>
 public sealed class ServerLogTests
 {
     private const string OldData = """
@@ -26,6 +26,24 @@ public sealed class ServerLogTests
     {
         Assert.Contains("data of its previous version", BrokerLog.FindCause(OldData), StringComparison.Ordinal);
         Assert.Null(BrokerLog.FindCause($"{OldData}[info] <0.616.0> Server startup complete; 0 plugins started."));
+    }
+
+    [Fact]
+    public void Damaged_files_of_the_broker_are_not_blamed_on_an_upgrade() =>
+        Assert.Equal("RabbitMQ doesn't start, because its files are damaged.", BrokerLog.FindCause(OldData, hasDamagedFlags: true));
+
+    [Theory]
+    [InlineData("[ERROR] InnoDB: Upgrade after a crash is not supported. This redo log was created before MariaDB 10.2.2", "damaged")]
+    [InlineData("[ERROR] Could not open mysql.plugin table: \"Table 'mysql.plugin' doesn't exist\"", "damaged or missing")]
+    [InlineData("mariadbd: Can't change dir to '/var/lib/mysql/' (Errcode: 2 \"No such file or directory\")", "damaged or missing")]
+    [InlineData("mariadbd: Can't change dir to '/var/lib/mysql/' (Errcode: 13 \"Permission denied\")", "start: Permission denied.")]
+    [InlineData("[ERROR] mariadbd: unknown variable 'innodb_size=1'", "start: mariadbd: unknown variable 'innodb_size=1'.")]
+    public void The_last_failed_start_of_the_database_server_is_explained_until_one_succeeds(string error, string cause)
+    {
+        var log = $"[ERROR] InnoDB: Plugin initialization aborted\n[ERROR] Aborting\n{error}\n[ERROR] Aborting\n[Note] Starting MariaDB\n";
+
+        Assert.Contains(cause, DatabaseLog.Explain(log).Cause, StringComparison.Ordinal);
+        Assert.Equal("The database server is stopped.", DatabaseLog.Explain($"{log}[Note] mariadbd: ready for connections.").Cause);
     }
 
     [Fact]

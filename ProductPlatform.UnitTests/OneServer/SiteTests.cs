@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using ProductPlatform.Operations;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Servers;
@@ -66,19 +65,6 @@ public sealed class SiteTests
         Assert.All((string[])["staff.example.org", shop, dashboard], expected => Assert.Contains(expected, text, StringComparison.Ordinal));
         Assert.DoesNotMatch(@"example\.com|:[58]000", text);
     }
-
-    [Theory]
-    [InlineData("ID=debian\nVERSION_ID=\"11\"\nPRETTY_NAME=\"Debian 11\"", "This is Debian 11")]
-    [InlineData("ID=fedora\nVERSION_ID=12", "Use Debian 12, Debian 13 or Ubuntu 24.04")]
-    public void Another_system_is_refused(string release, string expected) =>
-        Assert.Contains(expected, Preflight.FindSystemProblem(release, Architecture.X64), StringComparison.Ordinal);
-
-    [Theory]
-    [InlineData(Architecture.X64, true)]
-    [InlineData(Architecture.Arm64, true)]
-    [InlineData(Architecture.Arm, false)]
-    public void Only_processors_with_an_archive_are_accepted(Architecture architecture, bool isAccepted) =>
-        Assert.Equal(isAccepted, Preflight.FindSystemProblem("ID=debian\nVERSION_ID=13", architecture) is null);
 
     [Theory]
     [InlineData("active", "80,443/tcp (WWW Full)", false)]

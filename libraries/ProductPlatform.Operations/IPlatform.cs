@@ -22,6 +22,9 @@ public interface IPlatform
     /// <summary>The file that exists while the databases have only a part of a backup. The APIs must not start then.</summary>
     string RestoreMarker { get; }
 
+    /// <summary>The words that an operator types before the name of a worker, for messages.</summary>
+    string CommandPrefix { get; }
+
     /// <summary>Returns the program of a service with all its settings.</summary>
     Command GetProgram(Service service);
 

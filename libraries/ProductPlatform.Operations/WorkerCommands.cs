@@ -44,7 +44,8 @@ public static class WorkerCommands
         }
 
         throw new OperationException(
-            "All other work is done, but likes are still in transit. Run 'admin-worker reconcile --repair' later."
+            "All other work is done, but likes are still in transit. "
+                + $"Later, while the platform runs, run: {platform.CommandPrefix} admin-worker reconcile --repair"
         );
     }
 

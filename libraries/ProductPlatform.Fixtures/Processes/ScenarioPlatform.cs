@@ -19,6 +19,8 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IAsyncDis
 
     public string RestoreMarker => Path.Combine(Files.Folder, "restore-unfinished");
 
+    public string CommandPrefix => "./run";
+
     public string BackupFolder => Path.Combine(Files.Folder, "backups");
 
     public IEnumerable<Service> Running => _running.Keys;

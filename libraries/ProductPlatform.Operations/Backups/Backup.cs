@@ -70,6 +70,9 @@ public sealed record Backup(string Folder)
 
     public string GetPath(string file) => Path.Combine(Folder, file);
 
+    /// <summary>False if a database was already lost when it was saved, or the beginning of its dump can't be read.</summary>
+    public bool HasTables() => Dumps.All(dump => HasTable(GetPath(dump.File)));
+
     /// <summary>Returns the checksum of each file, by its path in the backup.</summary>
     internal Dictionary<string, string> ReadChecksums()
     {
@@ -112,6 +115,25 @@ public sealed record Backup(string Folder)
         return listed.Except(DescribePictures()).FirstOrDefault() is { } line
             ? $"the picture {line.Split(' ')[^1]} is missing or cut off"
             : null;
+    }
+
+    private static bool HasTable(string dump)
+    {
+        try
+        {
+            using var reader = new StreamReader(new GZipStream(File.OpenRead(dump), CompressionMode.Decompress), Encoding.Latin1);
+            while (reader.ReadLine() is { } line)
+            {
+                if (line.StartsWith("CREATE TABLE", StringComparison.Ordinal))
+                    return true;
+            }
+
+            return false;
+        }
+        catch (Exception exception) when (exception is InvalidDataException or IOException)
+        {
+            return false;
+        }
     }
 
     private static async Task<bool> IsCompleteAsync(string dump, CancellationToken cancellationToken)

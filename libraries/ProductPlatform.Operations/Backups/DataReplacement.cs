@@ -12,7 +12,8 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
     private bool _hasStartedWorker;
 
     /// <summary>False after an interrupted commit, which can have deleted the previous tables of only one database.</summary>
-    public bool CanRollBack => File.Exists(platform.RestoreMarker) && File.ReadAllText(platform.RestoreMarker) == Reversible;
+    public static bool CanRollBack(IPlatform platform) =>
+        File.Exists(platform.RestoreMarker) && File.ReadAllText(platform.RestoreMarker) == Reversible;
 
     /// <summary>Whether events of the previous data can have been deleted before the shop has applied them.</summary>
     public bool MayHaveLostEvents { get; private set; }

@@ -24,13 +24,31 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
 
     private string Checksums => File.ReadAllText(backup.GetPath(Backup.ChecksumFile));
 
+    /// <summary>
+    /// Ends an interrupted restore without its backup, and leaves the services stopped. The databases return to their previous tables,
+    /// unless the restore has begun to delete these. The services must then be brought into agreement.
+    /// </summary>
+    /// <returns>The outcome, for the operator.</returns>
+    public static async Task<string> EndInterruptedAsync(IPlatform platform, CancellationToken cancellationToken)
+    {
+        var isReversible = DataReplacement.CanRollBack(platform);
+        await platform.StopAsync(cancellationToken);
+        foreach (var (_, worker) in Backup.Dumps)
+            await platform.RunAsync(worker, ["database", isReversible ? "rollback" : "commit"], cancellationToken);
+        File.Delete(platform.RestoreMarker);
+        return isReversible ? "The databases have the data from before the restore." : "The databases have the data of the backup.";
+    }
+
     /// <summary>If the platform has data, refuses the restore or saves that data.</summary>
     /// <param name="saveAsync">Makes a backup of the current data.</param>
     public async Task PrepareAsync(RestoreOptions options, Func<Task<Backup>> saveAsync, CancellationToken cancellationToken)
     {
         _dropsDamaged = options is { MayReplace: true, SkipsBackup: true };
         if (File.Exists(platform.RestoreMarker) || _dropsDamaged)
+        {
+            await RequireDatabasesAsync(cancellationToken);
             return;
+        }
 
         // Loading it again would delete the likes that have arrived since.
         _isLoaded =
@@ -74,6 +92,22 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
     /// <summary>Records that the caller has done its own last steps too.</summary>
     public void Complete() => File.Delete(LoadedMarker);
 
+    /// <summary>Without its databases, a restore would write its marker, and could neither continue nor return.</summary>
+    private async Task RequireDatabasesAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Task.WhenAll(Backup.Dumps.Select(dump => platform.RunAsync(dump.Worker, ["database", "connect"], cancellationToken)));
+        }
+        catch (OperationException exception)
+        {
+            throw new OperationException(
+                $"{exception.Message}\nNothing was restored. Provide both databases, which can be empty, and repeat the command.",
+                exception
+            );
+        }
+    }
+
     private async Task SaveAsync(Func<Task<Backup>> saveAsync, CancellationToken cancellationToken)
     {
         try
@@ -100,7 +134,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
                 await AdaptAsync(cancellationToken);
             await replacement.ResyncAsync(cancellationToken);
         }
-        catch (Exception exception) when (exception is not OperationCanceledException && replacement.CanRollBack)
+        catch (Exception exception) when (exception is not OperationCanceledException && DataReplacement.CanRollBack(platform))
         {
             // Catch everything: no failure may cost the previous data.
             throw new OperationException($"{exception.Message}\n{await RollBackAsync(replacement, cancellationToken)}", exception);
@@ -128,7 +162,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         File.Delete(platform.RestoreMarker);
         var outcome = "The backup was not restored. The previous data is unchanged.";
         if (replacement.MayHaveLostEvents)
-            outcome += " If the shop lacks the latest changes of products, run 'admin-worker resync'.";
+            outcome += $" If the running shop lacks the latest changes of products, run '{platform.CommandPrefix} admin-worker resync'.";
         if (!RestartsAfterFailure)
             return outcome;
 

@@ -1,6 +1,6 @@
 using ProductPlatform.Server.Servers;
 
-namespace ProductPlatform.Server.Operating;
+namespace ProductPlatform.Server.Recovery;
 
 /// <summary>Gives a broker that can't use its data an empty folder, and keeps the old one.</summary>
 internal static class BrokerRebuild

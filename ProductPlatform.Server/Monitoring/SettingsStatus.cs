@@ -1,0 +1,26 @@
+using ProductPlatform.Server.Operating;
+using ProductPlatform.Server.Platform;
+
+namespace ProductPlatform.Server.Monitoring;
+
+/// <summary>The line of <c>status</c> about the settings file.</summary>
+internal static class SettingsStatus
+{
+    private const string Subject = "Settings";
+
+    public static Finding Describe(SettingsFile settings)
+    {
+        var verdict = SettingsVerdict.Find(settings);
+        var problems = verdict?.Problems ?? new LineCheck(settings, new SettingNames([])).FindProblems();
+        if (problems is [])
+            problems = SettingsCheck.FindOwnMistakes(settings);
+
+        if (problems is [var first, ..])
+            return new(Subject, $"{first} Correct {Paths.Settings}, and run: sudo productplatform restart", Alert.Degraded);
+        if (WorkingSettings.DifferFrom(settings))
+            return new(Subject, $"{Paths.Settings} has changed. To apply it, run: sudo productplatform restart") { IsNote = true };
+        return verdict is { Warnings: [_, ..] warnings }
+            ? new(Subject, $"{Paths.Settings}: {string.Join(' ', warnings)}") { IsNote = true }
+            : new(Subject, Paths.Settings);
+    }
+}

@@ -1,0 +1,50 @@
+namespace ProductPlatform.Server.Monitoring;
+
+/// <summary>The lines of <c>status</c> about security fixes. They need no network request.</summary>
+internal static class UpdateStatus
+{
+    private const string Package = "unattended-upgrades";
+    private const string Timer = "apt-daily-upgrade.timer";
+
+    /// <summary>.NET has a patch in most months, so an older build has probably missed two.</summary>
+    private const int MaxDays = 60;
+
+    /// <param name="built">Null if the release doesn't record it.</param>
+    public static Finding DescribeBuild(DateOnly? built, string runtime, DateOnly today)
+    {
+        var days = today.DayNumber - built?.DayNumber;
+        var age = days switch
+        {
+            null => "of an unknown date",
+            <= 0 => "built today",
+            1 => "built yesterday",
+            _ => $"built {days} days ago",
+        };
+        var text = $"{age}, with .NET {runtime}";
+        return days <= MaxDays
+            ? new("Programs", text)
+            : new("Programs", $"{text}. For its security fixes, install the newest .NET 10 SDK, build again, and upgrade.")
+            {
+                IsNote = true,
+            };
+    }
+
+    public static async Task<Finding> DescribeSystemAsync(CancellationToken cancellationToken) =>
+        await FindRemedyAsync(cancellationToken) is { } remedy
+            ? new("System", $"Automatic updates are off. {remedy}") { IsNote = true }
+            : new("System", "automatic updates are on");
+
+    private static async Task<string?> FindRemedyAsync(CancellationToken cancellationToken)
+    {
+        if (!await Packages.IsInstalledAsync(Package, cancellationToken))
+            return $"Run: sudo apt-get install --yes {Package}";
+        if (await ReadAsync("Enable") is "0")
+            return "Remove APT::Periodic::Enable from the files in /etc/apt/apt.conf.d.";
+        if (await ReadAsync("Unattended-Upgrade") is "" or "0" || await ReadAsync("Update-Package-Lists") is "" or "0")
+            return $"Run: sudo cp /usr/share/{Package}/20auto-upgrades /etc/apt/apt.conf.d/";
+        return await Systemd.IsActiveAsync(Timer, cancellationToken) ? null : $"Run: sudo systemctl enable --now apt-daily.timer {Timer}";
+
+        async Task<string> ReadAsync(string key) =>
+            await Tool.Create("apt-config", "dump", "--format=%v", $"APT::Periodic::{key}").TryRunAsync(cancellationToken) ?? "";
+    }
+}

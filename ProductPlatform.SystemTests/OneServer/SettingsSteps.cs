@@ -1,0 +1,107 @@
+using System.Net;
+using ProductPlatform.Testing;
+using static ProductPlatform.SystemTests.OneServer.Advice;
+
+namespace ProductPlatform.SystemTests.OneServer;
+
+/// <summary>The steps of <see cref="LongLivedServerTests"/> in which the owner edits the settings.</summary>
+internal static class SettingsSteps
+{
+    private const string Settings = "/etc/productplatform.env";
+    private const string Restart = "productplatform restart";
+    private const string Secret = "Schluessel-4711";
+
+    public static async Task GiveWrongValuesAsync(TestHost host, PublicShop shop)
+    {
+        const string processes = "systemctl show --property=MainPID productplatform-{admin,main}-{api,worker}";
+        (string Line, string Command, string Problem)[] mistakes =
+        [
+            ("Catalogue__Megabytes=32MB", Restart, "'Catalogue__Megabytes' is not valid. Write a whole number"),
+            ("RateLimits__SignInsPerMinute=-1", Restart, "SignInsPerMinute must be between"),
+            ("Retention__AuditLog=one year", Restart, "'Retention__AuditLog' is not valid. Write a duration"),
+            ("Retention__RemovedLikes=30d", Restart, "'Retention__RemovedLikes' is not valid. Write a duration"),
+            ($"Smtp:Password={Secret}", Restart, "must begin with 'Smtp__Password='"),
+            ("LikeLimits__PagePerMinute=0", "productplatform upgrade /shared/first", "PagePerMinute must be between 1"),
+            ("Proxy__Hops=many", "productplatform rollback", "Proxy__Hops = 'many' is not a number"),
+        ];
+        var before = await host.RunAsync(processes);
+        foreach (var (line, command, problem) in mistakes)
+        {
+            var refusal = await FailWhileBrowsingAsync(host, shop, $"echo '{line}' >>{Settings}; {command}");
+            Assert.Contains(problem, refusal, StringComparison.Ordinal);
+            Assert.DoesNotContain(Secret, refusal, StringComparison.Ordinal);
+            if (command == Restart)
+                Assert.Contains(problem, await host.FailAsync("productplatform status"), StringComparison.Ordinal);
+            await host.RunAsync($"sed -i '$d' {Settings}");
+        }
+
+        Assert.Equal(before, await host.RunAsync(processes));
+        await host.FailAsync($"journalctl | grep {Secret}");
+    }
+
+    /// <summary>The value is valid, but the database server has this port.</summary>
+    public static async Task GiveValueThatFailsAtTheStartAsync(TestHost host, PublicShop shop)
+    {
+        var working = await host.RunAsync($"echo Server__KeepDays=20 >>{Settings}; sha256sum {Settings}");
+
+        var failure = await FailWhileBrowsingAsync(host, shop, $"echo Management__Port=3306 >>{Settings}; {Restart}");
+
+        Assert.Contains("The shop runs with the last working settings", failure, StringComparison.Ordinal);
+        Assert.Contains(":3306: address already in use", failure, StringComparison.Ordinal);
+        Assert.DoesNotContain("offline", failure, StringComparison.Ordinal);
+        Assert.Equal(working, await host.RunAsync($"sha256sum {Settings}"));
+        Assert.Equal("Management__Port=3306\n600", await host.RunAsync($"tail -n 1 {Settings}.failed; stat --format=%a {Settings}.failed"));
+        await host.RunAsync($"{FindCommand(failure)} --lines 2000 | grep --count 'address already in use'");
+        await host.FailAsync("productplatform logs main-api | grep 'address already in use'");
+    }
+
+    public static async Task ChangeAsync(TestHost host, PublicShop shop)
+    {
+        const string warning = "Did you mean SignIn__RequireSecondFactor?";
+        var restart = FindCommand(await host.RunAsync($"grep 'After a change' {Settings}"));
+        using var client = new Visitor(shop.Dashboard);
+        Assert.Equal(200, await client.StatusAsync("/openapi/v1.json"));
+
+        await host.RunAsync($"printf 'Management__Key=Schlüssel-für-den-Betrieb\\nSignIn__RequireSecondFaktor=true\\n' >>{Settings}");
+        await host.RunAsync("systemctl stop productplatform-backup.timer");
+        var status = await host.FailAsync("productplatform status");
+        Assert.Equal((restart, restart), (FindCommand(status, "Backup"), FindCommand(status, "has changed")));
+        await host.RunAsync($"{FindCommand(status, "Logs")} | grep --count 'Started productplatform'");
+        Assert.Contains(warning, await host.RunWhilePostingAsync(restart, shop), StringComparison.Ordinal);
+
+        Assert.Equal(401, await client.StatusAsync("/openapi/v1.json"));
+        Assert.Contains(warning, await host.RunAsync("productplatform status"), StringComparison.Ordinal);
+        await host.RunAsync($"sed -i /Faktor/d {Settings}");
+    }
+
+    public static async Task AddMailServerAsync(TestHost host, PublicShop shop)
+    {
+        await using var mail = new MailServer(address: IPAddress.Parse(TestNetwork.OwnAddress));
+        var lines = mail.Settings.Select(setting => $"{setting.Key.Replace(":", "__", StringComparison.Ordinal)}={setting.Value}");
+        await host.RunAsync($"cat >>{Settings} <<'END'\n{string.Join('\n', lines)}\nSmtp__Password={Secret}\nEND");
+
+        Assert.Contains("Check Smtp__User and Smtp__Password", await FailWhileBrowsingAsync(host, shop, Restart), StringComparison.Ordinal);
+        await host.RunAsync($"sed -i '$d' {Settings}");
+        await host.RunAsync(FindCommand(await host.RunAsync("productplatform status"), "Alerts"));
+        Assert.Contains("shop.test: test mail", mail.SentTo(TestNetwork.Email).Select(sent => sent.Subject));
+
+        // A start without the command writes the line to the journal.
+        await host.RunAsync(
+            $"""
+            productplatform logs main-worker --follow >/root/followed &
+            echo Smtp:Password={Secret} >>{Settings} && systemctl restart productplatform-main-worker
+            sed -i /^Smtp/d {Settings} && {Restart}
+            until grep --quiet 'invalid environment assignment' /root/followed; do kill -0 $!; sleep 0.1; done
+            kill $! && wait $!
+            """
+        );
+        await host.FailAsync($"grep {Secret} /root/followed");
+    }
+
+    private static async Task<string> FailWhileBrowsingAsync(TestHost host, PublicShop shop, string script)
+    {
+        var failing = host.FailAsync(script);
+        await shop.BrowseAsync(until: failing);
+        return await failing;
+    }
+}
