@@ -60,7 +60,8 @@ internal static class Upgrade
                 $"This server has no version before {installed.Release.Version}. To use another one, run: sudo productplatform upgrade <archive>"
             );
 
-        if (WorkingSettings.Find()?.Text != installed.Settings.Text)
+        // Unchanged settings need no check, which the programs of a broken version could fail.
+        if (WorkingSettings.DifferFrom(installed.Settings) || LineCheck.FindProblems(installed.Settings) is not [])
             await SettingsCheck.RequireValidAsync(installed, cancellationToken);
         await DatabaseCheck.RequireWorkingAsync(installed.Settings, cancellationToken);
         await ReplaceAsync(installed, previous, await installed.FindFailuresAsync(cancellationToken), "rollback", cancellationToken);

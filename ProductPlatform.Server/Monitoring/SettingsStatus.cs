@@ -11,7 +11,7 @@ internal static class SettingsStatus
     public static Finding Describe(SettingsFile settings)
     {
         var verdict = SettingsVerdict.Find(settings);
-        var problems = verdict?.Problems ?? new LineCheck(settings, new SettingNames([])).FindProblems();
+        var problems = verdict?.Problems ?? LineCheck.FindProblems(settings);
         if (problems is [])
             problems = SettingsCheck.FindOwnMistakes(settings);
 

@@ -32,7 +32,7 @@ internal static class WorkingSettings
     {
         if ((Find() is not null && !DifferFrom(platform.Settings)) || Disk.Find(Copy).AvailableFreeSpace < Disk.Mebibyte)
             return;
-        if (new LineCheck(platform.Settings, new SettingNames([])).FindProblems() is not [])
+        if (LineCheck.FindProblems(platform.Settings) is not [])
             return;
 
         // Unlike the time of the last write, this one also changes if an older file is moved here.

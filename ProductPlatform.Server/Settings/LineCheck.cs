@@ -5,6 +5,9 @@ namespace ProductPlatform.Server.Settings;
 /// <summary>Finds the lines of a settings file that wouldn't apply. It never quotes a line, because any part of it can be a password.</summary>
 internal sealed partial class LineCheck(SettingsFile settings, SettingNames names)
 {
+    /// <summary>Checks the lines without asking the services for their names.</summary>
+    public static List<string> FindProblems(SettingsFile settings) => new LineCheck(settings, new SettingNames([])).FindProblems();
+
     /// <summary>Returns a sentence for each line that systemd would ignore or misread.</summary>
     public List<string> FindProblems() =>
         [
