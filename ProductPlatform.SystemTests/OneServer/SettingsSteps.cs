@@ -71,7 +71,8 @@ internal static class SettingsSteps
 
         Assert.Equal(401, await client.StatusAsync("/openapi/v1.json"));
         Assert.Contains(warning, await host.RunAsync("productplatform status"), StringComparison.Ordinal);
-        await host.RunAsync($"sed -i /Faktor/d {Settings}");
+        // After a rollback, the last release couldn't send a key with umlauts.
+        await host.RunAsync($"sed -i '/Faktor/d; /^Management__Key/d' {Settings}");
     }
 
     public static async Task AddMailServerAsync(TestHost host, PublicShop shop)
