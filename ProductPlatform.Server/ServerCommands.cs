@@ -5,7 +5,6 @@ using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
-using ProductPlatform.Server.Recovery;
 using Command = System.CommandLine.Command;
 
 namespace ProductPlatform.Server;

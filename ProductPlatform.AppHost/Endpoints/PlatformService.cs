@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.ServiceDefaults;
 

@@ -1,5 +1,4 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;

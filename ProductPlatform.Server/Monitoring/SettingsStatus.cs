@@ -1,4 +1,3 @@
-using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;

@@ -1,7 +1,7 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Operations;
-using ProductPlatform.Server.Operating;
+using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Settings;
 using ProductPlatform.SystemTests.Releases;
 using ProductPlatform.Testing;

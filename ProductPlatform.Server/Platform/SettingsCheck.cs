@@ -1,10 +1,9 @@
 using System.Text.Json;
 using CliWrap.Buffered;
 using ProductPlatform.Mail;
-using ProductPlatform.Server.Platform;
 using ProductPlatform.ServiceDefaults;
 
-namespace ProductPlatform.Server.Operating;
+namespace ProductPlatform.Server.Platform;
 
 /// <summary>Validates the settings with the programs that will read them, while the services keep running.</summary>
 internal static class SettingsCheck

@@ -1,8 +1,8 @@
-using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
 
-namespace ProductPlatform.Server.Recovery;
+namespace ProductPlatform.Server.Operating;
 
 /// <summary>
 /// The command <c>repair</c>. It accepts every state that an interrupted command leaves. The databases have all that the shop needs, so a

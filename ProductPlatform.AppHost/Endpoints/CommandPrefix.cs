@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.ServiceDefaults;
 
-namespace ProductPlatform.AppHost.Commands;
+namespace ProductPlatform.AppHost.Endpoints;
 
 /// <summary>The words with which an operator command reaches the platform of this run, such as <c>./run --production</c>.</summary>
 internal static class CommandPrefix
