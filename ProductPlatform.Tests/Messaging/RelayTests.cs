@@ -107,6 +107,29 @@ public sealed class RelayTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task One_poll_tells_the_leader_of_events_and_of_a_waiting_relay()
+    {
+        await using var firstDb = _scenario.OpenAdmin();
+        await using var secondDb = _scenario.OpenAdmin();
+        var first = new OutboxTable(firstDb, TimeProvider.System);
+        var second = new OutboxTable(secondDb, TimeProvider.System);
+        await Task.WhenAll(first.OpenAsync(TimeSpan.FromMinutes(5), default), second.OpenAsync(TimeSpan.FromMinutes(5), default));
+        Assert.True(await first.TryLeadAsync(default));
+        Assert.Equal((IsIdle: true, HasStandby: false), await first.PollAsync(default));
+
+        Assert.False(await second.TryLeadAsync(default));
+        Assert.Equal((IsIdle: true, HasStandby: true), await first.PollAsync(default));
+
+        await first.ResignAsync();
+        Assert.True(await second.TryLeadAsync(default));
+        Assert.Equal((IsIdle: false, HasStandby: false), await first.PollAsync(default));
+
+        await AddRowsAsync(1);
+        Assert.Equal((IsIdle: false, HasStandby: false), await second.PollAsync(default));
+        await second.ResignAsync();
+    }
+
+    [Fact]
     public async Task Only_one_of_two_relays_publishes_and_the_other_one_takes_over()
     {
         // Use small batches. If both relays published, they would conflict, although the standby checks its lock only once a second.

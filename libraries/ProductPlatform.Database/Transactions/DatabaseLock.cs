@@ -15,6 +15,15 @@ public sealed class DatabaseLock(DbContext db, string purpose)
     // Lock names are global on the server, and their maximum length is 64 characters.
     private string Name { get; init; } = "CONCAT(@purpose, ':', LEFT(SHA2(DATABASE(), 256), 40))";
 
+    /// <summary>The SQL condition that any connection holds the lock.</summary>
+    public string IsUsed => $"{Holder} IS NOT NULL";
+
+    /// <summary>The SQL condition that this connection holds the lock, on a server that accepts writes.</summary>
+    public string IsHeldOnPrimary => $"({Holder} <=> CONNECTION_ID() AND NOT {DatabaseSession.IsReadOnly})";
+
+    private string Holder =>
+        $"IS_USED_LOCK({Name.Replace("@purpose", $"'{MySqlHelper.EscapeString(purpose)}'", StringComparison.Ordinal)})";
+
     /// <summary>
     /// Creates the lock that allows only one migration of a database at a time. It is the lock of Pomelo's MySqlHistoryRepository, so that it
     /// also works with earlier versions of this program. Pomelo itself continues without the lock after the command timeout.
@@ -73,6 +82,20 @@ public sealed class DatabaseLock(DbContext db, string purpose)
         var connection = (MySqlConnection)db.Database.GetDbConnection();
         if (connection.State != ConnectionState.Open || await connection.IsReadOnlyAsync(cancellationToken))
             throw new LockConnectionLostException();
+    }
+
+    /// <summary>Evaluates SQL conditions with one statement, on the connection of the lock.</summary>
+    /// <exception cref="LockConnectionLostException">The connection is lost.</exception>
+    public async Task<bool[]> CheckAsync(string[] conditions, CancellationToken cancellationToken)
+    {
+        var connection = (MySqlConnection)db.Database.GetDbConnection();
+        if (connection.State != ConnectionState.Open)
+            throw new LockConnectionLostException();
+
+        await using var command = new MySqlCommand($"SELECT {string.Join(", ", conditions)}", connection);
+        await using var reader = await command.ExecuteReaderAsync(cancellationToken);
+        await reader.ReadAsync(cancellationToken);
+        return [.. conditions.Select((_, column) => reader.GetBoolean(column))];
     }
 
     public async Task ReleaseAsync(CancellationToken cancellationToken)

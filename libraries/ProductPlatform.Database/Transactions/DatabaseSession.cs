@@ -17,13 +17,12 @@ internal static class DatabaseSession
 
     private const string InsertId = $"INSERT INTO {CommittedTransaction.Table} (id, started_at) VALUES ({{2}}, UTC_TIMESTAMP(6))";
 
-    /// <summary>Whether the server is a replica, or has left its cluster. Amazon Aurora sets only the second variable.</summary>
+    /// <summary>The SQL condition that the server is a replica, or has left its cluster. Amazon Aurora sets only the second variable.</summary>
+    internal static readonly string IsReadOnly = $"({IsOn("@@global.read_only")} OR {IsOn("@@global.innodb_read_only")})";
+
     internal static async Task<bool> IsReadOnlyAsync(this MySqlConnection connection, CancellationToken cancellationToken)
     {
-        await using var command = new MySqlCommand(
-            $"SELECT {IsOn("@@global.read_only")} OR {IsOn("@@global.innodb_read_only")}",
-            connection
-        );
+        await using var command = new MySqlCommand($"SELECT {IsReadOnly}", connection);
         return Convert.ToBoolean(await command.ExecuteScalarAsync(cancellationToken), CultureInfo.InvariantCulture);
     }
 

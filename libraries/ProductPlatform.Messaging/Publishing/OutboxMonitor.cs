@@ -12,7 +12,7 @@ internal sealed class OutboxMonitor<TContext> : DatabaseMonitor<TContext>
     private DateTime? _oldest;
 
     public OutboxMonitor(IServiceScopeFactory scopes, TimeProvider time, IMeterFactory meters)
-        : base(scopes, time, TimeSpan.FromSeconds(5))
+        : base(scopes, time, TimeSpan.FromSeconds(15))
     {
         _time = time;
         var meter = meters.Create(MessagingMetrics.Name);
@@ -36,9 +36,12 @@ internal sealed class OutboxMonitor<TContext> : DatabaseMonitor<TContext>
         _depth = await outbox.LongCountAsync(cancellationToken);
 
         // Sort by ID, which is indexed. The first row is the oldest, unless transactions overlapped.
-        _oldest = await outbox
-            .OrderBy(message => message.Id)
-            .Select(message => (DateTime?)message.OccurredAt)
-            .FirstOrDefaultAsync(cancellationToken);
+        _oldest =
+            _depth == 0
+                ? null
+                : await outbox
+                    .OrderBy(message => message.Id)
+                    .Select(message => (DateTime?)message.OccurredAt)
+                    .FirstOrDefaultAsync(cancellationToken);
     }
 }

@@ -31,6 +31,9 @@ internal sealed partial class OutboxRelay<TContext>(
     /// <summary>The longest time between two reads of the outbox while no event is waiting.</summary>
     private static readonly TimeSpan MaxIdleInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>The same without another replica. The commits of this process wake the relay, so only the workers' events wait for it.</summary>
+    private static readonly TimeSpan AloneInterval = TimeSpan.FromSeconds(3);
+
     /// <summary>
     /// The time after which another relay takes over if the active one executes no statement. An idle relay executes one with every poll.
     /// </summary>
@@ -92,8 +95,7 @@ internal sealed partial class OutboxRelay<TContext>(
             if (due.Count == 0)
             {
                 await outbox.EnsurePrimaryAsync(ending);
-                var isSignaled = await signal.WaitAsync(interval, ending);
-                interval = isSignaled || interval * 2 > MaxIdleInterval ? interval : interval * 2;
+                interval = await WaitForEventsAsync(outbox, interval, ending);
                 continue;
             }
 
@@ -113,6 +115,24 @@ internal sealed partial class OutboxRelay<TContext>(
             if (due.Count < options.Value.RelayBatchSize)
                 await Task.Delay(BatchPause, time, ending);
         }
+    }
+
+    /// <summary>Polls less and less often, and returns the interval that it has reached.</summary>
+    private async Task<TimeSpan> WaitForEventsAsync(OutboxTable outbox, TimeSpan interval, CancellationToken ending)
+    {
+        var started = time.GetTimestamp();
+        var isAlone = false;
+        while (!await signal.WaitAsync(isAlone && interval < AloneInterval ? AloneInterval : interval, ending))
+        {
+            interval = interval * 2 > MaxIdleInterval ? interval : interval * 2;
+            var (isIdle, hasStandby) = await outbox.PollAsync(ending);
+            if (!isIdle)
+                break;
+
+            isAlone = !hasStandby && time.GetElapsedTime(started) > AloneInterval;
+        }
+
+        return interval;
     }
 
     private async Task SettleAsync(OutboxTable outbox, List<OutboxMessage> due, PublishOutcome[] outcomes, BrokerSession session)

@@ -6,6 +6,10 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
     private static readonly TimeSpan ResignTimeout = TimeSpan.FromSeconds(2);
     private readonly DatabaseLock _leaderLock = new(db, "outbox");
 
+    /// <summary>A waiting relay holds it, so that the leader knows that another process writes events.</summary>
+    private readonly DatabaseLock _standbyLock = new(db, "outbox-standby");
+    private bool _isStandby;
+
     /// <summary>Opens the connection. After this time without a statement, the server closes it and another relay takes over.</summary>
     internal Task OpenAsync(TimeSpan maxIdle, CancellationToken cancellationToken) => _leaderLock.OpenAsync(maxIdle, cancellationToken);
 
@@ -14,9 +18,30 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
     /// statements of the relay use this connection, so a relay that loses the database stops publishing. If a relay was paused or was
     /// publishing when its connection closed, the next leader can publish the same events again. The inbox detects these duplicates.
     /// </summary>
-    internal Task<bool> TryLeadAsync(CancellationToken cancellationToken) =>
+    internal async Task<bool> TryLeadAsync(CancellationToken cancellationToken)
+    {
         // The server blocks the call for up to a second while another relay holds the lock.
-        _leaderLock.AcquireAsync(TimeSpan.FromSeconds(1), cancellationToken);
+        if (!await _leaderLock.AcquireAsync(TimeSpan.FromSeconds(1), cancellationToken))
+        {
+            _isStandby = _isStandby || await _standbyLock.AcquireAsync(TimeSpan.Zero, cancellationToken);
+            return false;
+        }
+
+        if (_isStandby)
+            await _standbyLock.ReleaseAsync(cancellationToken);
+        _isStandby = false;
+        return true;
+    }
+
+    /// <summary>Checks with one statement whether this relay still leads and has nothing to do, and whether another one waits.</summary>
+    internal async Task<(bool IsIdle, bool HasStandby)> PollAsync(CancellationToken cancellationToken)
+    {
+        var answers = await _leaderLock.CheckAsync(
+            [$"{_leaderLock.IsHeldOnPrimary} AND NOT EXISTS (SELECT 1 FROM outbox)", _standbyLock.IsUsed],
+            cancellationToken
+        );
+        return (answers[0], answers[1]);
+    }
 
     /// <inheritdoc cref="DatabaseLock.EnsurePrimaryAsync"/>
     internal Task EnsurePrimaryAsync(CancellationToken cancellationToken) => _leaderLock.EnsurePrimaryAsync(cancellationToken);
@@ -34,13 +59,15 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
         }
     }
 
-    /// <summary>Releases the leader lock if this connection holds it.</summary>
+    /// <summary>Releases the locks that this connection holds.</summary>
     internal async Task ResignAsync()
     {
         using var timeout = new CancellationTokenSource(ResignTimeout);
         try
         {
             await _leaderLock.ReleaseAsync(timeout.Token);
+            if (_isStandby)
+                await _standbyLock.ReleaseAsync(timeout.Token);
         }
         catch (Exception exception) when (DatabaseFailure.IsDatabaseError(exception) || exception is OperationCanceledException)
         {

@@ -7,7 +7,8 @@ namespace ProductPlatform.Messaging.Receiving;
 internal sealed partial class ConsumerLease<TContext> : IAsyncDisposable
     where TContext : DbContext
 {
-    private static readonly TimeSpan RenewInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AcquireInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RenewInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>The time after which the server ends the lock of a process that doesn't renew it.</summary>
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(10);
@@ -16,7 +17,7 @@ internal sealed partial class ConsumerLease<TContext> : IAsyncDisposable
 
     private readonly TaskCompletionSource _acquired = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _lost = new();
-    private readonly PeriodicTimer _timer = new(RenewInterval);
+    private readonly PeriodicTimer _timer = new(AcquireInterval);
     private readonly Task _holding;
 
     internal ConsumerLease(IServiceScopeFactory scopes, string queue, ILogger logger) => _holding = HoldAsync(scopes, queue, logger);
@@ -63,6 +64,12 @@ internal sealed partial class ConsumerLease<TContext> : IAsyncDisposable
             var isStandby = false;
             do
             {
+                if (Acquired.IsCompleted && await consumerLock.CheckAsync([consumerLock.IsHeldOnPrimary], CancellationToken.None) is [true])
+                {
+                    _timer.Period = RenewInterval;
+                    continue;
+                }
+
                 await consumerLock.EnsurePrimaryAsync(CancellationToken.None);
                 if (await consumerLock.AcquireAsync(TimeSpan.Zero, CancellationToken.None))
                 {
