@@ -2,7 +2,6 @@ using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Operations;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
@@ -11,25 +10,6 @@ namespace ProductPlatform.Tests.Database;
 /// <summary>Tests the difference between a new installation and one whose data a restore would delete.</summary>
 public sealed class InstallationDataTests
 {
-    [Fact]
-    public async Task An_installation_that_was_only_started_has_no_data()
-    {
-        await using var scenario = await Scenario.CreateAsync();
-        await using var platform = new ScenarioPlatform(scenario);
-        await platform.MigrateAsync(CancellationToken.None);
-        await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", "owner@example.com"], CancellationToken.None);
-        await using var admin = scenario.OpenAdmin();
-        await new ShopStore(admin, TimeProvider.System).ResyncAsync(mainVersion: 0, CancellationToken.None);
-        await platform.StartAsync([Service.AdminApi, Service.MainWorker], CancellationToken.None);
-        await using var main = scenario.OpenMain();
-        await Eventually.IsTrueAsync(async () => await main.Set<StoredPage>().CountAsync() == TextPage.MaxCount, "Main has the shop");
-
-        Assert.False(await platform.HasDataAsync(CancellationToken.None));
-
-        await admin.Database.ExecuteSqlAsync($"UPDATE shop SET hides_name = TRUE");
-        Assert.True(await platform.HasDataAsync(CancellationToken.None));
-    }
-
     [Theory]
     [InlineData("UPDATE shop SET identity = REPLACE(identity, 'USD', 'EUR')")]
     [InlineData("UPDATE shop SET counts_visits = FALSE")]

@@ -27,7 +27,8 @@ internal sealed class Scenario : IAsyncDisposable
     private readonly List<IHost> _hosts = [];
     private IConnection? _connection;
     private IConnection? _isolated;
-    private Action? _release;
+    private Action<bool>? _release;
+    private bool _usesBroker;
 
     internal IConnection Connection => _connection ?? throw new InvalidOperationException("Open a channel first.");
 
@@ -41,7 +42,15 @@ internal sealed class Scenario : IAsyncDisposable
 
     internal required string MainDatabase { get; init; }
 
-    internal required string Broker { get; init; }
+    internal required string Broker
+    {
+        get
+        {
+            _usesBroker = true;
+            return field;
+        }
+        init;
+    }
 
     /// <param name="servers">Other servers than the shared ones. They get new databases.</param>
     /// <param name="route">Changes the connection strings, for example to use a proxy.</param>
@@ -61,9 +70,9 @@ internal sealed class Scenario : IAsyncDisposable
             AdminDatabase = route(admin),
             MainDatabase = route(main),
             Broker = broker,
-            _release = () =>
+            _release = usedBroker =>
             {
-                servers.ReleaseVirtualHost(broker);
+                servers.ReleaseVirtualHost(broker, usedBroker);
                 if (!reusesDatabases)
                     return;
                 adminPool.Return(admin);
@@ -222,6 +231,6 @@ internal sealed class Scenario : IAsyncDisposable
                 await connection.DisposeAsync();
         }
 
-        Interlocked.Exchange(ref _release, null)?.Invoke();
+        Interlocked.Exchange(ref _release, null)?.Invoke(_usesBroker);
     }
 }

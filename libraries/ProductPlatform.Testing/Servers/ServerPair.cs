@@ -198,8 +198,8 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Creates an empty virtual host and returns its URI.</summary>
     public async Task<string> CreateVirtualHostAsync() => $"{BrokerUri}/{await _virtualHosts.TakeAsync()}";
 
-    /// <summary>Allows the deletion of a virtual host that <see cref="CreateVirtualHostAsync"/> has returned.</summary>
-    internal void ReleaseVirtualHost(string uri) => _virtualHosts.Release(uri[(BrokerUri.Length + 1)..]);
+    /// <summary>Gives back a virtual host that <see cref="CreateVirtualHostAsync"/> has returned.</summary>
+    internal void ReleaseVirtualHost(string uri, bool wasUsed) => _virtualHosts.Release(uri[(BrokerUri.Length + 1)..], wasUsed);
 
     /// <summary>Runs <c>rabbitmqctl</c>, for example with <c>close_all_connections</c>, and returns its output.</summary>
     public async Task<string> RabbitMqCtlAsync(params string[] arguments)

@@ -12,6 +12,7 @@ internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsync
 
     private readonly Queue<string> _unused = new();
     private readonly ConcurrentQueue<string> _released = new();
+    private readonly ConcurrentQueue<string> _returned = new();
     private readonly SemaphoreSlim _gate = new(1);
     private Task<string[]>? _nextBatch;
 
@@ -23,6 +24,9 @@ internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsync
     /// <summary>Returns the name of an empty virtual host.</summary>
     internal async Task<string> TakeAsync()
     {
+        if (_returned.TryDequeue(out var returned))
+            return returned;
+
         await _gate.WaitAsync();
         try
         {
@@ -45,12 +49,14 @@ internal sealed class VirtualHostPool(Func<string, Task> evaluateAsync) : IAsync
     }
 
     /// <summary>
-    /// Marks a virtual host for deletion with the next batch. The time that the broker needs for a new virtual host grows with the number
+    /// Marks a used virtual host for deletion with the next batch. The time that the broker needs for a new virtual host grows with the number
     /// of existing ones, and their quorum queues use the processor even when they are idle.
     /// </summary>
-    internal void Release(string name)
+    internal void Release(string name, bool wasUsed)
     {
-        if (WorksInBackground)
+        if (!wasUsed)
+            _returned.Enqueue(name);
+        else if (WorksInBackground)
             _released.Enqueue(name);
     }
 

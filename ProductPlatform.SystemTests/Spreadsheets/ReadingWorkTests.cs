@@ -1,7 +1,8 @@
 using System.Text;
 using Admin.Api.Spreadsheets;
+using ProductPlatform.UnitTests.Spreadsheets;
 
-namespace ProductPlatform.UnitTests.Spreadsheets;
+namespace ProductPlatform.SystemTests.Spreadsheets;
 
 /// <summary>Small files that cause much work, and large files that are ordinary.</summary>
 public sealed class ReadingWorkTests
