@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using System.IO.Hashing;
 using Microsoft.Net.Http.Headers;
 
 namespace ProductPlatform.Web.Lists;
@@ -6,12 +6,8 @@ namespace ProductPlatform.Web.Lists;
 /// <summary>Creates and compares weak entity tags.</summary>
 public static class EntityTags
 {
-    public static string Create(ReadOnlySpan<byte> body)
-    {
-        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(body, hash);
-        return $"W/\"{Convert.ToHexStringLower(hash[..16])}\"";
-    }
+    /// <summary>A tag only tells the versions of one address apart. A cryptographic hash would take 5 % of the time of a page.</summary>
+    public static string Create(ReadOnlySpan<byte> body) => $"W/\"{Convert.ToHexStringLower(XxHash128.Hash(body))}\"";
 
     /// <summary>Whether the If-None-Match header of the request contains the tag.</summary>
     public static bool IsKnown(HttpRequest request, string tag)
