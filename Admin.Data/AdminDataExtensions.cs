@@ -29,7 +29,7 @@ public static class AdminDataExtensions
     /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>
     public static void AddProductSearch(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<VersionReader<AdminDbContext>>();
+        builder.Services.AddCopySource<AdminDbContext>(TimeSpan.FromSeconds(2), typeof(Product));
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();

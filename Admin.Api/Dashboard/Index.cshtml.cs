@@ -107,7 +107,7 @@ internal sealed class IndexModel(
             return;
 
         LikesToday = await likes.TodayAsync(HttpContext.Zone(), cancellationToken);
-        ProductCount = await products.CountAsync();
+        ProductCount = await products.CountAsync(cancellationToken);
         Steps = await NextSteps.FindAsync(HttpContext, db, OffersSampleRemoval);
         Edited = await FindEditedAsync(cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);

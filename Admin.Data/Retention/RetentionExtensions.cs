@@ -100,7 +100,12 @@ public static class RetentionExtensions
             .Take(RetentionRule.MaxBatchSize)
             .ToListAsync(cancellationToken);
         await new ChangeFeed(db).ExpireAsync(ids, cancellationToken);
-        return await db.ProductHistory.Where(entry => ids.Contains(entry.Id)).ExecuteDeleteAsync(cancellationToken);
+        var deleted = await db.ProductHistory.Where(entry => ids.Contains(entry.Id)).ExecuteDeleteAsync(cancellationToken);
+
+        // The titles of deleted products are read from the history.
+        if (deleted > 0)
+            await db.CountChangeAsync(cancellationToken);
+        return deleted;
     }
 
     private static Func<IServiceProvider, TimeSpan> Option(Func<RetentionOptions, TimeSpan> keep) =>

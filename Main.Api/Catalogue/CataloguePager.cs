@@ -5,19 +5,19 @@ using static Main.Api.Catalogue.CataloguePage;
 namespace Main.Api.Catalogue;
 
 /// <summary>Divides the shop's lists and searches into pages.</summary>
-internal sealed class CataloguePager(CatalogueReader reader, ShopSearch search)
+internal sealed class CataloguePager(CatalogueReader reader)
 {
     /// <summary>A search with at most this many results also shows similar products.</summary>
     private const int MaxFewResults = 5;
 
-    internal async Task<CataloguePage> FindAsync(CatalogueSnapshot catalogue, CatalogueQuery query, CancellationToken cancellationToken)
+    internal async Task<CataloguePage> FindAsync(CatalogueState state, CatalogueQuery query, CancellationToken cancellationToken)
     {
+        var catalogue = state.Snapshot;
         if (query.Category is { } name)
             query = query with { Category = catalogue.Categories.Find(name).Name };
         if (query.Search.Length > 0)
-            return await SearchAsync(catalogue, query, cancellationToken);
+            return await SearchAsync(state, query, cancellationToken);
 
-        search.Prepare();
         return await ReadPageAsync(catalogue, query, [Select(catalogue, query, matches: null)], cancellationToken);
     }
 
@@ -36,11 +36,12 @@ internal sealed class CataloguePager(CatalogueReader reader, ShopSearch search)
         return ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
     }
 
-    private async Task<CataloguePage> SearchAsync(CatalogueSnapshot catalogue, CatalogueQuery query, CancellationToken cancellationToken)
+    private async Task<CataloguePage> SearchAsync(CatalogueState state, CatalogueQuery query, CancellationToken cancellationToken)
     {
+        var catalogue = state.Snapshot;
         var words = new TitleQuery(query.Search);
-        using var titles = await search.StartAsync(words, cancellationToken);
-        var described = await search.FindInDescriptionsAsync(words);
+        using var titles = new TitleSearch(state.Titles, words);
+        var described = state.Descriptions.Find(words);
         var groups = query.Sort == CatalogueQuery.DefaultSort ? GroupByRelevance(titles, described) : [titles.FindExact().Union(described)];
         List<Selection> exact = [.. groups.Select(matches => Select(catalogue, query, matches))];
         var total = exact.Sum(group => group.Count);

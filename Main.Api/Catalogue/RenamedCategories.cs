@@ -12,7 +12,7 @@ internal sealed class RenamedCategories(CurrentShop shop, RequestVersion version
         if (string.IsNullOrEmpty(name) || categories.Contains(name))
             return null;
 
-        var renames = await shop.GetRenamesAsync(version);
+        var renames = (await shop.GetAsync(version)).Renames;
         var newName = CategoryRename.Find(renames, name);
         var formerNames = CategoryRename.FindFormer(renames, newName ?? name).ToList();
         if (formerNames.Count == 0)

@@ -1,4 +1,5 @@
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 
 namespace Main.Api.Likes;
 
@@ -16,7 +17,7 @@ internal enum WithoutCookie
 }
 
 /// <summary>Adds and removes the likes of a request's visitor. The first like makes a browser a visitor.</summary>
-internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVisitorLimit limit, MainDbContext db)
+internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVisitorLimit limit, LiveCatalogue catalogue, MainDbContext db)
 {
     internal async Task<LikeResult> LikeAsync(HttpContext context, int product, WithoutCookie withoutCookie)
     {
@@ -28,23 +29,22 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
         if (visitor is null)
         {
             // Check the product first. Otherwise, each invented ID would have its own limit and issue cookies.
-            var current = await ReadResultAsync(product, LikeOutcome.NotLiked);
-            if (current.Outcome == LikeOutcome.UnknownProduct)
-                return current;
+            if (!await IsInShopAsync(product))
+                return new LikeResult(LikeOutcome.UnknownProduct, 0);
             if (withoutCookie == WithoutCookie.Refuse)
-                return current with { Outcome = LikeOutcome.CookieMissing };
+                return await ReadResultAsync(product, LikeOutcome.CookieMissing);
 
             if (!limit.TryAdd(ClientAddress.From(context), product, out var retryAfter))
             {
                 response.Headers.RetryAfter = Math.Ceiling(retryAfter.TotalSeconds).ToString(CultureInfo.InvariantCulture);
-                return current with { Outcome = LikeOutcome.TooManyNewVisitors };
+                return await ReadResultAsync(product, LikeOutcome.TooManyNewVisitors);
             }
 
             visitor = cookie.Create();
             if (withoutCookie == WithoutCookie.IssueCookie)
             {
                 VisitorCookie.Send(visitor, response);
-                return current with { Outcome = LikeOutcome.CookieIssued };
+                return await ReadResultAsync(product, LikeOutcome.CookieIssued);
             }
         }
 
@@ -60,6 +60,10 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
             ? await likes.UnlikeAsync(product, visitor.Id, context.RequestAborted)
             : await ReadResultAsync(product, isUnsigned ? LikeOutcome.NotLiked : LikeOutcome.CookieMissing);
     }
+
+    /// <summary>The copy in memory can have a product that has just left the shop. The transaction of the like checks it again.</summary>
+    private async ValueTask<bool> IsInShopAsync(int product) =>
+        catalogue.Last?.Snapshot.Find(product) is not null || await Item.ReadAsync(db, [product], CancellationToken.None) is [_];
 
     /// <summary>Returns the result of a request that stores nothing. Cancelling its query would cost more than finishing it.</summary>
     private async Task<LikeResult> ReadResultAsync(int product, LikeOutcome outcome) =>

@@ -20,11 +20,12 @@ internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        Snapshot = await catalogue.GetAsync(HttpContext);
+        var state = await catalogue.GetWithIndexesAsync(HttpContext);
+        Snapshot = state.Snapshot;
         if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
             return LocalRedirect("~" + CatalogueQuery.From(q, newName, sort, page).GetUrl());
 
-        Catalogue = await pager.FindAsync(Snapshot, CatalogueQuery.From(q, category, sort, page), cancellationToken);
+        Catalogue = await pager.FindAsync(state, CatalogueQuery.From(q, category, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, Catalogue.Items.Select(item => item.Id));
         Message = LikeMessage.Take(this);
         return Page();

@@ -27,7 +27,12 @@ internal static class StorefrontExtensions
         });
         builder.Services.AddSingleton<PreviewSizes>();
         builder.Services.AddFormCookies(HeartCookies.Message);
+        builder.Services.AddSingleton<PageWarmUp>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<PageWarmUp>());
+        builder.Services.AddSingleton<ReadyCondition>(services => services.GetRequiredService<PageWarmUp>().WaitAsync);
     }
+
+    internal static void UsePageWarmUp(this WebApplication app) => app.Use(app.Services.GetRequiredService<PageWarmUp>().Capture);
 
     /// <summary>Adds cookies and headers for pages, and error pages for browsers.</summary>
     internal static void UseStorefront(this WebApplication app)

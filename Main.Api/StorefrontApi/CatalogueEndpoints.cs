@@ -39,7 +39,7 @@ internal static class CatalogueEndpoints
 
     private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CurrentShop shop, CatalogueReader catalogue)
     {
-        var identity = await shop.GetAsync();
+        var identity = await shop.GetIdentityAsync();
         var categories = (await catalogue.GetAsync(context)).Categories.All;
         return TypedResults.Ok(
             new ShopResponse(identity.Name, identity.Currency, [.. categories.Select(category => category.Name)], identity.PriceNote)
@@ -49,7 +49,6 @@ internal static class CatalogueEndpoints
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
         HttpContext context,
         CatalogueReader catalogue,
-        ProductTitles titles,
         RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
@@ -60,8 +59,9 @@ internal static class CatalogueEndpoints
         CancellationToken cancellationToken = default
     )
     {
-        var matches = string.IsNullOrWhiteSpace(search) ? null : await titles.FindAsync(new TitleQuery(search), cancellationToken);
-        var snapshot = await catalogue.GetAsync(context);
+        var state = await catalogue.GetWithIndexesAsync(context);
+        var snapshot = state.Snapshot;
+        var matches = string.IsNullOrWhiteSpace(search) ? null : state.Titles.Find(new TitleQuery(search));
         var name = await renamed.FindNewNameAsync(snapshot.Categories, category) ?? category;
         var order = ProductOrder.Parse(sort)!.Value;
         var selection = snapshot.Select(order, string.IsNullOrEmpty(name) ? null : snapshot.Categories.Find(name).Name, matches);

@@ -42,7 +42,7 @@ internal static class VisitEndpoints
         // The answer is the same if the report doesn't count, because the script has nothing to do about it.
         if (
             !Robots.IsSender(context.Request)
-            && (shop.LastKnown.CountsVisits || await MayCountAsync(shop))
+            && (shop.LastKnown.Identity.CountsVisits || await MayCountAsync(shop))
             && Normalize(reported) is { } visit
             && limit.TryAdd(ClientAddress.From(context), visit)
         )
@@ -85,7 +85,7 @@ internal static class VisitEndpoints
     {
         try
         {
-            return (await shop.GetAsync()).CountsVisits;
+            return (await shop.GetIdentityAsync()).CountsVisits;
         }
         catch (Exception exception) when (DatabaseFailure.IsUnavailable(exception))
         {

@@ -30,9 +30,18 @@ public sealed record LikeCursor
     private DateTime ReadAt { get; init; }
 
     /// <summary>Call it before reading the totals of all products.</summary>
-    public static async Task<LikeCursor> StartAsync(MainDbContext db, DateTime now, CancellationToken cancellationToken)
+    /// <param name="previous">The cursor that the new one replaces. What it has settled isn't read again, unless a restore has removed it.</param>
+    public static async Task<LikeCursor> StartAsync(
+        MainDbContext db,
+        LikeCursor? previous,
+        DateTime now,
+        CancellationToken cancellationToken
+    )
     {
         var newest = await db.Likes.MaxAsync(like => (long?)like.Id, cancellationToken) ?? 0;
+        if (previous is not null && previous.Pending <= newest && previous.Settled >= newest - MaxUncommitted)
+            return previous with { ReadAt = now };
+
         return new LikeCursor
         {
             Settled = newest - MaxUncommitted,

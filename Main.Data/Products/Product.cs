@@ -19,7 +19,7 @@ public sealed class Product : ProductColumns
     public DateTime ChangedAt { get; set; }
 
     /// <summary>The total of the product's likes. It changes in the transactions that add and remove them.</summary>
-    public int Likes { get; private set; }
+    public int Likes { get; internal init; }
 }
 
 internal sealed class ProductModel : IEntityTypeConfiguration<Product>

@@ -20,4 +20,19 @@ public static class ProductPages
             .AsNoTracking()
             .Where(product => product.DeletedAt == null && product.Id <= id)
             .OrderByDescending(product => product.Id);
+
+    /// <summary>Reads only the columns by which products are searched and sorted, apart from the description.</summary>
+    public static IQueryable<Product> WithoutTexts(this IQueryable<Product> products) =>
+        products.Select(product => new Product
+        {
+            Id = product.Id,
+            Title = product.Title,
+            Sku = product.Sku,
+            Likes = product.Likes,
+            Price = product.Price,
+            Featured = product.Featured,
+            SoldOut = product.SoldOut,
+            Category = product.Category,
+            ChangedAt = product.ChangedAt,
+        });
 }

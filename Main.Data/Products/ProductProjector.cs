@@ -18,8 +18,9 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             .Products.Where(product => ids.Contains(product.Id))
             .ToDictionaryAsync(product => product.Id, cancellationToken);
         List<Product> added = [];
+        var now = await ChangeCursor.ChooseTimeAsync(db, time.GetUtcNow().UtcDateTime, cancellationToken);
         foreach (var change in events)
-            Apply(products, added, change);
+            Apply(products, added, change, now);
         if (added.Count == 0)
             return;
 
@@ -29,7 +30,7 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             await db.CountChangeAsync(cancellationToken);
     }
 
-    private void Apply(Dictionary<int, Product> products, List<Product> added, ProductEvent change)
+    private static void Apply(Dictionary<int, Product> products, List<Product> added, ProductEvent change, DateTime now)
     {
         if (!products.TryGetValue(change.ProductId, out var product))
         {
@@ -42,7 +43,6 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             return;
         }
 
-        var now = time.GetUtcNow().UtcDateTime;
         product.Version = change.Version ?? product.Version;
         product.ChangedAt = now;
         product.DeletedAt = change.Content is null ? now : null;

@@ -9,7 +9,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.Tests.Database;
 
-/// <summary>Tests searches in memory with a catalogue that is large enough to be updated by its changes.</summary>
+/// <summary>Tests searches in memory against the results of the database.</summary>
 public sealed class TitleIndexTests : IAsyncLifetime
 {
     private const int Products = 10_000;
@@ -26,7 +26,8 @@ public sealed class TitleIndexTests : IAsyncLifetime
         _services = new ServiceCollection()
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton(TimeProvider.System)
-            .AddSingleton<VersionReader<AdminDbContext>>()
+            .AddLogging()
+            .AddCopySource<AdminDbContext>(TimeSpan.FromHours(1), typeof(Product))
             .AddSingleton<ProductTitles>()
             .BuildServiceProvider();
         _index = _services.GetRequiredService<ProductTitles>();
@@ -179,7 +180,11 @@ public sealed class TitleIndexTests : IAsyncLifetime
         {
             foreach (var part in SearchText.Parse(title).SelectMany(word => Parts(word).Append(word.ToUpperInvariant())))
             {
-                var expected = await _db.Products.Search(part, word => row => row.Title.Contains(word)).Select(row => row.Id).ToListAsync();
+                var expected = await _db
+                    .Products.Where(row => row.Id > Products)
+                    .Search(part, word => row => row.Title.Contains(word))
+                    .Select(row => row.Id)
+                    .ToListAsync();
                 Assert.True(!expected.Except(await FindAsync(part)).Any(), $"A search for '{part}' misses a product.");
             }
         }

@@ -120,7 +120,9 @@ public sealed class ListFilterTests(DashboardFixture dashboard) : IClassFixture<
                         UpdatedAt = time,
                     }
                 );
-                return await db.SaveChangesAsync();
+                await db.SaveChangesAsync();
+                await db.InvalidateCopiesAsync(CancellationToken.None);
+                return true;
             });
         }
     }

@@ -4,7 +4,6 @@ using Admin.Data;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Database.Changes;
 
 namespace ProductPlatform.Tests.Products;
 

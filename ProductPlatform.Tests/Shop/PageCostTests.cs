@@ -53,23 +53,30 @@ public sealed partial class PageCostTests(PageCostTests.Catalogue catalogue) : I
     public async Task A_product_page_shows_the_next_older_products_of_its_own_category(int id, int[] others) =>
         Assert.Equal(others, FindIds(Others(), await Main.Http.GetStringAsync($"/products/{id}")));
 
-    [Theory]
-    [InlineData("/products/101")]
-    [InlineData("/?category=Mugs&sort=price&page=50")]
-    [InlineData("/?q=77")]
-    [InlineData("/likes?products=5-9-7&sort=price")]
-    [InlineData("/storefront/v1/products?sort=-price")]
-    public async Task Texts_that_do_not_fit_into_the_memory_are_read_with_one_query(string path)
+    [Fact]
+    public async Task Texts_that_do_not_fit_into_the_memory_are_read_with_one_query()
     {
-        var (fromMemory, queriesWithMemory) = await OpenAsync(megabytes: 64);
-        var (fromDatabase, queriesWithoutMemory) = await OpenAsync(megabytes: 0);
-
-        Assert.Equal(fromMemory, fromDatabase);
-        Assert.Equal((0, 1), (queriesWithMemory, queriesWithoutMemory));
-
-        async Task<(string Page, int Queries)> OpenAsync(int megabytes)
+        await using var withMemory = Main.Start(Main.Admin);
+        await using var withoutMemory = Main.Start(Main.Admin, ("Catalogue:Megabytes", "0"));
+        string[] paths =
+        [
+            "/products/101",
+            "/?category=Mugs&sort=price&page=50",
+            "/?q=77",
+            "/likes?products=5-9-7&sort=price",
+            "/storefront/v1/products?sort=-price",
+        ];
+        foreach (var path in paths)
         {
-            await using var app = Main.Start(Main.Admin, ("Catalogue:Megabytes", $"{megabytes}"));
+            var (fromMemory, queriesWithMemory) = await OpenAsync(withMemory, path);
+            var (fromDatabase, queriesWithoutMemory) = await OpenAsync(withoutMemory, path);
+
+            Assert.Equal(fromMemory, fromDatabase);
+            Assert.Equal((path, 0, 1), (path, queriesWithMemory, queriesWithoutMemory));
+        }
+
+        static async Task<(string Page, int Queries)> OpenAsync(MainApp app, string path)
+        {
             using var http = app.NewClient();
             http.DefaultRequestHeaders.Host = "shop.example";
             var page = "";

@@ -16,9 +16,9 @@ public sealed class DescriptionListTests
     [InlineData("For the dishwasher", "ash", false)]
     [InlineData("Solid ash", "ash table", false)]
     [InlineData("Solid ash", "?", false)]
-    public async Task A_word_matches_the_beginning_of_a_word(string description, string search, bool isFound)
+    public void A_word_matches_the_beginning_of_a_word(string description, string search, bool isFound)
     {
-        var list = await DescriptionList.ReadAsync(new[] { new DescriptionRow(1, "Stool", description) }.ToAsyncEnumerable());
+        var list = DescriptionList.Empty.With([new DescriptionRow(1, "Stool", description)], gone: []);
 
         Assert.Equal(isFound ? [1] : [], list.Find(new TitleQuery(search)));
     }
@@ -26,14 +26,14 @@ public sealed class DescriptionListTests
     [Theory]
     [InlineData(1, DescriptionList.MaxProducts)]
     [InlineData(4999, DescriptionList.MaxCharacters / 5000)]
-    public async Task The_list_ends_at_its_limits(int length, int products)
+    public void The_list_keeps_the_newest_products_within_its_limits(int length, int products)
     {
         var description = new string('a', length);
-        var rows = Enumerable.Range(1, int.MaxValue).Select(id => new DescriptionRow(id, "", description));
+        var rows = Enumerable.Range(1, products + 2).Select(id => new DescriptionRow(id, "", description));
 
-        var list = await DescriptionList.ReadAsync(rows.ToAsyncEnumerable());
+        var list = rows.Chunk(250).Aggregate(DescriptionList.Empty, (old, added) => old.With(added, gone: []));
 
         Assert.True(list.IsFull);
-        Assert.Equal(Enumerable.Range(1, products), list.Find(new TitleQuery("a")));
+        Assert.Equal(Enumerable.Range(3, products).Reverse(), list.Find(new TitleQuery("a")));
     }
 }

@@ -102,10 +102,7 @@ public sealed class TypedSearchPropertyTests
     private static void AssertExact(string title, string text)
     {
         using var search = Search(title, text);
-        var descriptions = DescriptionList
-            .ReadAsync(new[] { new DescriptionRow(1, "", title) }.ToAsyncEnumerable())
-            .GetAwaiter()
-            .GetResult();
+        var descriptions = DescriptionList.Empty.With([new DescriptionRow(1, "", title)], gone: []);
 
         Assert.Equal(Both, search.FindExact().Ascending());
         Assert.Equal([1], descriptions.Find(new TitleQuery(text)));

@@ -279,7 +279,7 @@ Resources:
         # ECS accepts a target group only after a listener uses it.
         DependsOn: [Https, AdminRule]
         Properties:
-          HealthCheckGracePeriodSeconds: 60
+          HealthCheckGracePeriodSeconds: 120
           LoadBalancers: [{ ContainerName: !Sub "${Side}-api", ContainerPort: 8080, TargetGroupArn: { Ref: !Sub "${Side}Targets" } }]
           Cluster: !Ref Cluster
           ServiceName: !Sub "${Side}-api"

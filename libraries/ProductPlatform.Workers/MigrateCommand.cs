@@ -34,9 +34,9 @@ public static class MigrateCommand
                 await migrator.MigrateAsync(cancellationToken);
                 app.Services.PrepareKeys();
                 await using var scope = app.Services.CreateAsyncScope();
-                await scope.ServiceProvider.GetRequiredService<TContext>().InvalidateCopiesAsync(cancellationToken);
                 if (seedAsync is not null)
                     await seedAsync(scope.ServiceProvider, cancellationToken);
+                await scope.ServiceProvider.GetRequiredService<TContext>().CountMigrationAsync(cancellationToken);
             }
         );
         return command;

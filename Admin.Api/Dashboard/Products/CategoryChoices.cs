@@ -3,33 +3,32 @@ using ProductPlatform.Database.Changes;
 
 namespace Admin.Api.Dashboard.Products;
 
-/// <summary>
-/// Keeps the names of the categories in memory, for menus and suggestions. Those of a large catalogue are read in the background, so that
-/// only the first request waits for them.
-/// </summary>
-internal sealed class CategoryChoices(VersionReader<AdminDbContext> versions, TimeProvider time)
+/// <summary>Keeps the names of the categories in memory, for menus and suggestions.</summary>
+internal sealed class CategoryChoices(CopySource<AdminDbContext> source) : LiveCopy<AdminDbContext, CategoryChoices.Choices>(source)
 {
-    private const int MinLargeCatalogue = 10_000;
+    /// <summary>Counting the categories of more products would delay the page, so it is done in the background.</summary>
+    private const int MaxAwaitedProducts = 10_000;
 
     /// <summary>If there are more categories than a menu can show, the search finds the others.</summary>
     private const int MaxNames = 2000;
 
-    private readonly VersionedCopy<Choices> _copy = new(versions.ReadAsync, () => versions.ReadWithVersionAsync(ReadAsync), time);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
 
     internal async ValueTask<IReadOnlyList<string>> GetAsync()
     {
-        if (_copy.Last is not { Products: >= MinLargeCatalogue } large)
-            return (await _copy.GetAsync()).Names;
+        if (Last is not { Products: >= MaxAwaitedProducts } large)
+            return (await GetAsync(CancellationToken.None)).Names;
 
-        _copy.RenewInBackground();
+        if (IsOlderThan(MaxAge))
+            _ = UpdateAsync(CancellationToken.None);
         return large.Names;
     }
 
-    private static async Task<Choices> ReadAsync(AdminDbContext db)
+    protected override async Task<Choices> LoadAsync(AdminDbContext db)
     {
         var categories = await db.Products.ReadCategoriesAsync(CancellationToken.None);
         return new Choices([.. categories.Take(MaxNames).Select(category => category.Name)], categories.Sum(category => category.Products));
     }
 
-    private sealed record Choices(IReadOnlyList<string> Names, int Products);
+    internal sealed record Choices(IReadOnlyList<string> Names, int Products);
 }

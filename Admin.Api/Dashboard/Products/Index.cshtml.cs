@@ -50,9 +50,7 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
     }
 
     private async Task<int> CountAllAsync(CancellationToken cancellationToken) =>
-        Filter.Deleted
-            ? await Filter.Rows(db).CountAsync(cancellationToken)
-            : await titles.TryCountAsync(cancellationToken) ?? await products.CountAsync();
+        Filter.Deleted ? await Filter.Rows(db).CountAsync(cancellationToken) : await products.CountAsync(cancellationToken);
 
     /// <summary>Counts a long list. Without a search, the number is cached, because counting takes longer than reading a page.</summary>
     private async Task<int> CountManyAsync(CancellationToken cancellationToken)

@@ -2,14 +2,11 @@ using ProductPlatform.Database.Changes;
 
 namespace Admin.Api.Dashboard.Products;
 
-/// <summary>Caches the number of all products until one of them changes.</summary>
-internal sealed class ProductCounter(VersionReader<AdminDbContext> versions, TimeProvider time)
+/// <summary>Counts all products. The database does it only until the titles are in memory.</summary>
+internal sealed class ProductCounter(CopySource<AdminDbContext> source, ProductTitles titles) : LiveCopy<AdminDbContext, int>(source)
 {
-    private readonly VersionedCopy<int> _count = new(
-        versions.ReadAsync,
-        () => versions.ReadWithVersionAsync(db => db.Products.CountAsync()),
-        time
-    );
+    internal async Task<int> CountAsync(CancellationToken cancellationToken) =>
+        await titles.TryCountAsync(cancellationToken) ?? await GetAsync(cancellationToken);
 
-    internal ValueTask<int> CountAsync() => _count.GetAsync();
+    protected override Task<int> LoadAsync(AdminDbContext db) => db.Products.CountAsync();
 }

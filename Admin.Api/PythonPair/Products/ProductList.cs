@@ -3,21 +3,18 @@ using ProductPlatform.Database.Changes;
 namespace Admin.Api.PythonPair.Products;
 
 /// <summary>Caches the whole product list while it is short.</summary>
-internal sealed class ProductList(VersionReader<AdminDbContext> versions, TimeProvider time)
+internal sealed class ProductList(CopySource<AdminDbContext> source)
 {
-    private readonly CachedList<ProductBody> _list = new(
-        versions.ReadAsync,
-        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, 0).Take(maxRows).ToListAsync()),
-        time
-    );
+    private readonly Rows _all = new(source, db => ProductBody.After(db, 0));
+    private readonly Rows _visible = new(source, db => ProductBody.After(db, 0, isVisible: true));
 
-    private readonly CachedList<ProductBody> _visible = new(
-        versions.ReadAsync,
-        maxRows => versions.ReadWithVersionAsync(db => ProductBody.After(db, 0, isVisible: true).Take(maxRows).ToListAsync()),
-        time
-    );
+    internal ValueTask<ListCopy?> GetAsync() => _all.GetAsync(CancellationToken.None);
 
-    internal ValueTask<ListCopy?> GetAsync() => _list.GetAsync();
+    internal ValueTask<ListCopy?> GetVisibleAsync() => _visible.GetAsync(CancellationToken.None);
 
-    internal ValueTask<ListCopy?> GetVisibleAsync() => _visible.GetAsync();
+    private sealed class Rows(CopySource<AdminDbContext> source, Func<AdminDbContext, IQueryable<ProductBody>> select)
+        : LiveCopy<AdminDbContext, ListCopy?>(source)
+    {
+        protected override Task<ListCopy?> LoadAsync(AdminDbContext db) => ListCopy.ReadAsync(select(db));
+    }
 }

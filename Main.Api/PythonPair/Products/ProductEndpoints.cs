@@ -13,7 +13,9 @@ internal static class ProductEndpoints
             .WithSummary("List products")
             .Produces<IEnumerable<ProductBody>>()
             .Produces<ApiError>(400, CompactJson.ProblemMediaType)
-            .WithMetadata(new ListCopySource(static services => services.GetRequiredService<ProductList>().GetAsync(), "Origin"))
+            .WithMetadata(
+                new ListCopySource(static services => services.GetRequiredService<ProductList>().GetAsync(CancellationToken.None), "Origin")
+            )
             .DescribePage()
             .DescribeEntityTag()
             .DescribeExample(200, new[] { new ProductBody(1, "/pictures/teapot.svg", "Teapot") });

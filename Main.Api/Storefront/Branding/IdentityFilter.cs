@@ -14,7 +14,7 @@ internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) :
     {
         if (context is { Result: PageResult, Controller: PageModel page })
         {
-            page.ViewData[nameof(ShopIdentity)] =
+            page.ViewData[nameof(ShopState)] =
                 page.Response.StatusCode == StatusCodes.Status200OK ? await shop.GetAsync(version) : await GetForErrorAsync();
         }
 
@@ -22,9 +22,9 @@ internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) :
     }
 
     /// <summary>An error page must also appear while the database is unavailable.</summary>
-    private async Task<ShopIdentity> GetForErrorAsync()
+    private async Task<ShopState> GetForErrorAsync()
     {
-        Task reading = shop.GetAsync().AsTask();
+        Task reading = shop.GetIdentityAsync().AsTask();
         await reading.WaitAsync(MaxErrorDelay).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return shop.LastKnown;
     }
@@ -32,5 +32,7 @@ internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) :
 
 internal static class IdentityViewExtensions
 {
-    internal static ShopIdentity Shop(this ViewDataDictionary data) => (ShopIdentity)data[nameof(ShopIdentity)]!;
+    internal static ShopIdentity Shop(this ViewDataDictionary data) => ((ShopState)data[nameof(ShopState)]!).Identity;
+
+    internal static IReadOnlyList<PageSummary> TextPages(this ViewDataDictionary data) => ((ShopState)data[nameof(ShopState)]!).Pages;
 }

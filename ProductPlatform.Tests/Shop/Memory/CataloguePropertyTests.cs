@@ -2,7 +2,9 @@ using Main.Api.Catalogue.Memory;
 using Main.Data.Likes;
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Searching;
 using ProductPlatform.Messaging.Contracts;
 
@@ -12,15 +14,15 @@ namespace ProductPlatform.Tests.Shop.Memory;
 public sealed class CataloguePropertyTests
 {
     private const int Rounds = 12;
+    private const string Description = "Two\nlines";
 
     private static readonly string?[] Categories = [null, "Mugs", "MUGS", "mugs", "Mügs", "バッグ"];
     private static readonly decimal?[] SomePrices = [null, 0, 0.0001m, 9.5m, Prices.Max];
     private static readonly int?[] Places = [null, null, null, 1, 2, int.MaxValue];
 
-    /// <summary>The catalogue is short, crosses the limit of short ones, or is long and exceeds the memory for its texts.</summary>
+    /// <summary>The catalogue is small, or exceeds the memory for its texts.</summary>
     [Theory]
     [InlineData(30, 64)]
-    [InlineData(495, 64)]
     [InlineData(2500, 1)]
     public async Task The_catalogue_equals_the_database_after_random_changes(int products, int megabytes)
     {
@@ -31,7 +33,7 @@ public sealed class CataloguePropertyTests
         await shop.GetAsync();
         for (var round = 0; round < Rounds; round++)
         {
-            await shop.ApplyAsync([.. Enumerable.Range(0, random.Next(40)).Select(_ => CreateEvent(random, products))]);
+            await ChangeProductsAsync(shop, products, round, random);
             await Task.WhenAll(
                 random
                     .GetItems(popular, 8)
@@ -41,13 +43,18 @@ public sealed class CataloguePropertyTests
                             : shop.Likes.LikeAsync(id, visitors[random.Next(3)], default)
                     )
             );
-            if (round % 4 == 0)
+            if (round % 6 == 0)
                 await ProductTotals.RecountAsync(shop.Db, random.Next(products) + 1, default);
 
-            var snapshot = await shop.GetAsync();
+            var state = (await shop.Catalogue.UpdateAsync(default)).Value;
+            var snapshot = state.Snapshot;
 
             var visible = await shop.Db.ProductsAfter(0).ToListAsync();
             AssertSameProducts(visible, snapshot, megabytes);
+            Assert.Equal(
+                visible.Where(product => product.Description == Description).Select(product => product.Id),
+                state.Descriptions.Find(new TitleQuery("lines")).Order()
+            );
             var categories = await shop.Db.Products.Where(product => product.DeletedAt == null).ReadCategoriesAsync(default);
             Assert.Equal(
                 categories.Select(one => (one.Name, one.Products)),
@@ -55,10 +62,40 @@ public sealed class CataloguePropertyTests
             );
             foreach (var sort in Enum.GetValues<Sorting>())
             {
-                await AssertSameListAsync(shop, snapshot, sort, category: null, visible, random);
-                await AssertSameListAsync(shop, snapshot, sort, categories[random.Next(categories.Count)], visible, random);
+                await AssertSameListAsync(shop, state, sort, category: null, visible, random);
+                await AssertSameListAsync(shop, state, sort, categories[random.Next(categories.Count)], visible, random);
             }
         }
+    }
+
+    /// <summary>Each batch has another clock. Some are long, some only concern hidden products, and some are followed by a restore.</summary>
+    private static async Task ChangeProductsAsync(FollowedShop shop, int products, int round, Random random)
+    {
+        shop.Time.Advance(TimeSpan.FromSeconds(1));
+        var isImport = round % 6 == 0;
+        await ApplyAsync(
+            Enumerable.Range(0, isImport ? 400 : random.Next(40)).Select(_ => CreateEvent(random, products)),
+            isImport ? -1 : random.Next(-50, 10)
+        );
+        if (round % 6 == 2)
+        {
+            await ApplyAsync(
+                Enumerable.Range(2 * products + 600 * round, 600).Select(id => new ProductEvent(id, null, null)),
+                random.Next(-50, 50)
+            );
+        }
+
+        if (round % 6 == 5)
+        {
+            await shop.Db.Database.ExecuteSqlAsync(
+                $"DELETE FROM product_changes; UPDATE product SET title = {random.Next(1000)}, changed_at = '2020-01-01'"
+            );
+            if (round > 6)
+                await shop.Db.CountMigrationAsync(default);
+        }
+
+        Task ApplyAsync(IEnumerable<ProductEvent> events, int secondsAhead) =>
+            shop.ApplyAsync([.. events], new FakeTimeProvider(shop.Time.GetUtcNow().AddSeconds(secondsAhead)));
     }
 
     private static ProductEvent CreateEvent(Random random, int products)
@@ -73,7 +110,7 @@ public sealed class CataloguePropertyTests
             {
                 Category = Pick(Categories),
                 Price = Pick(SomePrices),
-                Description = Pick([null, "Two\nlines"]),
+                Description = Pick([null, Description]),
                 Link = Pick([null, "https://example.com/", "mailto:a@example.com"]),
                 Sku = $"S{id}",
             },
@@ -105,7 +142,7 @@ public sealed class CataloguePropertyTests
 
     private static async Task AssertSameListAsync(
         FollowedShop shop,
-        CatalogueSnapshot snapshot,
+        CatalogueState state,
         Sorting sort,
         Category? category,
         List<Product> visible,
@@ -114,15 +151,19 @@ public sealed class CataloguePropertyTests
     {
         var rows = shop.Db.Products.Where(product => product.DeletedAt == null);
         var sorted = await Sort(category is null ? rows : rows.InCategory(category), sort).Select(product => product.Id).ToListAsync();
-        var titles = await TitleList.ReadAsync(visible.Select(product => new TitleRow(product.Id, product.Title)).ToAsyncEnumerable());
+        var snapshot = state.Snapshot;
 
         // A search with many results selects from the sorted list, and one with few sorts them.
         foreach (var search in (string[])["", "1", "123"])
         {
             var expected = sorted
-                .Intersect(visible.Where(product => product.Title.Contains(search, StringComparison.Ordinal)).Select(product => product.Id))
+                .Intersect(
+                    visible
+                        .Where(product => $"{product.Title} {product.Sku}".Contains(search, StringComparison.Ordinal))
+                        .Select(product => product.Id)
+                )
                 .ToList();
-            var selection = snapshot.Select(sort, category?.Name, search == "" ? null : titles.Find(new TitleQuery(search)));
+            var selection = snapshot.Select(sort, category?.Name, search == "" ? null : state.Titles.Find(new TitleQuery(search)));
             var skip = random.Next(expected.Count + 1);
 
             Assert.Equal(expected.Count, selection.Count);

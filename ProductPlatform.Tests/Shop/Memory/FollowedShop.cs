@@ -14,13 +14,13 @@ using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.Tests.Shop.Memory;
 
-/// <summary>A database and its catalogue in memory. The clock hardly moves, so no periodic read hides a missed change.</summary>
+/// <summary>A database and its catalogue in memory. Checksums are rare, so no complete read hides a missed change.</summary>
 internal sealed class FollowedShop : IAsyncDisposable
 {
+    internal static readonly TimeSpan ChecksumInterval = TimeSpan.FromDays(2);
+
     private readonly string _database;
     private readonly ServiceProvider _services;
-    private readonly VersionReader<MainDbContext> _versions;
-    private readonly LiveCatalogue _catalogue;
 
     private FollowedShop(string database, int megabytes)
     {
@@ -28,18 +28,22 @@ internal sealed class FollowedShop : IAsyncDisposable
         _services = new ServiceCollection()
             .AddScoped(_ => Open())
             .AddMetrics()
-            .AddSingleton(TimeProvider.System)
-            .AddSingleton<VersionReader<MainDbContext>>()
-            .AddSingleton<LikeStore>()
+            .AddLogging()
+            .AddSingleton<TimeProvider>(Time)
+            .AddCopySource<MainDbContext>(ChecksumInterval, typeof(Product))
+            .AddSingleton(services => ActivatorUtilities.CreateInstance<LikeStore>(services, TimeProvider.System))
             .BuildServiceProvider();
-        _versions = _services.GetRequiredService<VersionReader<MainDbContext>>();
-        _catalogue = new LiveCatalogue(_versions, Options.Create(new CatalogueOptions { Megabytes = megabytes }), Time);
+        Catalogue = new LiveCatalogue(Source, Options.Create(new CatalogueOptions { Megabytes = megabytes }));
         Db = Open();
     }
 
     internal FakeTimeProvider Time { get; } = new(DateTimeOffset.UtcNow) { AutoAdvanceAmount = TimeSpan.FromMicroseconds(1) };
 
     internal MainDbContext Db { get; }
+
+    internal LiveCatalogue Catalogue { get; }
+
+    internal CopySource<MainDbContext> Source => _services.GetRequiredService<CopySource<MainDbContext>>();
 
     internal LikeStore Likes => _services.GetRequiredService<LikeStore>();
 
@@ -60,8 +64,21 @@ internal sealed class FollowedShop : IAsyncDisposable
 
     internal MainDbContext Open() => Scenario.OpenMain(_database);
 
-    internal async Task<CatalogueSnapshot> GetAsync(TimeSpan likeAge = default) =>
-        await _catalogue.GetSnapshotAsync(_versions.ReadAsync, likeAge, CancellationToken.None);
+    /// <summary>Returns the products with their latest likes.</summary>
+    internal async Task<CatalogueSnapshot> GetAsync() => (await Catalogue.UpdateAsync(CancellationToken.None)).Value.Snapshot;
+
+    internal async Task<CatalogueSnapshot> GetByVersionAsync() => (await Catalogue.GetAsync(CancellationToken.None)).Snapshot;
+
+    /// <summary>Lets checksums follow each other until the condition is true.</summary>
+    internal Task WatchUntilAsync(Func<bool> condition, string description) =>
+        Eventually.IsTrueAsync(
+            () =>
+            {
+                Time.Advance(2 * ChecksumInterval);
+                return Task.FromResult(condition());
+            },
+            description
+        );
 
     /// <summary>Stores events as Main.Worker does.</summary>
     /// <param name="clock">The worker's clock, if it differs from that of the catalogue.</param>

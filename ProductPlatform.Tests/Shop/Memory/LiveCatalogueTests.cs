@@ -5,12 +5,11 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Shop.Memory;
 
-/// <summary>Tests the changes that a long catalogue in memory could miss. Every third product starts without likes.</summary>
+/// <summary>Tests the changes that the catalogue in memory could miss. Every third product starts without likes.</summary>
 public sealed class LiveCatalogueTests : IAsyncLifetime
 {
     private const int Products = 3000;
@@ -26,15 +25,14 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 
     [Fact]
-    public async Task A_hidden_product_disappears_at_once_and_likes_can_wait_for_their_age()
+    public async Task A_hidden_product_disappears_at_once_and_likes_wait_for_an_update()
     {
         await _shop.Likes.LikeAsync(3, Guid.NewGuid(), default);
-        Assert.Equal(0, (await _shop.GetAsync(LiveCatalogue.MaxLikeAge)).Find(3)?.Likes);
-        _shop.Time.Advance(LiveCatalogue.MaxLikeAge);
-        Assert.Equal(1, (await _shop.GetAsync(LiveCatalogue.MaxLikeAge)).Find(3)?.Likes);
+        Assert.Equal(0, (await _shop.GetByVersionAsync()).Find(3)?.Likes);
+        Assert.Equal(1, (await _shop.GetAsync()).Find(3)?.Likes);
 
         await _shop.ApplyAsync([Hide(3)]);
-        Assert.Null((await _shop.GetAsync(LiveCatalogue.MaxLikeAge)).Find(3));
+        Assert.Null((await _shop.GetByVersionAsync()).Find(3));
     }
 
     [Theory]
@@ -112,24 +110,47 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
 
         await _shop.Db.Database.ExecuteSqlAsync($"DELETE FROM product WHERE id = 2; DELETE FROM product_changes");
         if (isMigrated)
-            await _shop.Db.InvalidateCopiesAsync(default);
+            await _shop.Db.CountMigrationAsync(default);
 
-        Assert.Null((await _shop.GetAsync(LiveCatalogue.MaxLikeAge)).Find(2));
+        Assert.Null((await _shop.GetByVersionAsync()).Find(2));
     }
 
     [Fact]
-    public async Task A_change_with_SQL_is_found_by_the_periodic_read_which_keeps_unchanged_texts()
+    public async Task A_change_with_SQL_is_found_without_a_request_and_unchanged_texts_are_kept()
     {
         var before = await _shop.GetAsync();
-        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Changed' WHERE id = 1");
-        _shop.Time.Advance(TimeSpan.FromSeconds(12));
 
-        await Eventually.IsTrueAsync(
-            async () => PackedContent.Unpack((await _shop.GetAsync()).Find(1)!.Value.Content!).Title == "Changed",
-            "the title is read again"
+        await ChangeAsync(
+            "UPDATE product SET sku = 'A' WHERE id = 1",
+            product => PackedContent.Unpack(product!.Value.Content!).Details.Sku == "A"
         );
+        await ChangeAsync(
+            "UPDATE product SET sku = 'a' WHERE id = 1",
+            product => PackedContent.Unpack(product!.Value.Content!).Details.Sku == "a"
+        );
+        await ChangeAsync("UPDATE product SET likes = 7 WHERE id = 1", product => product?.Likes == 7);
+        await ChangeAsync("DELETE FROM product WHERE id = 1", product => product is null);
 
         Assert.Same(before.Find(2)?.Content, (await _shop.GetAsync()).Find(2)?.Content);
+
+        async Task ChangeAsync(string statement, Func<Listing?, bool> isShown)
+        {
+            await _shop.Db.Database.ExecuteSqlRawAsync(statement);
+            await _shop.WatchUntilAsync(() => isShown(_shop.Catalogue.Last!.Snapshot.Find(1)), statement);
+        }
+    }
+
+    [Fact]
+    public async Task A_change_of_an_earlier_worker_with_a_slow_clock_is_found_behind_hidden_products()
+    {
+        await _shop.ApplyAsync(Enumerable.Range(Products + 1, 600).Select(Hide));
+        await _shop.GetAsync();
+
+        var earlier = _shop.Time.GetUtcNow().UtcDateTime.AddSeconds(-5);
+        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET deleted_at = {earlier}, changed_at = {earlier} WHERE id = 1");
+        await _shop.Db.CountChangeAsync(default);
+
+        Assert.Null((await _shop.GetByVersionAsync()).Find(1));
     }
 
     private static ProductEvent Hide(int id) => new(id, Content: null, Version: null);

@@ -20,6 +20,12 @@ public static class ChangeCounter
 {
     internal const string VersionStatement = "SELECT CAST(COALESCE(SUM(changes), 0) AS SIGNED) AS Value FROM product_changes";
 
+    /// <summary>The row after those of the connections.</summary>
+    private const int MigrationSlot = 32;
+
+    /// <summary>Longer than a transaction takes, and than the clocks of two servers differ.</summary>
+    public static TimeSpan MaxDelay { get; } = TimeSpan.FromMinutes(2);
+
     /// <summary>Counts a change. Call it in the transaction that makes the change.</summary>
     public static Task CountChangeAsync(this DbContext db, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
@@ -30,16 +36,27 @@ public static class ChangeCounter
             cancellationToken
         );
 
-    /// <summary>Invalidates all copies and entity tags. After a restore, an old version number could refer to different data.</summary>
-    public static Task InvalidateCopiesAsync(this DbContext db, CancellationToken cancellationToken) =>
+    /// <summary>
+    /// Makes the copies read their data again in the background. The step is random, because after a restore an old entity tag could
+    /// refer to different data. It is small enough for the copies of version 1.1.0 to stay in use.
+    /// </summary>
+    public static Task CountMigrationAsync(this DbContext db, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
             $"""
-            INSERT INTO product_changes (slot, changes) VALUES (0, {Random.Shared.NextInt64(1, 1L << 40)})
+            INSERT INTO product_changes (slot, changes) VALUES ({MigrationSlot}, {Random.Shared.Next(1_000_000, 2_000_000)})
             ON DUPLICATE KEY UPDATE changes = changes + VALUES(changes)
             """,
             cancellationToken
         );
 
-    public static Task<long> ReadVersionAsync(this DbContext db, CancellationToken cancellationToken) =>
-        db.Database.SqlQueryRaw<long>(VersionStatement).SingleAsync(cancellationToken);
+    internal static async Task<DataVersion> ReadVersionAsync(this DbContext db, CancellationToken cancellationToken)
+    {
+        var rows = await db.ReadRowsAsync(
+            "SELECT IFNULL(SUM(IF(slot = {0}, 0, changes)), 0), IFNULL(SUM(IF(slot = {0}, changes, 0)), 0) FROM product_changes",
+            [MigrationSlot],
+            reader => new DataVersion(reader.GetInt64(0), reader.GetInt64(1)),
+            cancellationToken
+        );
+        return rows[0];
+    }
 }

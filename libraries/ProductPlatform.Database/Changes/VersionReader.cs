@@ -46,24 +46,14 @@ public sealed class VersionReader<TContext> : IDisposable
         }
     }
 
-    /// <summary>Reads data and its version. If the data changes meanwhile, it can be newer than the version.</summary>
-    public Task<(long Version, T Value)> ReadWithVersionAsync<T>(Func<TContext, Task<T>> read) => ReadWithVersionAsync((db, _) => read(db));
-
-    /// <summary>Reads the version, and then data that depends on it.</summary>
-    public async Task<(long Version, T Value)> ReadWithVersionAsync<T>(Func<TContext, long, Task<T>> read)
+    /// <summary>Reads the version, and then data. If the data changes meanwhile, it is newer than the version.</summary>
+    internal async Task<T> ReadWithVersionAsync<T>(Func<TContext, DataVersion, Task<T>> read)
     {
         await using var scope = _scopes.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<TContext>();
 
         // After a failover, another connection could read older data from the old server.
-        return await db.OnOneConnectionAsync(
-            async token =>
-            {
-                var version = await db.ReadVersionAsync(token);
-                return (version, await read(db, version));
-            },
-            CancellationToken.None
-        );
+        return await db.OnOneConnectionAsync(async token => await read(db, await db.ReadVersionAsync(token)), CancellationToken.None);
     }
 
     public void Dispose() => _requested.Dispose();

@@ -2,12 +2,12 @@ using System.Text;
 
 namespace ProductPlatform.Database.Searching;
 
-/// <param name="Title">The text that the <see cref="TitleIndex{TContext}"/> has for the product.</param>
+/// <param name="Title">The text that the <see cref="TitleList"/> has for the product.</param>
 public sealed record DescriptionRow(int Id, string Title, string? Description);
 
 /// <summary>
 /// Searches descriptions in a bounded amount of memory. A word must match the beginning of a word, because a long text contains too many
-/// words by accident: "ash" doesn't find "dishwasher".
+/// words by accident: "ash" doesn't find "dishwasher". The object is immutable.
 /// </summary>
 public sealed class DescriptionList
 {
@@ -19,33 +19,41 @@ public sealed class DescriptionList
     /// <summary>Turns the digit before it into an emoji. A key would omit it like an accent.</summary>
     private const char Keycap = '\u20E3';
 
-    private readonly List<(int Id, string TitleKey, string Words)> _products = [];
+    /// <summary>The newest first.</summary>
+    private readonly List<Entry> _products;
 
-    private DescriptionList() { }
+    /// <summary>The newest product that didn't fit. No older one is added, even if room becomes free.</summary>
+    private readonly int? _firstOmitted;
+
+    private DescriptionList(List<Entry> products, int? firstOmitted) => (_products, _firstOmitted) = (products, firstOmitted);
+
+    public static DescriptionList Empty { get; } = new([], firstOmitted: null);
 
     /// <summary>Whether the list has ended at one of its limits.</summary>
-    public bool IsFull { get; private set; }
+    public bool IsFull => _firstOmitted is not null;
 
-    /// <param name="rows">The products, the most important first. Those after a limit aren't read.</param>
-    public static async Task<DescriptionList> ReadAsync(IAsyncEnumerable<DescriptionRow> rows)
+    /// <summary>Returns a list with the newest of the products that fit.</summary>
+    /// <param name="stored">New and changed products.</param>
+    /// <param name="gone">Products that have left the shop.</param>
+    public DescriptionList With(IEnumerable<DescriptionRow> stored, IEnumerable<int> gone)
     {
-        var list = new DescriptionList();
-        var products = 0;
+        List<Entry> added = [.. stored.Where(row => IsListed(row.Id)).Select(CreateEntry)];
+        HashSet<int> replaced = [.. added.Select(product => product.Id), .. gone.Where(IsListed)];
+        if (replaced.Count == 0)
+            return this;
+
+        List<Entry> products = [];
         var characters = 0;
-        await foreach (var row in rows)
+        foreach (var product in _products.Where(old => !replaced.Contains(old.Id)).Concat(added).OrderByDescending(entry => entry.Id))
         {
-            var titleKey = row.Description is null ? "" : SearchKey.FromTitle(row.Title);
-            var words = row.Description is null ? "" : ListWords(row.Description.Replace(Keycap, ' '));
-            products++;
-            characters += titleKey.Length + words.Length;
-            list.IsFull = products > MaxProducts || characters > MaxCharacters;
-            if (list.IsFull)
-                break;
-            if (words.Length > 0)
-                list._products.Add((row.Id, titleKey, words));
+            characters += product.TitleKey.Length + product.Words.Length;
+            if (products.Count == MaxProducts || characters > MaxCharacters)
+                return new DescriptionList(products, product.Id);
+
+            products.Add(product);
         }
 
-        return list;
+        return new DescriptionList(products, _firstOmitted);
     }
 
     /// <summary>Returns the products with a description that have each word of the search in it or in their title.</summary>
@@ -54,13 +62,21 @@ public sealed class DescriptionList
         var terms = query.Terms.ConvertAll(term => (Term: term, Words: GetPattern(term.Key)));
         return _products
             .Where(product =>
-                terms.TrueForAll(term =>
+                product.Words.Length > 0
+                && terms.TrueForAll(term =>
                     term.Term.Matches(product.Id, product.TitleKey)
                     || (term.Words.Length > 0 && product.Words.Contains(term.Words, StringComparison.Ordinal))
                 )
             )
             .Select(product => product.Id);
     }
+
+    private bool IsListed(int id) => !IsFull || id > _firstOmitted;
+
+    private static Entry CreateEntry(DescriptionRow row) =>
+        row.Description is null
+            ? new Entry(row.Id, "", "")
+            : new Entry(row.Id, SearchKey.FromTitle(row.Title), ListWords(row.Description.Replace(Keycap, ' ')));
 
     /// <summary>Only the words with umlauts are repeated in their other spelling, because the list has a limited size.</summary>
     private static string ListWords(string description)
@@ -103,4 +119,6 @@ public sealed class DescriptionList
 
         return words.ToString();
     }
+
+    private sealed record Entry(int Id, string TitleKey, string Words);
 }

@@ -6,16 +6,14 @@ namespace ProductPlatform.Database.Searching;
 /// Searches titles in memory, at every size of the catalogue, so that no database decides what matches. Every search first reads the
 /// changes that were committed before it (docs/decisions.md#search-in-memory).
 /// </summary>
-public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, TimeProvider time)
-    : LiveCopy<TContext, TitleList>(versions, time)
+public abstract class TitleIndex<TContext>(CopySource<TContext> source) : LiveCopy<TContext, TitleList>(source)
     where TContext : DbContext
 {
     /// <summary>For its retries, EF Core keeps the whole result of a query in memory.</summary>
     private const int RowsPerQuery = 2000;
 
-    protected override int MinLongList => 10_000;
-
-    protected override TimeSpan ShortListAge => TimeSpan.FromSeconds(2);
+    /// <summary>With more changes, reading all titles again is faster.</summary>
+    private const int MaxChanges = 100_000;
 
     /// <summary>Finds the products that match. The first search waits until the titles are read.</summary>
     public async Task<TitleMatches> FindAsync(TitleQuery query, CancellationToken cancellationToken) =>
@@ -25,11 +23,14 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     public async Task<TitleSearch> StartSearchAsync(TitleQuery query, CancellationToken cancellationToken) =>
         new(await GetAsync(cancellationToken), query);
 
-    /// <summary>Returns the number of titles if a long list is in memory, which is faster than counting in the database.</summary>
+    /// <summary>Returns the number of titles if they are in memory. Otherwise, it starts reading them.</summary>
     public async Task<int?> TryCountAsync(CancellationToken cancellationToken)
     {
-        Prepare();
-        return Last?.Count >= MinLongList ? (await GetAsync(cancellationToken)).Count : null;
+        if (Last is not null)
+            return (await GetAsync(cancellationToken)).Count;
+
+        LoadInBackground();
+        return null;
     }
 
     /// <summary>Returns the titles of all products with a higher ID, sorted by ID.</summary>
@@ -38,14 +39,12 @@ public abstract class TitleIndex<TContext>(VersionReader<TContext> versions, Tim
     /// <summary>Returns the products that were changed since a time, including those that have left the list.</summary>
     protected abstract IQueryable<TitleRow> ChangedSince(TContext db, DateTime since);
 
-    protected override int Count(TitleList copy) => copy.Count;
-
     protected override Task<TitleList> LoadAsync(TContext db) => TitleList.ReadAsync(ReadAllAsync(db));
 
-    protected override async Task<TitleList?> UpdateAsync(TContext db, TitleList old, DateTime? since)
+    protected override async Task<TitleList> ApplyChangesAsync(TContext db, TitleList old, DateTime? since)
     {
-        var changes = since is { } last ? await ChangedSince(db, last - MaxDelay).Take(MaxChanges + 1).ToListAsync() : [];
-        return changes.Count <= MaxChanges ? old.Apply(changes) : null;
+        var changes = since is { } last ? await ChangedSince(db, last - ChangeCounter.MaxDelay).Take(MaxChanges + 1).ToListAsync() : [];
+        return changes.Count <= MaxChanges ? old.Apply(changes) : await LoadAsync(db);
     }
 
     private async IAsyncEnumerable<TitleRow> ReadAllAsync(TContext db)

@@ -30,8 +30,8 @@ public sealed class TitleList
 
     internal int Count { get; }
 
-    /// <param name="titles">Titles with increasing IDs.</param>
-    internal static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
+    /// <param name="titles">Titles that are sorted by ID, in either direction.</param>
+    public static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
     {
         List<int> ids = [];
         WordTable words = new();
@@ -57,6 +57,12 @@ public sealed class TitleList
             ids.Add(title.Id);
         }
 
+        if (ids is [var first, .., var last] && first > last)
+        {
+            ids.Reverse();
+            uses.Reverse();
+        }
+
         RowSet unchanged = new(ids.Count);
         for (var row = 0; row < ids.Count; row++)
             unchanged.Add(row);
@@ -64,7 +70,7 @@ public sealed class TitleList
         return new TitleList(ids, index, new SimilarWords(words, index), unchanged, []);
     }
 
-    internal TitleList Apply(IReadOnlyCollection<TitleRow> titles)
+    public TitleList Apply(IReadOnlyCollection<TitleRow> titles)
     {
         if (titles.Count == 0)
             return this;
@@ -84,7 +90,7 @@ public sealed class TitleList
         return new TitleList(_ids, _words, _similar, unchanged, changed);
     }
 
-    internal TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, FindRows), query.Matches);
+    public TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, FindRows), query.Matches);
 
     /// <summary>Returns the rows that have all terms that can't vary. They cost no budget, and often leave no title for the others.</summary>
     internal RowSet FindCandidates(TitleQuery query) => Narrow(_unchanged, query.Terms.Where(term => !term.CanVary), FindRows);

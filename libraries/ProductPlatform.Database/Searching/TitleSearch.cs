@@ -7,7 +7,7 @@ public sealed class TitleSearch : IDisposable
     private readonly TitleQuery _query;
     private readonly RowSet _candidates;
 
-    internal TitleSearch(TitleList titles, TitleQuery query)
+    public TitleSearch(TitleList titles, TitleQuery query)
     {
         _titles = titles;
         _query = query;

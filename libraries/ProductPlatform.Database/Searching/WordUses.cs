@@ -23,6 +23,14 @@ internal sealed class WordUses : IEnumerable<(int Word, int Title)>
 
     internal void EndTitle() => Add(EndOfTitle);
 
+    /// <summary>Makes the last title the first one. Call it after its end.</summary>
+    internal void Reverse()
+    {
+        _blocks[^1].RemoveAt(_blocks[^1].Count - 1);
+        _blocks.Reverse();
+        _blocks.ForEach(block => block.Reverse());
+    }
+
     /// <summary>Returns the words with the numbers of their titles, which start at 0.</summary>
     public IEnumerator<(int Word, int Title)> GetEnumerator()
     {

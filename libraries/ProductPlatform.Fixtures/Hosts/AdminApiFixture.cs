@@ -1,7 +1,6 @@
 using Admin.Data;
 using Admin.Data.Users;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Database.Changes;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
@@ -58,13 +57,13 @@ public sealed class AdminApiFixture : IAsyncLifetime
             return true;
         });
 
-    /// <summary>Uses the database, and then counts the change as all raw SQL must.</summary>
+    /// <summary>Uses the database, and then makes the API read everything again.</summary>
     public async Task<T> WithDatabaseAsync<T>(Func<AdminDbContext, Task<T>> use)
     {
         await using var scope = App.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
         var result = await use(db);
-        await db.CountChangeAsync(CancellationToken.None);
+        await db.InvalidateCopiesAsync(CancellationToken.None);
         return result;
     }
 

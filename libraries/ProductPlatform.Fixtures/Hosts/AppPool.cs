@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Testing.Servers;
 using RabbitMQ.Client;

@@ -4,7 +4,6 @@ using Main.Data;
 using Main.Data.Products;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.Changes;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
@@ -88,7 +87,7 @@ public sealed class MainApiFixture : IAsyncLifetime
             return true;
         });
 
-    /// <summary>Uses the database, and then makes the API read everything again, as <c>migrate</c> does after changes with SQL.</summary>
+    /// <summary>Uses the database, and then makes the API read everything again.</summary>
     public async Task<T> WithDatabaseAsync<T>(Func<MainDbContext, Task<T>> use)
     {
         await using var scope = _lease.App.Main.Services.CreateAsyncScope();

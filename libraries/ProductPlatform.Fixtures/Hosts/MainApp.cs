@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Main.Api;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,6 +17,8 @@ public sealed class MainApp : WebApplicationFactory<MainApiMarker>
     private MainApp((string Key, string Value)[] settings) => _settings = settings;
 
     internal QueryLog Queries { get; } = new();
+
+    internal PageLog Pages { get; } = new();
 
     public static MainApp Start(string database, string broker, Uri admin, params (string Key, string Value)[] settings) =>
         Start(database, broker, admin, null, settings);
@@ -44,12 +47,16 @@ public sealed class MainApp : WebApplicationFactory<MainApiMarker>
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
-        builder.ConfigureServices(services => services.AddSingleton<IInterceptor>(Queries));
+        builder.ConfigureServices(services =>
+            services.AddSingleton<IInterceptor>(Queries).Configure<MvcOptions>(mvc => mvc.Filters.Add(Pages))
+        );
         // Browsers keep scripts and styles, as in production.
         builder.UseSetting("EnableStaticAssetsDevelopmentCaching", "true");
         builder.UseSetting(Scenario.DisableTelemetry.Key, Scenario.DisableTelemetry.Value);
         // Most tests open a page directly after they have changed its data.
         builder.UseSetting("PageCache:Megabytes", "0");
+        // Most tests use few kinds of pages.
+        builder.UseSetting("Catalogue:WarmUpLimit", "00:00:00");
         // Most tests start no worker.
         builder.UseSetting("Messaging:NoConsumerLimit", "1.00:00:00");
         foreach (var (key, value) in _settings)
