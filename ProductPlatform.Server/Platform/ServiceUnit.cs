@@ -66,9 +66,9 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             # Large uploads go to the disk. /tmp can be in memory.
             Environment=ASPNETCORE_TEMP=/var/tmp
             # Save memory. Otherwise, .NET sizes its young generation by the processor's cache, and libc keeps a heap for each thread.
-            Environment=DOTNET_GCgen0size=0x400000 DOTNET_GCConserveMemory=5 MALLOC_ARENA_MAX=2
-            # Otherwise, .NET keeps its compiler's buffers, and compiles methods again that only the start uses.
-            Environment=DOTNET_JitHostMaxSlabCache=0 DOTNET_TC_CallCountThreshold=0x400
+            Environment={RuntimeSettings.Heap}
+            # Otherwise, .NET keeps its compiler's buffers, compiles methods again that only the start uses, and profiles the first load.
+            Environment={RuntimeSettings.Compiler}
             WorkingDirectory={Escape(Path.GetDirectoryName(Release.GetProgram(service))!)}
             {CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
             {(WithSocket.Contains(service) ? $"Sockets={SocketUnit.GetName(service)}\n" : "")}StateDirectory=productplatform

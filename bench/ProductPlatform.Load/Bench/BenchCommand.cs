@@ -24,7 +24,6 @@ internal static class BenchCommand
         {
             Description = "The folder of the published services. The default is the services that were built with this program.",
         };
-        var releases = new Option<string?>("--releases") { Description = "The folder of the published services of e283580 and 25290ba7." };
         var results = new Option<string>("--results") { Description = "The folder for the results.", Required = true };
         var command = new Command("bench", "Runs the benchmarks and writes the results as tables.")
         {
@@ -33,7 +32,6 @@ internal static class BenchCommand
             seconds,
             rounds,
             programs,
-            releases,
             results,
         };
         command.SetAction(
@@ -48,7 +46,6 @@ internal static class BenchCommand
                 {
                     Only = parse.GetValue(only)!,
                     Programs = parse.GetValue(programs) is { } folder ? Path.GetFullPath(folder) : null,
-                    Releases = parse.GetValue(releases) is { } earlier ? Path.GetFullPath(earlier) : null,
                     OnProgress = step => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}"),
                 };
                 return await RunAsync(

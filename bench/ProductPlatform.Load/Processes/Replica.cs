@@ -66,26 +66,20 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
         return WaitForResponseAsync("/alive", "", CancellationToken.None);
     }
 
-    /// <summary>Starts another program with the settings and the account of this one. The caller disposes it.</summary>
-    internal async Task<Replica> StartTwinAsync(string program)
+    /// <summary>Waits until the process is connected to the database and the broker, and a load balancer would use it.</summary>
+    internal async Task WaitUntilReadyAsync(CancellationToken cancellationToken)
     {
-        var twinOptions = options with { Program = _ => program, AccountSuffix = $"{options.AccountSuffix}-{Guid.NewGuid():n}" };
-        var twin = new Replica(name, number, twinOptions, _ => environment(Account));
-        try
-        {
-            await twin.StartAsync();
-            return twin;
-        }
-        catch
-        {
-            await twin.DisposeAsync();
-            throw;
-        }
+        await WaitForResponseAsync("/health", """{"status":"healthy",""", cancellationToken);
+        if (name.EndsWith(".Api", StringComparison.Ordinal))
+            await WaitForResponseAsync("/ready", "", cancellationToken);
     }
 
-    /// <summary>Waits until the process is connected to the database and the broker.</summary>
-    internal Task WaitUntilReadyAsync(CancellationToken cancellationToken) =>
-        WaitForResponseAsync("/health", """{"status":"healthy",""", cancellationToken);
+    internal async Task RestartAsync()
+    {
+        await StopAsync();
+        await StartAsync();
+        await WaitUntilReadyAsync(CancellationToken.None);
+    }
 
     /// <summary>Keeps the log after the process is disposed.</summary>
     internal void KeepLog() => _keepLog = true;

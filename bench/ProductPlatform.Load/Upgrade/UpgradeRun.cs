@@ -84,6 +84,8 @@ internal sealed class UpgradeRun : IAsyncDisposable
             WritesDetails = hasDetails,
             WritesDisplay = false,
         };
+        var pages = new PageViews(_balancer.MainApi);
+        var browsing = pages.RunAsync(stopping.Token);
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
         await PauseAsync(cancellationToken);
@@ -97,8 +99,8 @@ internal sealed class UpgradeRun : IAsyncDisposable
         running = await ReplaceAsync(running, old, hasDetails ? load.Visitors : null, cancellationToken);
         running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
         await stopping.CancelAsync();
-        await clients;
-        var report = await CreateReportAsync(load, migrations);
+        await Task.WhenAll(clients, browsing);
+        var report = await CreateReportAsync(load, pages, migrations);
         if (report.Succeeded)
             await CheckDetailsAsync(running, old, hasDetails, cancellationToken);
         return report;
@@ -179,7 +181,7 @@ internal sealed class UpgradeRun : IAsyncDisposable
             _sessionsLost++;
     }
 
-    private async Task<(bool Succeeded, string Table)> CreateReportAsync(RequestLoad load, int migrations)
+    private async Task<(bool Succeeded, string Table)> CreateReportAsync(RequestLoad load, PageViews pages, int migrations)
     {
         var tamperer = new Tamperer(_scenario, _options);
         var verdict = await Verdict.CheckAsync(_scenario, load, tamperer, foreign: null, _options);
@@ -194,8 +196,10 @@ internal sealed class UpgradeRun : IAsyncDisposable
             .Line("requests failed", failed)
             .Line("processes with an exit code other than 0", _failedExits)
             .Line("sessions lost", _sessionsLost);
+        pages.Describe(report);
         verdict.Describe(report, load, tamperer);
-        var good = verdict.Succeeded && load.Visitors.HaveLiked && failed == 0 && _failedExits == 0 && _sessionsLost == 0;
+        var good =
+            verdict.Succeeded && pages.Succeeded && load.Visitors.HaveLiked && failed == 0 && _failedExits == 0 && _sessionsLost == 0;
         foreach (var fleet in good ? [] : _fleets)
             fleet.KeepLogs(report);
         return (good, report.ToString());

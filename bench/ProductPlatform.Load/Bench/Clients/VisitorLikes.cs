@@ -3,7 +3,7 @@ using ProductPlatform.Load.Bench.Platforms;
 
 namespace ProductPlatform.Load.Bench.Clients;
 
-/// <summary>Likes products as the shop's script does, for visitors who have a cookie.</summary>
+/// <summary>Likes products as the shop's script does.</summary>
 internal static class VisitorLikes
 {
     /// <summary>More than the platform can store on one processor.</summary>
@@ -41,10 +41,10 @@ internal static class VisitorLikes
     }
 
     /// <summary>Sends likes as fast as possible. A repeated like also gets status 200, so only stored likes count.</summary>
-    internal static async Task<Sample> RunAsync(Platform platform, TimeSpan time)
+    internal static async Task<Sample> RunAsync(Platform platform, TimeSpan time, bool sendsCookies = true)
     {
         var requests = await PrepareAsync(platform, (int)(time.TotalSeconds * Environment.ProcessorCount * LikesPerProcessorSecond));
-        var load = new Wrk(platform.MainApi.Address, requests)
+        var load = new Wrk(platform.MainApi.Address, sendsCookies ? requests : requests.ConvertAll(request => request with { Cookie = "" }))
         {
             IsOrdered = true,
             Headers = new Dictionary<string, string>

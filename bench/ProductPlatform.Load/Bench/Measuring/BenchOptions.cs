@@ -21,16 +21,12 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
     [JsonIgnore]
     public string? Programs { get; init; }
 
-    /// <summary>The folder with a folder of published services for each release; null to leave out the comparisons with them.</summary>
-    [JsonIgnore]
-    public string? Releases { get; init; }
-
     /// <summary>Called when a step starts.</summary>
     [JsonIgnore]
     public Action<string> OnProgress { get; init; } = _ => { };
 
     /// <summary>The duration of the load before the first round, so that all code is compiled.</summary>
-    internal TimeSpan WarmUp => Quick ? TimeSpan.FromSeconds(1) : TimeSpan.FromSeconds(12);
+    internal TimeSpan WarmUp => Quick ? TimeSpan.FromSeconds(1) : TimeSpan.FromSeconds(6);
 
     internal int LargeCatalogue => Quick ? 20_000 : 1_000_000;
 
@@ -45,9 +41,4 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
 
     /// <summary>The duration of the load in <see cref="Workloads.SteadyLikeWorkloads"/>.</summary>
     internal TimeSpan Steady => Quick ? TimeSpan.FromSeconds(6) : TimeSpan.FromMinutes(1);
-
-    internal string GetReleasedProgram(string release, string service) => Path.Combine(Releases!, release, service, $"{service}.dll");
-
-    /// <summary>Returns workloads that need the programs of releases, or none without them.</summary>
-    internal Workloads.Workload[] WithReleases(params Workloads.Workload[] workloads) => Releases is null ? [] : workloads;
 }

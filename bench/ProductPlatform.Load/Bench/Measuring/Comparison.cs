@@ -9,7 +9,7 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
     /// <summary>Waits until the platform has finished the remaining work of a round, so that it doesn't affect the limit.</summary>
     public Func<Task>? Settle { get; init; }
 
-    /// <summary>How often the warm-up runs. For a like, .NET needs half a minute to optimize the code of three processes.</summary>
+    /// <summary>How often the warm-up runs. For a like, .NET must optimize the code of three processes.</summary>
     public int WarmUps { get; init; } = 1;
 
     /// <param name="platform">Runs the load on the platform for a time.</param>

@@ -31,17 +31,17 @@ internal static class BulkRows
             count
         );
 
-    /// <summary>Adds products to Main that have all usual fields, with 500 in each category.</summary>
-    internal static Task AddDescribedProductsAsync(string database, int count) =>
+    /// <summary>Adds products to Main that have all usual fields, with up to 500 in each category.</summary>
+    internal static Task AddDescribedProductsAsync(string database, int count, int sentences) =>
         AddAsync(
             database,
             "product (id, title, image, version, price, category, sku, link, description)",
             $"number, CONCAT('{Title("', number, '")}'), '{Image}', 1, number % 499 + 0.9, CONCAT('Category ', number % {CountCategories(count)}), "
-                + "CONCAT('SKU-', number), CONCAT('https://example.com/', number), REPEAT('Made by hand from stoneware, and safe in the dishwasher. ', 5)",
+                + $"CONCAT('SKU-', number), CONCAT('https://example.com/', number), REPEAT('Made by hand from stoneware, and safe in the dishwasher. ', {sentences})",
             count
         );
 
-    internal static int CountCategories(int products) => products / 500;
+    internal static int CountCategories(int products) => Math.Max(4, products / 500);
 
     internal static Task AddUsersAsync(string database, int count) =>
         AddAsync(database, "users (name, email)", "CONCAT('User ', number), CONCAT('user', number, '@example.com')", count);

@@ -45,10 +45,10 @@ internal sealed class Platform : IAsyncDisposable
         await BulkRows.AddAdminProductsAsync(scenario.AdminDatabase, products);
         await (
             kind.HasCategories
-                ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products)
+                ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products, sentences: kind.IsQuiet ? 18 : 5)
                 : BulkRows.AddMainProductsAsync(scenario.MainDatabase, products)
         );
-        await BulkRows.AddUsersAsync(scenario.AdminDatabase, users);
+        await BulkRows.AddUsersAsync(scenario.AdminDatabase, kind.IsQuiet ? 10 : users);
         var fleet = await Fleet.StartAsync(scenario, options, CancellationToken.None);
         await scenario.WaitForQueueAsync(Topology.MainQueue);
         await scenario.WaitForQueueAsync(Topology.AdminQueue);
@@ -59,9 +59,6 @@ internal sealed class Platform : IAsyncDisposable
 
     /// <summary>Creates a meter of the services and both servers.</summary>
     internal Meter NewMeter() => new(Services.Concat(_servers).ToDictionary());
-
-    /// <summary>Creates a meter of both servers and a program that runs beside the services.</summary>
-    internal Meter NewMeter(Replica twin) => new(_servers.Append(new(twin.Name, twin.ProcessId)).ToDictionary());
 
     /// <summary>Waits until the outboxes and queues are empty and the consumers have processed all messages.</summary>
     internal async Task SettleAsync()
@@ -120,6 +117,16 @@ internal sealed class Platform : IAsyncDisposable
     {
         await using var command = new MySqlCommand(sql, connection);
         return Convert.ToInt64(await command.ExecuteScalarAsync(), System.Globalization.CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>Reads a counter of the whole database server.</summary>
+    internal static async Task<long> ReadStatusAsync(MySqlConnection connection, string name)
+    {
+        await using var command = new MySqlCommand($"SHOW GLOBAL STATUS LIKE '{name}'", connection);
+        await using var reader = await command.ExecuteReaderAsync();
+        return await reader.ReadAsync()
+            ? long.Parse(reader.GetString(1), System.Globalization.CultureInfo.InvariantCulture)
+            : throw new InvalidOperationException($"The database server has no counter {name}. Use MariaDB.");
     }
 
     internal static async Task<MySqlConnection> OpenAsync(string database)

@@ -2,6 +2,7 @@ using System.Globalization;
 using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Processes;
+using ProductPlatform.Server.Platform;
 using ProductPlatform.Testing;
 using ProductPlatform.Testing.Servers;
 
@@ -13,6 +14,9 @@ internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
 {
     /// <summary>Whether the shop has descriptions and many categories. It then keeps its page cache at every size.</summary>
     public bool HasCategories { get; init; }
+
+    /// <summary>Whether it has few users, and descriptions of 1,000 characters.</summary>
+    public bool IsQuiet { get; init; }
 }
 
 /// <summary>Manages the servers, the platforms by the size of their catalogue, and the databases of the limits.</summary>
@@ -33,6 +37,12 @@ internal sealed class PlatformHost : IAsyncDisposable
 
     /// <summary>The size of all traces that the platforms have exported.</summary>
     internal long TraceBytes => _receiver?.TraceBytes ?? 0;
+
+    private static Dictionary<string, string> UnitVariables =>
+        $"{RuntimeSettings.Heap} {RuntimeSettings.Compiler}"
+            .Split(' ')
+            .Select(text => text.Split('='))
+            .ToDictionary(parts => parts[0], parts => parts[1]);
 
     /// <summary>The process IDs of the servers by name.</summary>
     private IReadOnlyDictionary<string, int> ServerProcesses =>
@@ -66,7 +76,7 @@ internal sealed class PlatformHost : IAsyncDisposable
             {
                 AccountSuffix = $"-{++_started}",
                 Program = GetProgram,
-                Environment = await GetEnvironmentAsync(kind),
+                Environment = (await GetEnvironmentAsync(kind)).Concat(UnitVariables).ToDictionary(),
             };
             platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
             _platforms.Add(kind, platform);

@@ -10,15 +10,16 @@ internal static class AllWorkloads
     /// </summary>
     internal static IReadOnlyList<Workload> For(BenchOptions options) =>
         [
+            .. QuietShopWorkloads.All,
             .. ListWorkloads.SmallCatalogue,
             .. TelemetryWorkloads.All,
             .. ChangingListWorkload.All,
-            .. IdleWorkload.All,
             .. LikeWorkloads.All,
             .. MessageWorkloads.Likes,
             .. SteadyLikeWorkloads.All,
             .. MemoryWorkload.All,
             LikeWorkloads.OfVisitors,
+            LikeWorkloads.OfNewVisitors,
             TelemetryWorkloads.OfVisitors,
             .. PageWorkloads.SmallCatalogue,
             .. PhoneWorkloads.All,

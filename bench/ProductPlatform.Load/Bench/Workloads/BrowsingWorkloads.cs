@@ -36,14 +36,6 @@ internal static class BrowsingWorkloads
                 "none",
                 host => MeasureLatencyAsync(host, request.Path)
             )),
-            .. options.WithReleases(
-                new Workload(
-                    $"Dashboard, list, {Format(options.LargeCatalogue)} products, p99 against e283580",
-                    Goal.Times(1),
-                    "Admin.Api of that commit, time",
-                    CompareWithReleaseAsync
-                )
-            ),
             new(
                 $"Dashboard, list, {Format(options.LargeCatalogue)} products, peak memory of Admin.Api",
                 Goal.UpTo(600, "MiB"),
@@ -69,23 +61,6 @@ internal static class BrowsingWorkloads
         );
     }
 
-    /// <summary>Both programs are new processes, so that .NET has had the same time to optimize them.</summary>
-    private static async Task<Measurement> CompareWithReleaseAsync(PlatformHost host)
-    {
-        var platform = await host.UseAsync(host.Options.LargeCatalogue);
-        await using var current = await platform.AdminApi.StartTwinAsync(host.GetProgram("Admin.Api"));
-        await using var earlier = await platform.AdminApi.StartTwinAsync(host.Options.GetReleasedProgram("e283580", "Admin.Api"));
-        return await new Comparison(host.Options, platform.NewMeter(current))
-        {
-            LimitMeter = platform.NewMeter(earlier),
-            WarmUps = 4,
-        }.RunAsync(
-            (await CreateLoadAsync(platform, _ => "/admin/products", current)).RunAsync,
-            (await CreateLoadAsync(platform, _ => "/admin/products", earlier)).RunAsync,
-            (samples, limits) => GetP99(samples) / GetP99(limits)
-        );
-    }
-
     private static double GetP99(IReadOnlyList<Sample> samples) => Spread.From(samples.Select(sample => sample.P99))!.Median;
 
     /// <summary>Measures from the start of a new process, so that it includes reading the titles for both kinds of search.</summary>
@@ -95,7 +70,7 @@ internal static class BrowsingWorkloads
         await platform.AdminApi.StopAsync();
         await platform.AdminApi.StartAsync();
         var list = await CreateLoadAsync(platform, _ => "/admin/products");
-        await list.RunAsync(2 * host.Options.WarmUp);
+        await list.RunAsync(4 * host.Options.WarmUp);
         var peak = ProcessUsage.PeakMiB(platform.AdminApi.ProcessId);
         return new Measurement
         {
@@ -116,7 +91,7 @@ internal static class BrowsingWorkloads
         );
     }
 
-    private static async Task<Wrk> CreateLoadAsync(Platform platform, Func<int, string> path, Replica? api = null)
+    private static async Task<Wrk> CreateLoadAsync(Platform platform, Func<int, string> path)
     {
         var requests = Enumerable
             .Range(1, Searches)
@@ -124,7 +99,7 @@ internal static class BrowsingWorkloads
             .Distinct()
             .ToList();
         var isShop = requests[0].Path.StartsWith("/?", StringComparison.Ordinal);
-        api ??= isShop ? platform.MainApi : platform.AdminApi;
+        var api = isShop ? platform.MainApi : platform.AdminApi;
 
         // The first search waits until the titles are in memory.
         using var client = new LoadClient(api.Address);

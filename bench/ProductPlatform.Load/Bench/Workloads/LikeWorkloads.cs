@@ -19,6 +19,8 @@ internal static class LikeWorkloads
 
     internal static Workload OfVisitors => new("A visitor's like", Goal.Share(1.0), Limit, OfVisitorsAsync);
 
+    internal static Workload OfNewVisitors => new("A new visitor's like", Goal.Share(0.8), "a known visitor's like", OfNewVisitorsAsync);
+
     internal static Wrk LikeAllProducts(Platform platform) =>
         new(platform.MainApi.Address, [.. Enumerable.Range(1, platform.Products).Select(Like)]) { AllowsBadRequest = true };
 
@@ -36,6 +38,20 @@ internal static class LikeWorkloads
         return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync, WarmUps = 3 }.RunAsync(
             time => VisitorLikes.RunAsync(platform, time),
             time => host.WriteRowsAsync(RowKind.Like, time)
+        );
+    }
+
+    private static async Task<Measurement> OfNewVisitorsAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(ListWorkloads.Small);
+        return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync }.RunAsync(
+            time => VisitorLikes.RunAsync(platform, time, sendsCookies: false),
+            async time =>
+            {
+                var sample = await VisitorLikes.RunAsync(platform, time);
+                await platform.SettleAsync();
+                return sample;
+            }
         );
     }
 

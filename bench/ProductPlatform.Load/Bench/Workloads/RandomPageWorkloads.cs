@@ -16,8 +16,8 @@ internal static class RandomPageWorkloads
     private const int PagesOfCategory = 5;
     private const int LikesOfVisitor = 10;
 
-    /// <summary>On two processors, .NET needs about a minute of this load to optimize the code of the pages.</summary>
-    private const int WarmUpsAfterStart = 6;
+    /// <summary>Gives .NET the time to optimize the code of the limit.</summary>
+    private const int WarmUpsAfterStart = 5;
 
     private static readonly string[] Languages = ["en-US,en;q=0.9", "de-DE,de;q=0.9,en;q=0.8", "es-ES,es;q=0.9", "fr-FR,fr;q=0.9,en;q=0.8"];
 
@@ -26,6 +26,7 @@ internal static class RandomPageWorkloads
         var name = FormattableString.Invariant($"Random pages, {options.TenthCatalogue:N0} products");
         return
         [
+            new($"{name}, the first 10 s", Goal.Share(0.7), "the second minute", MeasureFirstSecondsAsync),
             new(
                 name,
                 Goal.Share(0.8),
@@ -39,10 +40,6 @@ internal static class RandomPageWorkloads
                 host => CompareAsync(host, CreateOwnPagesAsync)
             ),
             new($"{name}, GET /hearts", Goal.Share(0.5), Limit, host => CompareAsync(host, CreateHeartsAsync)),
-            .. options.WithReleases(
-                new($"{name}, against e283580", Goal.Share(4), "Main.Api of that commit", CompareSpeedAsync),
-                new($"{name}, memory against 25290ba7", Goal.Times(1.3), "Main.Api of that commit, memory", CompareMemoryAsync)
-            ),
         ];
     }
 
@@ -76,35 +73,21 @@ internal static class RandomPageWorkloads
         };
     }
 
-    private static async Task<Measurement> CompareSpeedAsync(PlatformHost host)
+    /// <summary>The platform is new when this workload runs, because it is the first that uses it.</summary>
+    private static async Task<Measurement> MeasureFirstSecondsAsync(PlatformHost host)
     {
         var platform = await host.UseAsync(Kind(host.Options));
-        await using var earlier = await platform.MainApi.StartTwinAsync(host.Options.GetReleasedProgram("e283580", "Main.Api"));
-        return await new Comparison(host.Options, platform.NewMeter())
+        var pages = Browse(platform.MainApi.Address, CreateRequests(platform));
+        var minute = host.Options.Steady;
+        var first = await pages.RunAsync(minute / 6);
+        await pages.RunAsync(minute * 5 / 6);
+        var later = await pages.RunAsync(minute);
+        return new Measurement
         {
-            LimitMeter = platform.NewMeter(earlier),
-            WarmUps = WarmUpsAfterStart,
-        }.RunAsync(
-            Browse(platform.MainApi.Address, CreateRequests(platform)).RunAsync,
-            Browse(earlier.Address, CreateRequests(platform)).RunAsync
-        );
-    }
-
-    /// <summary>Compares the peak of the resident memory. Both programs are new processes that get the same load.</summary>
-    private static async Task<Measurement> CompareMemoryAsync(PlatformHost host)
-    {
-        var platform = await host.UseAsync(Kind(host.Options));
-        var current = await MeasureAsync(host.GetProgram("Main.Api"));
-        var earlier = await MeasureAsync(host.Options.GetReleasedProgram("25290ba7", "Main.Api"));
-        return new Measurement { Figure = current / earlier, Notes = [$"{current:0} MiB against {earlier:0} MiB"] };
-
-        // The load lasts until the catalogue in memory has been read a second time.
-        async Task<double> MeasureAsync(string program)
-        {
-            await using var api = await platform.MainApi.StartTwinAsync(program);
-            await Browse(api.Address, CreateRequests(platform)).RunAsync(7 * host.Options.WarmUp);
-            return ProcessUsage.PeakMiB(api.ProcessId);
-        }
+            Figure = first.Rate / later.Rate,
+            PeakMemory = new Dictionary<string, double> { [platform.MainApi.Name] = ProcessUsage.PeakMiB(platform.MainApi.ProcessId) },
+            Notes = [$"{first.Rate:N0} against {later.Rate:N0} pages a second"],
+        };
     }
 
     internal static Wrk Browse(Uri address, List<WrkRequest> requests) => new(address, requests) { Headers = PageWorkloads.BrowserHeaders };

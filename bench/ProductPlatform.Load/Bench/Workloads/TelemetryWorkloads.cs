@@ -18,7 +18,8 @@ internal static class TelemetryWorkloads
             Create("POST like", LikeWorkloads.LikeAllProducts, warmUps: 3),
         ];
 
-    internal static Workload OfVisitors => Create("A visitor's like", VisitorLikes.RunAsync, warmUps: 3);
+    internal static Workload OfVisitors =>
+        Create("A visitor's like", (platform, time) => VisitorLikes.RunAsync(platform, time), warmUps: 3);
 
     private static Workload Create(string request, Func<Platform, Wrk> load, int warmUps = 1) =>
         Create(request, (platform, time) => load(platform).RunAsync(time), warmUps);
