@@ -89,7 +89,10 @@ public sealed class CheckSettingsTests
     {
         var result = await GetProgram(Service.MainApi, Create("Catalogue__Size=1")).WithArguments("check-settings").ExecuteBufferedAsync();
 
-        Assert.Equal("Warning: Catalogue:Size is ignored: Catalogue has Megabytes.\nThe settings are valid.\n", result.StandardOutput);
+        Assert.Equal(
+            "Warning: Catalogue:Size is ignored: Catalogue has Megabytes, WarmUpLimit.\nThe settings are valid.\n",
+            result.StandardOutput
+        );
     }
 
     private static SettingsFile Create(string lines) =>

@@ -53,6 +53,9 @@ public sealed class StorageFailureTests(DashboardFixture dashboard) : IClassFixt
         await using var bucket = await BucketServer.StartAsync();
         await using var app = Start(bucket);
         var storage = app.Services.GetRequiredService<IPictureStorage>();
+        // The first write compiles the SDK's code, which would use up the time for the retry.
+        await Eventually.GetAsync(() => Record.ExceptionAsync(() => storage.SaveAsync(Picture, [0], default)), failure => failure is null);
+        bucket.Objects.Clear();
         bucket.Fault = context =>
         {
             bucket.Fault = null;
