@@ -1,4 +1,5 @@
 using Main.Data;
+using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Testing;
 
@@ -82,6 +83,22 @@ public sealed class LiveCopyTests : IAsyncLifetime
         _copy.DelayLoads().SetResult();
 
         await _shop.WatchUntilAsync(() => _copy.Last.Loads > 2, "the value is replaced");
+    }
+
+    [Fact]
+    public async Task A_change_with_SQL_during_an_import_is_read_after_it()
+    {
+        await _shop.GetAsync();
+        await _shop.Db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO product (id, title, image, version)
+            WITH RECURSIVE fifty (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM fifty WHERE n < 50)
+            SELECT a.n * 100 + b.n, 'Jug', '', 1 FROM fifty a, fifty b
+            """
+        );
+        await _shop.Db.CountChangeAsync(default);
+
+        await _shop.WatchUntilAsync(() => _shop.Catalogue.Last!.Snapshot.Find([5050]).Any(), "the catalogue is read again");
     }
 
     private Task<(int Loads, int Updates)> GetAsync() => _copy.GetAsync(default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));

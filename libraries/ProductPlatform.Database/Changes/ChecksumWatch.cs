@@ -18,6 +18,10 @@ public sealed partial class ChecksumWatch<TContext>(
     /// <summary>Enough for tens of millions of rows. It only ends the wait for a silent server.</summary>
     private const int TimeoutSeconds = 180;
 
+    /// <summary>More new rows than this between two checksums are an import.</summary>
+    private const int ImportedRows = 1000;
+    private const int FailuresBeforeWarning = 60;
+
     /// <summary>About ten times as long as a complete read takes for a product.</summary>
     private static readonly TimeSpan IntervalPerRow = TimeSpan.FromMicroseconds(400);
 
@@ -28,10 +32,13 @@ public sealed partial class ChecksumWatch<TContext>(
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ImmutableHashSet<Func<Task>> _copies = [];
     private bool _isRunning;
-    private long _rows;
+    private int _failures;
+    private Reading _last;
+
+    /// <summary>The checksum with which the copies agree.</summary>
     private decimal? _checksum;
 
-    private TimeSpan Pause => interval + _rows * IntervalPerRow;
+    private TimeSpan Pause => interval + _last.Rows * IntervalPerRow;
 
     public void Dispose() => _disposed.TrySetResult();
 
@@ -57,7 +64,8 @@ public sealed partial class ChecksumWatch<TContext>(
             {
                 // Catch everything: the next round finds the same difference. The health check reports an unavailable database.
                 _started.TrySetResult();
-                Log.Failed(logger, exception);
+                _failures++;
+                Log.Failed(logger, _failures == FailuresBeforeWarning ? LogLevel.Warning : LogLevel.Debug, exception);
             }
         } while (await PauseAsync());
     }
@@ -86,18 +94,22 @@ public sealed partial class ChecksumWatch<TContext>(
 
     private async Task CheckAsync(MySqlCommand command)
     {
-        decimal checksum;
+        var previous = _last;
         await using (var reader = await command.ExecuteReaderAsync())
         {
             await reader.ReadAsync();
-            _rows = reader.GetInt64(0);
-            checksum = reader.GetDecimal(1);
+            _last = new Reading(reader.GetInt64(0), reader.GetDecimal(1), reader.GetDecimal(2));
         }
 
         var isFirst = _started.TrySetResult();
-        foreach (var renew in isFirst || checksum == _checksum ? [] : _copies)
+        // A complete read would slow down an import, and be outdated at once. Requests add its products themselves.
+        if (!isFirst && _last.Rows - previous.Rows > ImportedRows && _last.Counters != previous.Counters)
+            return;
+
+        foreach (var renew in isFirst || _last.Checksum == _checksum ? [] : _copies)
             await renew();
-        _checksum = checksum;
+        _checksum = _last.Checksum;
+        _failures = 0;
     }
 
     /// <summary>With the version in the checksum, a change also counts if it was undone, or if it concerns another table.</summary>
@@ -106,17 +118,23 @@ public sealed partial class ChecksumWatch<TContext>(
         var tables = entities
             .Append(typeof(ChangeCount))
             .Select(entity => db.Model.FindEntityType(entity)!.GetTableMappings().Single().Table)
-            .Select(table =>
-            {
-                var values = string.Join(", ", table.Columns.Select(column => $"IFNULL(CRC32(`{column.Name}`), -1)"));
-                return $"SELECT COUNT(*) AS counted, SUM(CRC32(CONCAT_WS(',', {values}))) AS summed FROM `{table.Name}`";
-            });
-        return $"SELECT MAX(counted), IFNULL(SUM(summed), 0) FROM ({string.Join(" UNION ALL ", tables)}) AS checksums";
+            .Select(
+                (table, index) =>
+                {
+                    var values = string.Join(", ", table.Columns.Select(column => $"IFNULL(CRC32(`{column.Name}`), -1)"));
+                    return $"SELECT {index} AS part, COUNT(*) AS counted, SUM(CRC32(CONCAT_WS(',', {values}))) AS summed FROM `{table.Name}`";
+                }
+            );
+        var counters = $"IFNULL(SUM(summed * (part = {entities.Length})), 0)";
+        return $"SELECT MAX(counted), IFNULL(SUM(summed), 0), {counters} FROM ({string.Join(" UNION ALL ", tables)}) AS checksums";
     }
+
+    /// <param name="Counters">The part of the checksum that the counted changes make.</param>
+    private readonly record struct Reading(long Rows, decimal Checksum, decimal Counters);
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "The copies in memory could not be compared with the database.")]
-        internal static partial void Failed(ILogger logger, Exception failure);
+        [LoggerMessage(Message = "The copies in memory could not be compared with the database, so changes with SQL don't appear.")]
+        internal static partial void Failed(ILogger logger, LogLevel level, Exception failure);
     }
 }
