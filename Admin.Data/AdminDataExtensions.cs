@@ -36,5 +36,5 @@ public static class AdminDataExtensions
     }
 
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>
-        builder.AddPublishing<AdminDbContext>(Topology.MainQueue, Topology.ShopBinding);
+        builder.AddPublishing<AdminDbContext>(Topology.MainQueue, Topology.ShopBinding, Topology.PageBinding);
 }

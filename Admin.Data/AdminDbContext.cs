@@ -5,6 +5,7 @@ using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Lists;
 using Admin.Data.Pictures;
+using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore.Design;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
@@ -37,6 +38,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<StoredPicture> Pictures => Set<StoredPicture>();
     public DbSet<PictureCopy> PictureCopies => Set<PictureCopy>();
     public DbSet<StoredPage> Pages => Set<StoredPage>();
+    public DbSet<DeletedPage> DeletedPages => Set<DeletedPage>();
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
     /// <summary>Saves all changes, and ends the links of the accounts that they affect.</summary>

@@ -14,7 +14,8 @@ internal sealed class MainWorker : IWorker
 {
     public static string Name => "main-worker";
 
-    public static string Description => "Main.Worker consumes the queues 'main' and 'main.shop' and maintains Main's database.";
+    public static string Description =>
+        "Main.Worker consumes the queues 'main', 'main.shop' and 'main.pages', and maintains Main's database.";
 
     public static string Queue => Topology.MainQueue;
 
@@ -35,6 +36,7 @@ internal sealed class MainWorker : IWorker
     {
         builder.AddConsumer<MainDbContext, ProductEvent, ProductProjector>(Queue);
         builder.AddConsumer<MainDbContext, ShopChanged, ShopProjector>(Topology.ShopQueue);
+        builder.AddConsumer<MainDbContext, PageMessage, PageProjector>(Topology.PageQueue);
         builder.AddMainRetention();
         builder.Services.AddHostedService<LikeTotals>();
     }

@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Shop;
 using Admin.Data.Seeding;
 using ProductPlatform.Catalogue;
 
@@ -6,12 +7,20 @@ namespace Admin.Api.Dashboard;
 /// <summary>Which of the first steps the owner has finished. Each one checks what visitors see.</summary>
 /// <param name="HasPhotos">Null if the user can't add products.</param>
 /// <param name="Shop">The address of the shop; null if it is unknown.</param>
-internal sealed record NextSteps(bool HasName, bool? HasPhotos, bool HasContact, bool HasPage, string? Shop, bool HasViewedShop)
+internal sealed record NextSteps(
+    bool HasRegion,
+    bool HasName,
+    bool? HasPhotos,
+    bool HasContact,
+    bool HasPage,
+    string? Shop,
+    bool HasViewedShop
+)
 {
     /// <summary>Only the newest products are checked, so that a large catalogue doesn't slow down the overview.</summary>
     private const int CheckedProducts = 200;
 
-    private bool IsFinished => HasName && HasPhotos != false && HasContact && HasPage && (Shop is null || HasViewedShop);
+    private bool IsFinished => HasRegion && HasName && HasPhotos != false && HasContact && HasPage && (Shop is null || HasViewedShop);
 
     /// <param name="hasSamples">Whether the shop has sample data, which finishes no step.</param>
     /// <returns>Null if nothing is left, or if the steps aren't for this user.</returns>
@@ -30,8 +39,9 @@ internal sealed record NextSteps(bool HasName, bool? HasPhotos, bool HasContact,
             .Select(product => product.Content)
             .ToList();
         var offered = shown.FindAll(product => !product.Display.SoldOut);
-        var pages = await db.Pages.AsNoTracking().Where(page => page.Slug != null).Take(2).ToListAsync(token);
+        var pages = await db.Pages.AsNoTracking().Where(page => page.Slug != null).Take(SampleShop.PageCount + 1).ToListAsync(token);
         var steps = new NextSteps(
+            HasRegion: RegionQuestion.IsAnswered(shop),
             HasName: shop.Name != ShopIdentity.Default.Name,
             HasPhotos: context.User.Can(Permissions.AddProducts)
                 ? shown.Exists(product => product.Image is not ("" or ProductContent.NoPicture))

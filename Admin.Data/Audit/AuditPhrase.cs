@@ -71,10 +71,13 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase NoLongerStaff = Define("no-longer-staff", "no longer staff");
     public static readonly AuditPhrase NoLongerSuperuser = Define("no-longer-superuser", "no longer superuser");
 
-    // Text pages
+    // Text pages and categories
     public static readonly AuditPhrase PageAdded = Define("page-added", "page {0} added");
     public static readonly AuditPhrase PageChanged = Define("page-changed", "page {0} changed");
     public static readonly AuditPhrase PageDeleted = Define("page-deleted", "page {0} deleted");
+    public static readonly AuditPhrase PageRestored = Define("page-restored", "page {0} restored");
+    public static readonly AuditPhrase Moved = Define("moved", "{0} moved");
+    public static readonly AuditPhrase CategoriesSorted = Define("categories-sorted", "categories sorted by name");
 
     // Dead letters
     public static readonly AuditPhrase OneMessage = Define("one-message", "1 message");

@@ -1068,6 +1068,53 @@ namespace Admin.Data.Migrations
                     b.ToTable("product_history", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Shop.DeletedPage", b =>
+                {
+                    b.Property<int>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<int>("Id"));
+
+                    b.Property<DateTime>("DeletedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("deleted_at");
+
+                    b.Property<string>("FormerSlugs")
+                        .HasColumnType("text")
+                        .HasColumnName("former_slugs");
+
+                    b.Property<bool>("IsFooterOnly")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_footer_only");
+
+                    b.Property<int>("Place")
+                        .HasColumnType("int")
+                        .HasColumnName("place");
+
+                    b.Property<string>("Slug")
+                        .IsRequired()
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("slug");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("text");
+
+                    b.Property<string>("Title")
+                        .IsRequired()
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("title");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("deleted_pages");
+                });
+
             modelBuilder.Entity("Admin.Data.Uploads.UploadPart", b =>
                 {
                     b.Property<Guid>("UploadId")
@@ -1299,6 +1346,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(610)")
                         .HasColumnName("former_slugs");
 
+                    b.Property<bool>("IsFooterOnly")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_footer_only");
+
                     b.Property<string>("Slug")
                         .HasMaxLength(60)
                         .HasColumnType("varchar(60)")
@@ -1358,6 +1409,10 @@ namespace Admin.Data.Migrations
                     b.Property<long>("RenamesVersion")
                         .HasColumnType("bigint")
                         .HasColumnName("renames_version");
+
+                    b.Property<string>("SettingsJson")
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("settings");
 
                     b.Property<string>("TileShape")
                         .HasMaxLength(20)

@@ -3,7 +3,7 @@ namespace Admin.Data.Pictures;
 /// <summary>Reads and changes the table of uploaded pictures.</summary>
 public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
 {
-    private const int NamesPerQuery = 1000;
+    internal const int NamesPerQuery = 1000;
 
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
@@ -132,22 +132,21 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
 
         await db.CompleteGalleriesAsync(before, cancellationToken);
         var old = db.Pictures.Where(picture => picture.UploadedAt < before && rows.Any(used => used.PictureName == picture.Name));
-        foreach (var names in (await old.Select(picture => picture.Name).ToListAsync(cancellationToken)).Chunk(NamesPerQuery))
-        {
-            await db
-                .Pictures.Where(picture => names.Contains(picture.Name))
-                .ExecuteUpdateAsync(set => set.SetProperty(picture => picture.UploadedAt, Now), cancellationToken);
-        }
+        await db.RenewPicturesAsync(await old.Select(picture => picture.Name).ToListAsync(cancellationToken), Now, cancellationToken);
     }
 
-    /// <summary>Returns pictures from before <paramref name="oldest"/> that no product, history entry or logo uses.</summary>
-    public Task<List<string>> FindUnusedAsync(DateTime oldest, CancellationToken cancellationToken) =>
-        db
+    /// <inheritdoc cref="ShopPictures"/>
+    public async Task RenewShopPicturesAsync(CancellationToken cancellationToken) =>
+        await db.RenewPicturesAsync(await ShopPictures.FindUsedAsync(db, cancellationToken), Now, cancellationToken);
+
+    /// <summary>Returns pictures from before <paramref name="oldest"/> that no product, history entry, setting or text page uses.</summary>
+    public async Task<List<string>> FindUnusedAsync(DateTime oldest, CancellationToken cancellationToken)
+    {
+        var names = await db
             .Database.SqlQuery<string>(
                 $"""
                 SELECT name AS Value FROM pictures
                 WHERE uploaded_at < {oldest}
-                  AND NOT EXISTS (SELECT 1 FROM shop WHERE LOCATE(pictures.name, shop.identity) > 0)
                   AND name NOT IN (
                       SELECT SUBSTRING(SUBSTRING_INDEX(image, '/pictures/', -1), 1, 32) FROM product WHERE image LIKE '%/pictures/%')
                   AND name NOT IN (
@@ -156,6 +155,8 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
                 """
             )
             .ToListAsync(cancellationToken);
+        return [.. names.Except(await ShopPictures.FindUsedAsync(db, cancellationToken))];
+    }
 
     /// <summary>Deletes a picture and its files, unless it was uploaded or used since <paramref name="oldest"/>.</summary>
     /// <param name="deleteFiles">Runs while the row is locked, which delays other uploads of the same picture.</param>

@@ -5,9 +5,11 @@ using ProductPlatform.Messaging.Publishing;
 
 namespace Admin.Data.Seeding;
 
-/// <summary>The identity and the text page of the sample shop.</summary>
+/// <summary>The identity and the text pages of the sample shop.</summary>
 public static class SampleShop
 {
+    public static int PageCount => Samples.Pages.Count;
+
     /// <summary>Returns the identity with the default for each value that is still that of the sample shop.</summary>
     public static ShopIdentity WithoutSamples(ShopIdentity shop) =>
         shop with
@@ -16,9 +18,13 @@ public static class SampleShop
             Tagline = shop.Tagline == Samples.Shop.Tagline ? null : shop.Tagline,
             DefaultLink = shop.DefaultLink == Samples.Shop.DefaultLink ? null : shop.DefaultLink,
             PriceNote = shop.PriceNote == Samples.Shop.PriceNote ? null : shop.PriceNote,
+            Announcement = shop.Announcement == Samples.Shop.Announcement ? null : shop.Announcement,
+            OpeningPicture = shop.OpeningPicture == Samples.Shop.OpeningPicture ? null : shop.OpeningPicture,
+            OpeningText = shop.OpeningText == Samples.Shop.OpeningText ? null : shop.OpeningText,
+            CategoryOrder = shop.CategoryOrder.SequenceEqual(Samples.Shop.CategoryOrder) ? [] : shop.CategoryOrder,
         };
 
-    public static bool IsSample(StoredPage page) => page.Content == Samples.About;
+    public static bool IsSample(StoredPage page) => Samples.Pages.Contains(page.Content);
 
     public static bool IsSample(ProductContent product) => Samples.Products.Any(sample => sample.Image == product.Image);
 
@@ -36,15 +42,21 @@ public static class SampleShop
             Tagline = shop.Tagline ?? Samples.Shop.Tagline,
             DefaultLink = shop.DefaultLink ?? Samples.Shop.DefaultLink,
             PriceNote = shop.PriceNote ?? Samples.Shop.PriceNote,
+            Announcement = shop.Announcement ?? Samples.Shop.Announcement,
+            OpeningPicture = shop.OpeningPicture ?? Samples.Shop.OpeningPicture,
+            OpeningText = shop.OpeningText ?? Samples.Shop.OpeningText,
+            CategoryOrder = shop.CategoryOrder is [] ? Samples.Shop.CategoryOrder : shop.CategoryOrder,
         };
         await new ShopStore(db, time).TrySaveAsync(named, stored.Version, _ => { }, cancellationToken);
-        await new PageStore(db, time).SaveAsync(id: null, seenVersion: 0, Samples.About, _ => { }, cancellationToken);
+        foreach (var page in Samples.Pages)
+            await new PageStore(db, time).SaveAsync(id: null, seenVersion: 0, page, _ => { }, cancellationToken);
     }
 
     internal static async Task<bool> ExistsAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
         var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
-        var pages = await db.Pages.AsNoTracking().Where(page => page.Slug == Samples.About.Slug).ToListAsync(cancellationToken);
+        var slugs = Samples.Pages.Select(page => page.Slug).ToList();
+        var pages = await db.Pages.AsNoTracking().Where(page => slugs.Contains(page.Slug!)).ToListAsync(cancellationToken);
         return IsSample(shop) || pages.Exists(IsSample);
     }
 
@@ -53,18 +65,14 @@ public static class SampleShop
     {
         var shop = await ShopStore.LockForEventAsync(db, cancellationToken);
         if (IsSample(shop.Identity))
-        {
-            shop.Identity = WithoutSamples(shop.Identity);
-            shop.Version = ProductVersions.Next(shop.Version);
-            db.Outbox.Add(OutgoingEvents.ShopChanged(shop.Identity, shop.Version, now));
-        }
+            ShopStore.Change(db, shop, WithoutSamples(shop.Identity), now);
 
         var pages = await db.Pages.ToListAsync(cancellationToken);
-        if (pages.Find(IsSample) is { } page)
+        foreach (var page in pages.FindAll(IsSample))
         {
             page.Change(content: null);
             page.Version = ProductVersions.Next(pages.Max(place => place.Version));
-            db.Outbox.Add(OutgoingEvents.PageChanged(shop, page, now));
+            db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, now));
         }
 
         await db.SaveChangesAsync(cancellationToken);

@@ -47,6 +47,10 @@ internal static class Samples
         Tagline = "A sample shop of things that last",
         DefaultLink = "mailto:hello@example.com?subject={title}",
         PriceNote = "plus shipping",
+        Announcement = "The workshop is open on Saturdays from 10:00 to 16:00.",
+        OpeningPicture = ShopPicture.Sample,
+        OpeningText = "We choose a few things for the kitchen, the desk and the road, and repair them in our own workshop.",
+        CategoryOrder = ["Kitchen", "Living", "Office", "Travel"],
     };
 
     internal static readonly TextPage About = new(
@@ -69,6 +73,21 @@ internal static class Samples
         | Saturday | 10:00 to 16:00 |
         """.ReplaceLineEndings("\n")
     );
+
+    internal static readonly IReadOnlyList<TextPage> Pages =
+    [
+        About,
+        new(
+            "workshop",
+            "Workshop",
+            $"![A shelf with jugs, bowls and a plant]({ShopPicture.SampleAddress}#1200x540)\n\n"
+                + "Everything stands on this shelf for a week before we offer it. Bring a piece back when it needs a repair."
+        ),
+        new("shipping", "Shipping", "This is a sample shop, so it ships nothing. Only the footer links to this page.")
+        {
+            IsFooterOnly = true,
+        },
+    ];
 
     internal static readonly IReadOnlyList<SampleProduct> Products =
     [

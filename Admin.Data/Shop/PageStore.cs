@@ -1,3 +1,4 @@
+using Admin.Data.Pictures;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
@@ -19,6 +20,8 @@ public enum PageOutcome
 /// <summary>Changes the text pages, and writes their events in the same transaction.</summary>
 public sealed class PageStore(AdminDbContext db, TimeProvider time)
 {
+    private DateTime Now => time.GetUtcNow().UtcDateTime;
+
     /// <param name="id">Null for a new page.</param>
     /// <param name="seenVersion">The version that the user has edited.</param>
     /// <param name="content">Null deletes the page.</param>
@@ -43,15 +46,73 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                     return Refuse(PageOutcome.SlugInUse);
 
                 addAuditEntry(page.Content);
+                await db.RenewPicturesAsync(ShopPictures.FindNames([page.Text, content?.Text]), Now, token);
+                if (content is null && page.Content is not null)
+                    await KeepDeletedAsync(page, token);
+                if (id is null)
+                    await PutLastAsync(shop, page, token);
+
                 page.Change(content);
-                // All pages share one sequence, so Main can tell which of two pages took a slug last.
-                page.Version = ProductVersions.Next(pages.Max(place => place.Version));
-                db.Outbox.Add(OutgoingEvents.PageChanged(shop, page, time.GetUtcNow().UtcDateTime));
-                await db.SaveChangesAsync(token);
-                return PageOutcome.Saved;
+                return await AnnounceAsync(shop, page, pages, token);
             },
             cancellationToken
         );
+
+    /// <summary>Brings a deleted page back, to its former position if no other page has taken its place.</summary>
+    /// <param name="addAuditEntry">Runs in the transaction, with the title.</param>
+    public Task<PageOutcome> RestoreAsync(int deletedId, Action<string> addAuditEntry, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                var shop = await ShopStore.LockForEventAsync(db, token);
+                var pages = await StoredPage.ReadAllAsync(db, token);
+                if (await db.DeletedPages.SingleOrDefaultAsync(row => row.Id == deletedId, token) is not { } deleted)
+                    return Refuse(PageOutcome.Conflict);
+                if (pages.Where(place => place.Slug is null).MaxBy(place => place.Id == deleted.Place) is not { } page)
+                    return Refuse(PageOutcome.Full);
+                if (pages.Exists(other => other.Slug == deleted.Slug))
+                    return Refuse(PageOutcome.SlugInUse);
+
+                addAuditEntry(deleted.Title);
+                if (page.Id != deleted.Place)
+                    await PutLastAsync(shop, page, token);
+
+                deleted.RestoreTo(page);
+                db.DeletedPages.Remove(deleted);
+                return await AnnounceAsync(shop, page, pages, token);
+            },
+            cancellationToken
+        );
+
+    private async Task<PageOutcome> AnnounceAsync(
+        StoredShop shop,
+        StoredPage page,
+        List<StoredPage> all,
+        CancellationToken cancellationToken
+    )
+    {
+        // All pages share one sequence, so Main can tell which of two pages took a slug last.
+        page.Version = ProductVersions.Next(all.Max(place => place.Version));
+        db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, Now));
+        await db.SaveChangesAsync(cancellationToken);
+        return PageOutcome.Saved;
+    }
+
+    private async Task KeepDeletedAsync(StoredPage page, CancellationToken cancellationToken)
+    {
+        var oldest = db.DeletedPages.OrderByDescending(deleted => deleted.Id).Skip(DeletedPage.MaxCount - 1);
+        db.DeletedPages.RemoveRange(await oldest.ToListAsync(cancellationToken));
+        db.DeletedPages.Add(DeletedPage.From(page, Now));
+    }
+
+    /// <summary>A new page would otherwise get the position of the deleted page whose place it takes.</summary>
+    private async Task PutLastAsync(StoredShop shop, StoredPage page, CancellationToken cancellationToken)
+    {
+        var others = await StoredPage.ListAsync(db, shop.Identity, cancellationToken);
+        List<int> order = [.. others.Select(other => other.Id), page.Id];
+        if (!OwnOrder.Apply(order.Order(), shop.Identity.PageOrder, id => id).SequenceEqual(order))
+            ShopStore.Change(db, shop, shop.Identity with { PageOrder = order }, Now);
+    }
 
     /// <summary>Forgets the rows that were added for free places, so that nothing saves them without the lock.</summary>
     private PageOutcome Refuse(PageOutcome outcome)

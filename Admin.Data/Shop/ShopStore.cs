@@ -1,3 +1,4 @@
+using Admin.Data.Pictures;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
@@ -28,10 +29,10 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 if (shop.Version != seenVersion)
                     return false;
 
-                await RenewLogosAsync(shop.Identity.Logo?.Picture, identity.Logo?.Picture, token);
+                await db.RenewPicturesAsync([.. shop.Identity.GetPictureNames(), .. identity.GetPictureNames()], Now, token);
                 addAuditEntry(shop.Identity);
-                shop.Identity = identity;
-                await AnnounceAsync(shop, ProductVersions.Next(shop.Version), token);
+                Change(db, shop, identity, Now);
+                await db.SaveChangesAsync(token);
                 return true;
             },
             cancellationToken
@@ -57,7 +58,8 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 if (shop.Version == 0 && mainVersion == 0)
                     return false;
 
-                await AnnounceAsync(shop, ProductVersions.Next(shop.Version, mainVersion), token);
+                shop.Version = ProductVersions.Next(shop.Version, mainVersion);
+                db.Outbox.Add(OutgoingEvents.ShopChanged(shop.Identity, shop.Version, Now));
                 shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion, mainVersion);
                 db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
 
@@ -67,7 +69,7 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 foreach (var page in pages)
                 {
                     page.Version = version;
-                    db.Outbox.Add(OutgoingEvents.PageChanged(shop, page, Now));
+                    db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, Now));
                 }
 
                 await db.SaveChangesAsync(token);
@@ -86,6 +88,10 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 if (CategoryRename.Find(shop.Renames, rename.From) is { } undone && !await HasProductsAsync(undone, token))
                     shop.Renames = new CategoryRename(undone, rename.From).AddTo(shop.Renames);
 
+                var order = rename.ApplyToOrder(shop.Identity.CategoryOrder);
+                if (!order.SequenceEqual(shop.Identity.CategoryOrder))
+                    Change(db, shop, shop.Identity with { CategoryOrder = order }, Now);
+
                 shop.Renames = rename.AddTo(shop.Renames);
                 shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion);
                 db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
@@ -94,6 +100,14 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
             },
             cancellationToken
         );
+
+    /// <summary>Gives the locked shop its next version, and adds the event.</summary>
+    internal static void Change(AdminDbContext db, StoredShop shop, ShopIdentity identity, DateTime now)
+    {
+        shop.Identity = identity;
+        shop.Version = ProductVersions.Next(shop.Version);
+        db.Outbox.Add(OutgoingEvents.ShopChanged(identity, shop.Version, now));
+    }
 
     /// <summary>Locks the shop for an event that repeats its identity. The default identity gets a version, because an event needs one.</summary>
     internal static async Task<StoredShop> LockForEventAsync(AdminDbContext db, CancellationToken cancellationToken)
@@ -105,17 +119,4 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
 
     private async Task<bool> HasProductsAsync(string name, CancellationToken cancellationToken) =>
         await db.Products.ReadCategoryAsync(name, cancellationToken) is { Products: > 0 } category && category.HasName(name);
-
-    private async Task AnnounceAsync(StoredShop shop, long version, CancellationToken cancellationToken)
-    {
-        shop.Version = version;
-        db.Outbox.Add(OutgoingEvents.ShopChanged(shop.Identity, version, Now));
-        await db.SaveChangesAsync(cancellationToken);
-    }
-
-    /// <summary>Delays the clean-up, which can be running now. Main shows the previous logo until the event arrives.</summary>
-    private Task<int> RenewLogosAsync(string? previous, string? next, CancellationToken cancellationToken) =>
-        db
-            .Pictures.Where(picture => picture.Name == previous || picture.Name == next)
-            .ExecuteUpdateAsync(set => set.SetProperty(picture => picture.UploadedAt, Now), cancellationToken);
 }

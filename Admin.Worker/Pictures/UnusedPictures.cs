@@ -5,7 +5,7 @@ using ProductPlatform.Pictures;
 
 namespace Admin.Worker.Pictures;
 
-/// <summary>Deletes pictures that no product and no history entry has used for some time (<c>Retention:UnusedPictures</c>).</summary>
+/// <summary>Deletes pictures that no product, history entry or page has used for some time (<c>Retention:UnusedPictures</c>).</summary>
 internal sealed partial class UnusedPictures(
     IServiceScopeFactory scopes,
     IPictureStorage storage,
@@ -28,6 +28,7 @@ internal sealed partial class UnusedPictures(
         await using var scope = scopes.CreateAsyncScope();
         var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
         await pictures.RenewGalleriesAsync(oldest + retention.Value.UnusedPictures / 2, cancellationToken);
+        await pictures.RenewShopPicturesAsync(cancellationToken);
         var deleted = 0;
         var failuresInARow = 0;
         foreach (var name in await pictures.FindUnusedAsync(oldest, cancellationToken))

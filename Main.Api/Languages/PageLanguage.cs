@@ -1,11 +1,11 @@
 using System.Collections.Frozen;
-using Microsoft.AspNetCore.Mvc.Filters;
 using Microsoft.Net.Http.Headers;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Languages;
 
-/// <summary>Sets the language and the number format of a page to those that the browser prefers.</summary>
-internal sealed class PageLanguage : IAsyncResourceFilter
+/// <summary>Sets the language and the number format of a page to those that the browser prefers, or else to those of the shop.</summary>
+internal static class PageLanguage
 {
     // CultureInfo.GetCultureInfo would keep every name that a client sends.
     private static readonly FrozenSet<string> KnownCultures = CultureInfo
@@ -13,23 +13,21 @@ internal sealed class PageLanguage : IAsyncResourceFilter
         .Select(culture => culture.Name)
         .ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns the culture of prices and counts. It includes the region, and the pages don't have to be translated to it.</summary>
-    internal static CultureInfo GetNumberCulture(HttpRequest request) =>
-        Language.Accepted(request).FirstOrDefault(KnownCultures.Contains) is { } name
-            ? CultureInfo.GetCultureInfo(name)
-            : Language.From(request).Culture;
+    /// <summary>Returns a text that is equal for all requests that get the same language and number format.</summary>
+    internal static string GetVariant(HttpRequest request) =>
+        $"{Language.FindPreferred(request)?.Code} {FindCulture(Language.Accepted(request))?.Name}";
 
     /// <summary>The language applies until the calling asynchronous method returns.</summary>
-    internal static void Apply(HttpContext context)
+    internal static void Apply(HttpContext context, ShopIdentity shop)
     {
-        CultureInfo.CurrentUICulture = Language.From(context.Request).Culture;
-        PageCulture.Current = GetNumberCulture(context.Request);
+        var language = Language.FindPreferred(context.Request) ?? Language.Find(shop.Language) ?? Language.English;
+        CultureInfo.CurrentUICulture = language.Culture;
+        // The culture of prices and counts includes the region, and the pages don't have to be translated to it.
+        PageCulture.Current =
+            FindCulture(Language.Accepted(context.Request)) ?? FindCulture([$"{language.Code}-{shop.Country}"]) ?? language.Culture;
         context.Response.AddVary(HeaderNames.AcceptLanguage);
     }
 
-    public Task OnResourceExecutionAsync(ResourceExecutingContext context, ResourceExecutionDelegate next)
-    {
-        Apply(context.HttpContext);
-        return next();
-    }
+    private static CultureInfo? FindCulture(IEnumerable<string> names) =>
+        names.FirstOrDefault(KnownCultures.Contains) is { } name ? CultureInfo.GetCultureInfo(name) : null;
 }

@@ -1,3 +1,4 @@
+using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Languages;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -42,7 +43,7 @@ internal static class LikeButtonEndpoints
         if (form is null)
             return TypedResults.BadRequest();
 
-        PageLanguage.Apply(context);
+        PageLanguage.Apply(context, context.RequestServices.GetRequiredService<CurrentShop>().LastKnown.Identity);
         HeartCookies.DiscardCopy(context);
         var (outcome, likes) = await change();
         if (outcome == LikeOutcome.CookieIssued)

@@ -4,9 +4,9 @@ using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 
-/// <summary>Lists all categories. The list of products has room only for the largest ones.</summary>
+/// <summary>Lists all categories. The list of products has room only for a few.</summary>
 [SharedResponse("page")]
-internal sealed class CategoriesModel(CatalogueReader catalogue) : PageModel
+internal sealed class CategoriesModel(CatalogueReader catalogue, CurrentShop shop, RequestVersion version) : PageModel
 {
     private const int PageSize = 120;
 
@@ -21,7 +21,8 @@ internal sealed class CategoriesModel(CatalogueReader catalogue) : PageModel
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task OnGetAsync([FromQuery(Name = "page")] int page = 1)
     {
-        var all = (await catalogue.GetAsync(HttpContext)).Categories.All;
+        var snapshot = await catalogue.GetAsync(HttpContext);
+        var all = snapshot.Categories.Arrange((await shop.GetAsync(version)).Identity.CategoryOrder);
         Pages = Math.Max(1, (all.Count + PageSize - 1) / PageSize);
         Number = Math.Clamp(page, 1, Pages);
         Categories = [.. all.Skip((Number - 1) * PageSize).Take(PageSize)];

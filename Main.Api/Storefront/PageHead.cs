@@ -36,7 +36,7 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
 
         var page = query.Page > 1 ? T("Page {0}", query.Page) : null;
         if (query.Category is not { } category)
-            return new PageHead(page, query.GetUrl());
+            return new PageHead(page, query.GetUrl(), FindPreview(shop.OpeningPicture));
 
         return new PageHead(
             page is null ? category : $"{category} · {page}",
@@ -54,6 +54,8 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
             SharedAddress = list.Query.GetUrl(),
             Description = list.Items.Count == 0 ? null : Summarize(string.Join(" · ", list.Items.Select(item => item.Content.Title))),
         };
+
+    private static string? FindPreview(ShopPicture? picture) => picture is null ? null : new Photo(PictureAddress.Find(picture)).Preview;
 
     private static string? FindPreview(IEnumerable<Item> items) =>
         items

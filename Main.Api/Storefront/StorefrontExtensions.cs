@@ -1,5 +1,4 @@
 using Main.Api.Http;
-using Main.Api.Languages;
 using Main.Api.Likes;
 using Main.Api.Storefront.Branding;
 using ProductPlatform.Database.Transactions;
@@ -21,7 +20,6 @@ internal static class StorefrontExtensions
             .RejectInvalidRequests();
         builder.Services.Configure<MvcOptions>(mvc =>
         {
-            mvc.Filters.Add<PageLanguage>();
             mvc.Filters.Add<IdentityFilter>();
             mvc.Filters.Add(new HeartCountFilter());
         });

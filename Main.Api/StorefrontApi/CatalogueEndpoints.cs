@@ -11,9 +11,20 @@ using ProductPlatform.Web.Versioned;
 namespace Main.Api.StorefrontApi;
 
 /// <param name="Currency">The ISO 4217 code of all prices.</param>
-/// <param name="Categories">The categories of the visible products, sorted by name.</param>
+/// <param name="Categories">The categories of the visible products, in the owner's order or else by name.</param>
 /// <param name="PriceNote">The text that belongs beneath each price, such as "incl. VAT, plus shipping".</param>
-internal sealed record ShopResponse(string Name, string Currency, IReadOnlyList<string> Categories, string? PriceNote);
+/// <param name="Language">The ISO 639-1 code of the language of the shop's texts.</param>
+/// <param name="Country">The ISO 3166 alpha-2 code of the shop's country.</param>
+/// <param name="Announcement">The line above each page.</param>
+internal sealed record ShopResponse(
+    string Name,
+    string Currency,
+    IReadOnlyList<string> Categories,
+    string? PriceNote,
+    string? Language,
+    string? Country,
+    string? Announcement
+);
 
 internal static class CatalogueEndpoints
 {
@@ -40,9 +51,17 @@ internal static class CatalogueEndpoints
     private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CurrentShop shop, CatalogueReader catalogue)
     {
         var identity = await shop.GetIdentityAsync();
-        var categories = (await catalogue.GetAsync(context)).Categories.All;
+        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(identity.CategoryOrder);
         return TypedResults.Ok(
-            new ShopResponse(identity.Name, identity.Currency, [.. categories.Select(category => category.Name)], identity.PriceNote)
+            new ShopResponse(
+                identity.Name,
+                identity.Currency,
+                [.. categories.Select(category => category.Name)],
+                identity.PriceNote,
+                identity.Language,
+                identity.Country,
+                identity.Announcement
+            )
         );
     }
 

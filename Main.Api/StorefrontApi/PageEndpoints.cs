@@ -24,12 +24,9 @@ internal static class PageEndpoints
     private static async Task<Ok<Page<TextPageResponse>>> ListAsync(MainDbContext db, CurrentShop shop, CancellationToken cancellationToken)
     {
         var ids = (await shop.GetPagesAsync()).Select(page => page.Id).ToList();
-        var pages = await db
-            .Pages.AsNoTracking()
-            .Where(page => ids.Contains(page.Id) && page.Slug != null)
-            .OrderBy(page => page.Id)
-            .ToListAsync(cancellationToken);
-        return TypedResults.Ok(new Page<TextPageResponse>(pages.ConvertAll(page => TextPageResponse.From(page.Content!)), null));
+        var pages = await db.Pages.AsNoTracking().Where(page => ids.Contains(page.Id) && page.Slug != null).ToListAsync(cancellationToken);
+        var ordered = OwnOrder.Apply(pages, ids, page => page.Id);
+        return TypedResults.Ok(new Page<TextPageResponse>(ordered.ConvertAll(page => TextPageResponse.From(page.Content!)), null));
     }
 
     private static async Task<Results<Ok<TextPageResponse>, ProblemHttpResult>> GetAsync(

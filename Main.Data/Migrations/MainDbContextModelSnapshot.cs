@@ -211,6 +211,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("varchar(610)")
                         .HasColumnName("former_slugs");
 
+                    b.Property<bool>("IsFooterOnly")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_footer_only");
+
                     b.Property<string>("Slug")
                         .HasMaxLength(60)
                         .HasColumnType("varchar(60)")
@@ -270,6 +274,10 @@ namespace Main.Data.Migrations
                     b.Property<long>("RenamesVersion")
                         .HasColumnType("bigint")
                         .HasColumnName("renames_version");
+
+                    b.Property<string>("SettingsJson")
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("settings");
 
                     b.Property<string>("TileShape")
                         .HasMaxLength(20)

@@ -12,13 +12,13 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
     public async Task HandleAsync(MainDbContext db, IReadOnlyList<ShopChanged> events, CancellationToken cancellationToken)
     {
         var shop = await StoredShop.LockAsync(db, cancellationToken);
-        var pages = events.Any(change => change.Page is not null) ? await StoredPage.ReadAllAsync(db, cancellationToken) : [];
         foreach (var change in events)
         {
-            if (change.Version > shop.Version)
+            // The events of one version agree, but the first to arrive can have fewer members.
+            if (change.Version >= shop.Version)
             {
                 shop.Version = change.Version;
-                shop.Identity = Complete(change, shop.Identity);
+                shop.Identity = shop.Identity.With(change.Members);
             }
 
             if (change.Renames is { } renames && renames.Version > shop.RenamesVersion)
@@ -26,14 +26,10 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
                 shop.RenamesVersion = renames.Version;
                 shop.Renames = renames.Names;
             }
-
-            if (change.Page is { } page && pages[page.Id - 1] is var stored && page.Version > stored.Version)
-            {
-                stored.Version = page.Version;
-                stored.Change(page.ReadContent());
-                stored.FormerSlugs = page.FormerSlugs ?? stored.FormerSlugs;
-            }
         }
+
+        if (events.Select(change => change.Page).OfType<PageMessage>().ToList() is [_, ..] pages)
+            await PageProjector.ApplyAsync(db, pages, cancellationToken);
 
         foreach (var count in events.OrderBy(change => change.Version).SelectMany(change => change.SampleLikes))
             await SampleLikeRows.ReplaceAsync(db, count, cancellationToken);
@@ -41,23 +37,5 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
         // Makes every Main.Api read the shop again.
         if (db.ChangeTracker.HasChanges() || events.Any(change => change.SampleLikes.Any()))
             await db.CountChangeAsync(cancellationToken);
-    }
-
-    /// <summary>Keeps the stored values of the members that the sender doesn't know.</summary>
-    private static ShopIdentity Complete(ShopChanged change, ShopIdentity stored)
-    {
-        var sent = change.Identity with
-        {
-            CountsVisits = change.KnowsVisits ? change.Identity.CountsVisits : stored.CountsVisits,
-            PriceNote = change.KnowsPriceNote ? change.Identity.PriceNote : stored.PriceNote,
-        };
-        return change.IsComplete
-            ? sent
-            : sent with
-            {
-                HidesName = stored.HidesName,
-                TileShape = stored.TileShape,
-                DefaultLink = stored.DefaultLink,
-            };
     }
 }

@@ -52,7 +52,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         // The figures would be others if the day ended meanwhile.
         if (DayRange.Today(TimeProvider.System) != today)
             return;
-        Assert.Contains("146 views ±0% 144 without today, 144 on the same days of the period before", week, StringComparison.Ordinal);
+        Assert.Contains("146 views ±0% on the period before", week, StringComparison.Ordinal);
         Assert.Contains("2 views so far; 24 in the whole period before", day, StringComparison.Ordinal);
     }
 

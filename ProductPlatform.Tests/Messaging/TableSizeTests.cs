@@ -43,6 +43,7 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "product_feed",
                 "shop",
                 "text_pages",
+                "deleted_pages",
                 "product_changes",
                 // Admin.Worker deletes the rows of unused pictures together with their files.
                 "picture_file_names",

@@ -51,7 +51,21 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
 
         var logo = await UploadAsync(77);
         var shop = scope.ServiceProvider.GetRequiredService<ShopStore>();
-        await shop.TrySaveAsync(new("Oak", "EUR") { Logo = new(PictureName.FromAddress(logo)!, 20, 10) }, 0, _ => { }, default);
+        string[] front = [await UploadAsync(78), await UploadAsync(79), await UploadAsync(80)];
+        await shop.TrySaveAsync(
+            new("Oak", "EUR")
+            {
+                Logo = new(PictureName.FromAddress(logo)!, 20, 10),
+                OpeningPicture = new(PictureName.FromAddress(front[0])!, 20, 10),
+            },
+            0,
+            _ => { },
+            default
+        );
+        var pages = scope.ServiceProvider.GetRequiredService<PageStore>();
+        await pages.SaveAsync(null, 0, new("deleted", "Deleted", $"![]({front[1]})"), _ => { }, default);
+        Assert.Equal(PageOutcome.Saved, await pages.SaveAsync(1, 1, null, _ => { }, default));
+        await pages.SaveAsync(null, 0, new("kiln", "Kiln", $"![]({front[2]}#20x10)"), _ => { }, default);
 
         Assert.Equal(0, await DeleteUnusedAsync(TimeSpan.FromDays(29)));
         Assert.NotEqual(0, await DeleteUnusedAsync(TimeSpan.FromDays(31)));
@@ -59,6 +73,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(used));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(earlier));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(logo));
+        Assert.All(await Task.WhenAll(front.Select(GetStatusAsync)), status => Assert.Equal(HttpStatusCode.OK, status));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(unused));
         Assert.Empty(_folder.GetFiles(PictureName.FromAddress(unused) + "*"));
         Assert.Equal(unused, await UploadAsync(3));

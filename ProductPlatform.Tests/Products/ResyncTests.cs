@@ -58,14 +58,14 @@ public sealed class ResyncTests : IAsyncLifetime
         await using var main = _platform.Scenario.OpenMain();
         await new PageStore(admin, TimeProvider.System).SaveAsync(null, 0, new("about", "About", "Text"), _ => { }, default);
         await new ShopStore(admin, TimeProvider.System).AddRenameAsync(new("Mugs", "Cups"), default);
-        await Eventually.GetAsync(() => StoredPage.ListAsync(main, default), pages => pages is [{ Title: "About" }]);
+        await Eventually.GetAsync(() => StoredPage.ListAsync(main, ShopIdentity.Default, default), pages => pages is [{ Title: "About" }]);
         await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), shop => shop.Renames.Count == 1);
         await _platform.MainSqlAsync($"UPDATE text_pages SET version = 100, slug = id, title = 'a', text = 'a' WHERE id < 3");
         await _platform.MainSqlAsync($"UPDATE shop SET renames_version = 200, renames = NULL");
 
         await ResyncAsync();
 
-        await Eventually.GetAsync(() => StoredPage.ListAsync(main, default), pages => pages is [{ Title: "About" }]);
+        await Eventually.GetAsync(() => StoredPage.ListAsync(main, ShopIdentity.Default, default), pages => pages is [{ Title: "About" }]);
         await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), shop => shop.Renames is [{ To: "Cups" }]);
     }
 

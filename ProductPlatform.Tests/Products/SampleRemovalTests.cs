@@ -183,12 +183,12 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         await scope.ServiceProvider.GetRequiredService<DemoData>().AddMissingAsync(default);
         await platform.WaitUntilProductsMatchAsync();
         var invented = await admin.LikePeriods.SumAsync(period => (long)period.Likes);
-        await WaitForAsync(invented, "Oak & Ember", pages: 1);
+        await WaitForAsync(invented, "Oak & Ember", pages: 3);
         Assert.False(await main.Products.AnyAsync(product => product.Likes == 0));
 
         await platform.LikeAsync(product: 1, user: 1);
         await platform.ChangeAsync(store => store.UpdateAsync(1, new(content => content with { Title = "My mug" }, "ann"), null, default));
-        await WaitForAsync(invented + 1, "Oak & Ember", pages: 1);
+        await WaitForAsync(invented + 1, "Oak & Ember", pages: 3);
         var batches = scope.ServiceProvider.GetRequiredService<ProductBatches>();
         await batches.DeleteAsync([2], "ann", default);
         await scope.ServiceProvider.GetRequiredService<SampleRemoval>().RemoveAsync("ann", null, default);
@@ -201,6 +201,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
         Assert.False(await admin.Arrivals.AnyAsync());
         var shop = (await StoredShop.ReadAsync(main, default)).Identity;
         Assert.Equal((null, null, null), (shop.Tagline, shop.DefaultLink, shop.PriceNote));
+        Assert.True(shop is { Announcement: null, OpeningPicture: null, OpeningText: null, CategoryOrder: [] });
 
         async Task WaitForAsync(long likes, string name, int pages)
         {

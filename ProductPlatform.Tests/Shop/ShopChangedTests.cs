@@ -1,3 +1,4 @@
+using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Testing;
@@ -48,6 +49,43 @@ public sealed class ShopChangedTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Settings_survive_an_event_with_fewer_members_that_overtakes_them_and_those_of_a_later_version_stay()
+    {
+        await using var main = _scenario.OpenMain();
+        const string later = """{"later":1}""";
+        await StoredShop.LockAsync(main, default);
+        await main.Database.ExecuteSqlAsync($"UPDATE shop SET settings = {later}");
+
+        await SendAsync("""{"name":"a","currency":"EUR","sampleLikes":[]}""", 2);
+        await SendAsync("""{"name":"a","currency":"EUR","language":"de"}""", 2);
+
+        await Eventually.GetAsync(
+            () => main.Database.SqlQuery<string>($"SELECT settings AS Value FROM shop").SingleAsync(),
+            settings => settings == """{"later":1,"language":"de"}"""
+        );
+    }
+
+    [Fact]
+    public async Task Twenty_pages_reach_Main_with_their_order_and_their_place_in_the_footer()
+    {
+        await _scenario.StartAdminApiAsync();
+        await using var admin = _scenario.OpenAdmin();
+        await using var main = _scenario.OpenMain();
+        var store = new PageStore(admin, TimeProvider.System);
+        foreach (var number in Enumerable.Range(1, 20))
+            await store.SaveAsync(null, 0, new($"{number}", "Title", "Text"), _ => { }, default);
+        await store.SaveAsync(7, 7, null, _ => { }, default);
+
+        await store.SaveAsync(null, 0, new("agb", "AGB", "Text") { IsFooterOnly = true }, _ => { }, default);
+
+        await Eventually.GetAsync(
+            async () => await StoredPage.ListAsync(main, (await StoredShop.ReadAsync(main, default)).Identity, default),
+            pages => pages is { Count: 20 } and [{ Slug: "1", IsFooterOnly: false }, .., { Slug: "agb", IsFooterOnly: true }]
+        );
+        Assert.Equal(PageOutcome.Full, await store.RestoreAsync((await admin.DeletedPages.SingleAsync()).Id, _ => { }, default));
+    }
+
+    [Fact]
     public async Task An_identity_that_pages_cannot_show_becomes_a_dead_letter()
     {
         string[] bodies =
@@ -58,6 +96,9 @@ public sealed class ShopChangedTests : IAsyncLifetime
             """{"name":"a","currency":"EUR","accent":"red;}"}""",
             """{"name":"a","currency":"EUR","logo":{"picture":"a","width":1,"height":0}}""",
             """{"name":"a","currency":"EUR","priceNote":""}""",
+            """{"name":"a","currency":"EUR","language":"German"}""",
+            """{"name":"a","currency":"EUR","categoryOrder":[null]}""",
+            """{"name":"a","currency":"EUR","pageOrder":null}""",
             """{"name":"a","currency":"EUR","sampleLikes":[{"id":1,"likes":1001}]}""",
             """{"name":"a","currency":"EUR","footerLinks":[null]}""",
             """{"name":"a","currency":"EUR","footerLinks":[{"text":"a","address":"javascript:0"}]}""",

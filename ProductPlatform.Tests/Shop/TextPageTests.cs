@@ -102,7 +102,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
         foreach (var slug in (string[])["kbsvilkar", "vilkar", "kobsvilkar"])
             page.Change(new(slug, "Terms", "Pay first"));
         page.Version = 20;
-        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow));
+        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow)[^1]);
 
         await ReadAsync("/storefront/v1/pages/vilkar", "\"slug\":\"kobsvilkar\"");
         using var moved = await main.Http.GetAsync("/pages/kbsvilkar");
@@ -111,7 +111,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
         page.Change(null);
         page.Change(new("shipping", "Shipping", "By post"));
         page.Version = 22;
-        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow));
+        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow)[^1]);
         await ReadAsync("/pages/shipping", "By post");
         await ReadAsync("/storefront/v1/pages/vilkar", "no page with this slug");
     }
@@ -137,7 +137,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
                 Content = content,
             },
             DateTime.UtcNow
-        );
+        )[^1];
 
     private Task ApplyAsync(OutboxMessage message) => ApplyAsync(message.Body, message.Version);
 

@@ -1,4 +1,6 @@
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
@@ -17,10 +19,47 @@ public sealed class ShopEventTests
             LinkText = Wide(40),
             DefaultLink = "tel:" + Wide(496),
             FooterLinks = [.. Enumerable.Repeat(new FooterLink(Wide(40), "tel:" + Wide(496)), 5)],
+            Logo = new(new string('a', 32), 20, 10),
+            Accent = "#9a3412",
+            HidesName = true,
+            TileShape = "portrait",
+            CountsVisits = true,
+            PriceNote = Wide(ShopIdentity.MaxPriceNoteLength),
+            Language = "de",
+            Country = "AT",
+            Announcement = Wide(ShopIdentity.MaxAnnouncementLength),
+            OpeningPicture = new(new string('b', 32), 1600, 1200),
+            OpeningText = Wide(ShopIdentity.MaxOpeningTextLength),
+            CategoryOrder = [.. Enumerable.Repeat(Wide(100), ShopIdentity.MaxOrderedCategories)],
+            PageOrder = [.. Enumerable.Range(1, TextPage.MaxCount)],
         },
         RenamesVersion = 1,
         Renames = [.. Enumerable.Repeat(new CategoryRename(Wide(100), Wide(100)), CategoryRename.MaxCount)],
     };
+
+    [Fact]
+    public void The_largest_settings_arrive_whole()
+    {
+        var change = Read(OutgoingEvents.ShopChanged(Largest.Identity, 1, DateTime.UnixEpoch));
+
+        Assert.Equal($"{ToJson(Largest.Identity)}", $"{ToJson(ShopIdentity.Default.With(change.Members))}");
+    }
+
+    [Fact]
+    public void Each_setting_is_stored_and_keeps_its_value_in_an_event_that_lacks_it()
+    {
+        foreach (var (name, stored) in ToJson(Largest.Identity).ExceptBy(["name", "currency"], member => member.Key))
+        {
+            var body = ToJson(ShopIdentity.Default);
+            Assert.False(JsonNode.DeepEquals(stored, body[name]), $"Give '{name}' its largest value in this test.");
+            body.Remove(name);
+
+            var changed = Largest.Identity.With(Read(JsonSerializer.SerializeToUtf8Bytes(body)).Members);
+
+            body[name] = stored!.DeepClone();
+            Assert.True(JsonNode.DeepEquals(body, ToJson(changed)), name);
+        }
+    }
 
     [Fact]
     public void The_largest_accepted_page_arrives_whole()
@@ -37,7 +76,7 @@ public sealed class ShopEventTests
             FormerSlugs = [.. Enumerable.Repeat(new string('a', TextPage.MaxSlugLength), TextPage.MaxFormerSlugs)],
         };
 
-        Assert.Equal(page.Content, Read(OutgoingEvents.PageChanged(Largest, page, DateTime.UnixEpoch)).Page!.ReadContent());
+        Assert.Equal(page.Content, Read(OutgoingEvents.PageChanged(Largest, page, DateTime.UnixEpoch)[1]).Page!.ReadContent());
     }
 
     [Fact]
@@ -45,7 +84,7 @@ public sealed class ShopEventTests
         Assert.Equal(Largest.Renames, Read(OutgoingEvents.CategoriesRenamed(Largest, DateTime.UnixEpoch)).Renames!.Names);
 
     [Theory]
-    [InlineData("""{"id":6,"version":1}""")]
+    [InlineData("""{"id":21,"version":1}""")]
     [InlineData("""{"id":1,"version":0}""")]
     [InlineData("""{"id":1,"version":1,"slug":"a","title":"A"}""")]
     [InlineData("""{"id":1,"version":1,"slug":"a","title":"A","brotli":"AAAA"}""")]
@@ -86,6 +125,8 @@ public sealed class ShopEventTests
 
         Assert.Equal(expected, shop.GetLink(product));
     }
+
+    private static JsonObject ToJson(ShopIdentity shop) => JsonSerializer.SerializeToNode(shop, JsonSerializerOptions.Web)!.AsObject();
 
     private static string Wide(int length) => new('\u2028', length);
 

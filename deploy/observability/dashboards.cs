@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 
 const string App = "job=~\"main-api|main-worker|admin-api|admin-worker\"";
-const string PlatformQueues = "queue=~\"(main|admin)(.dead|.unlikes|.visits|.arrivals|.shop)?\"";
+const string PlatformQueues = "queue=~\"(main|admin)(.dead|.unlikes|.visits|.arrivals|.shop|.pages)?\"";
 
 Write(
     "overview",

@@ -17,6 +17,16 @@ public sealed record CategoryRename(string From, string To)
                 .TakeLast(MaxCount),
         ];
 
+    /// <summary>Gives the new name the place of the old one. That stays too if there is room, because an undo brings it back.</summary>
+    public IReadOnlyList<string> ApplyToOrder(IReadOnlyList<string> order)
+    {
+        if (order.Any(name => IsSame(name, To)))
+            return order;
+
+        string[] names = order.Count < ShopIdentity.MaxOrderedCategories ? [To, From] : [To];
+        return [.. order.SelectMany(name => IsSame(name, From) ? names : [name])];
+    }
+
     /// <summary>Returns the name that has replaced this one, or null.</summary>
     public static string? Find(IEnumerable<CategoryRename> renames, string name) =>
         renames.FirstOrDefault(rename => IsSame(rename.From, name))?.To;

@@ -16,6 +16,7 @@ public static class InstallationData
         ("pictures", "TRUE", 0),
         ("api_tokens", "TRUE", 0),
         ("text_pages", "slug IS NOT NULL", 0),
+        ("deleted_pages", "TRUE", 0),
         ("users", "TRUE", 1),
         ("groups", "TRUE", 3),
     ];

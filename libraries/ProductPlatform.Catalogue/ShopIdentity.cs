@@ -15,6 +15,11 @@ public sealed record ShopIdentity(string Name, string Currency)
     public const int MaxAddressLength = 500;
     public const int MaxFooterLinks = 5;
     public const int MaxPriceNoteLength = 100;
+    public const int MaxAnnouncementLength = 200;
+    public const int MaxOpeningTextLength = 500;
+
+    /// <summary>This many of the longest names fit into a message beside the other members.</summary>
+    public const int MaxOrderedCategories = 50;
 
     /// <summary>The identity until an administrator saves one.</summary>
     public static readonly ShopIdentity Default = new("ProductPlatform", "USD");
@@ -23,7 +28,7 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     public string? Tagline { get; init; }
 
-    public ShopLogo? Logo { get; init; }
+    public ShopPicture? Logo { get; init; }
 
     /// <summary>The color of buttons and links, as <c>#rrggbb</c>.</summary>
     public string? Accent { get; init; }
@@ -47,6 +52,28 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     /// <summary>The text beneath each price, such as "incl. VAT, plus shipping".</summary>
     public string? PriceNote { get; init; }
+
+    /// <summary>The ISO 639-1 code of the owner's texts. Requests that name no supported language get this one.</summary>
+    public string? Language { get; init; }
+
+    /// <summary>The ISO 3166 alpha-2 code, which completes local phone numbers.</summary>
+    public string? Country { get; init; }
+
+    /// <summary>The line above each page.</summary>
+    public string? Announcement { get; init; }
+
+    public ShopPicture? OpeningPicture { get; init; }
+
+    /// <summary>The sentences with which the home page begins.</summary>
+    public string? OpeningText { get; init; }
+
+    /// <summary>The names of the categories that come first. The others follow by name.</summary>
+    public IReadOnlyList<string> CategoryOrder { get; init; } = [];
+
+    /// <summary>The IDs of the text pages that come first. The others follow by ID.</summary>
+    public IReadOnlyList<int> PageOrder { get; init; } = [];
+
+    public IEnumerable<string> GetPictureNames() => new[] { Logo?.Picture, OpeningPicture?.Picture }.OfType<string>();
 
     public static bool IsDefaultLink(string text) => ProductDetails.IsLink(Fill(text, "title", "sku"));
 
@@ -85,4 +112,10 @@ public sealed record ShopIdentity(string Name, string Currency)
 
 /// <param name="Picture">The name of an uploaded picture.</param>
 /// <param name="Width">In pixels. With the size, a page reserves the space before the picture is loaded.</param>
-public sealed record ShopLogo(string Picture, int Width, int Height);
+public sealed record ShopPicture(string Picture, int Width, int Height)
+{
+    public const string SampleAddress = "/pictures/shelf.svg";
+
+    /// <summary>The opening picture of the sample shop, which is part of the programs.</summary>
+    public static readonly ShopPicture Sample = new("sample", 1200, 540);
+}

@@ -16,7 +16,7 @@ public sealed class StoredShop
     public ShopIdentity Identity
     {
         get =>
-            Basics with
+            (SettingsJson is null ? Basics : Basics.With(JsonElement.Parse(SettingsJson))) with
             {
                 HidesName = HidesName,
                 TileShape = TileShape,
@@ -26,7 +26,8 @@ public sealed class StoredShop
             };
         set
         {
-            Basics = value with { HidesName = false, TileShape = null, DefaultLink = null, CountsVisits = false, PriceNote = null };
+            Basics = ShopMembers.SelectForIdentityColumn(value);
+            SettingsJson = ShopMembers.UpdateSettingsColumn(SettingsJson, value);
             HidesName = value.HidesName;
             TileShape = value.TileShape;
             DefaultLink = value.DefaultLink;
@@ -44,7 +45,7 @@ public sealed class StoredShop
     /// <summary>The renames have a version of their own, so that they cause no conflict in the form of the identity.</summary>
     public long RenamesVersion { get; set; }
 
-    /// <summary>The members that all versions know. An earlier version replaces this column, so the other members have their own.</summary>
+    /// <summary>The members that all versions know. An earlier version replaces this column, so the other members are elsewhere.</summary>
     internal ShopIdentity Basics { get; private set; } = ShopIdentity.Default;
     internal bool HidesName { get; private set; }
     internal string? TileShape { get; private set; }
@@ -52,6 +53,9 @@ public sealed class StoredShop
     internal bool CountsVisits { get; private set; }
     internal string? PriceNote { get; private set; }
     internal string? RenamesJson { get; private set; }
+
+    /// <summary>All members without a column of their own. A new one needs no migration.</summary>
+    internal string? SettingsJson { get; private set; }
 
     /// <summary>Returns the row without tracking it, or the default identity.</summary>
     public static async Task<StoredShop> ReadAsync(DbContext db, CancellationToken cancellationToken) =>
@@ -87,6 +91,7 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
         builder.Property(shop => shop.DefaultLink).HasMaxLength(ShopIdentity.MaxAddressLength);
         builder.Property(shop => shop.CountsVisits);
         builder.Property(shop => shop.PriceNote).HasMaxLength(ShopIdentity.MaxPriceNoteLength);
+        builder.Property(shop => shop.SettingsJson).HasColumnName("settings").HasColumnType("mediumtext");
         builder.Property(shop => shop.RenamesJson).HasColumnName("renames").HasColumnType("text");
     }
 

@@ -8,11 +8,14 @@ namespace ProductPlatform.Catalogue;
 /// <param name="Text">Markdown.</param>
 public sealed record TextPage(string Slug, string Title, string Text)
 {
-    public const int MaxCount = 5;
+    public const int MaxCount = 20;
     public const int MaxSlugLength = 60;
     public const int MaxFormerSlugs = 10;
     public const int MaxTitleLength = 60;
     public const int MaxTextLength = 100_000;
+
+    /// <summary>Whether the header leaves out the link to the page.</summary>
+    public bool IsFooterOnly { get; init; }
 
     public static string GetPath(string slug) => $"/pages/{slug}";
 
@@ -28,7 +31,7 @@ public sealed record TextPage(string Slug, string Title, string Text)
 [Table("text_pages")]
 public sealed class StoredPage
 {
-    /// <summary>From 1 to <see cref="TextPage.MaxCount"/>. The footer has this order.</summary>
+    /// <summary>From 1 to <see cref="TextPage.MaxCount"/>.</summary>
     [DatabaseGenerated(DatabaseGeneratedOption.None)]
     public int Id { get; init; }
 
@@ -42,6 +45,8 @@ public sealed class StoredPage
 
     [Column(TypeName = "mediumtext")]
     public string? Text { get; private set; }
+
+    public bool IsFooterOnly { get; private set; }
 
     /// <summary>The <see cref="FormerSlugs"/>, separated by spaces.</summary>
     [Column("former_slugs")]
@@ -60,12 +65,13 @@ public sealed class StoredPage
     [NotMapped]
     public TextPage? Content
     {
-        get => Slug is null ? null : new TextPage(Slug, Title!, Text!);
+        get => Slug is null ? null : new TextPage(Slug, Title!, Text!) { IsFooterOnly = IsFooterOnly };
         set
         {
             Slug = value?.Slug;
             Title = value?.Title;
             Text = value?.Text;
+            IsFooterOnly = value is { IsFooterOnly: true };
         }
     }
 
@@ -91,16 +97,20 @@ public sealed class StoredPage
         ];
     }
 
-    /// <summary>Returns the pages without their texts, in the order of the footer.</summary>
-    public static async Task<List<PageSummary>> ListAsync(DbContext db, CancellationToken cancellationToken)
+    /// <summary>Returns the pages without their texts, in the owner's order.</summary>
+    public static async Task<List<PageSummary>> ListAsync(DbContext db, ShopIdentity shop, CancellationToken cancellationToken)
     {
         var pages = await db.Set<StoredPage>()
             .Where(page => page.Slug != null)
             .OrderByDescending(page => page.Version)
-            .Select(page => new PageSummary(page.Id, page.Slug!, page.Title!) { FormerSlugs = SplitSlugs(page.FormerSlugsText) })
+            .Select(page => new PageSummary(page.Id, page.Slug!, page.Title!)
+            {
+                FormerSlugs = SplitSlugs(page.FormerSlugsText),
+                IsFooterOnly = page.IsFooterOnly,
+            })
             .ToListAsync(cancellationToken);
         // While events are in transit, two pages of Main can have the same slug. The newer one has taken it over.
-        return [.. pages.DistinctBy(page => page.Slug).OrderBy(page => page.Id)];
+        return OwnOrder.Apply(pages.DistinctBy(page => page.Slug).OrderBy(page => page.Id), shop.PageOrder, page => page.Id);
     }
 
     private static string[] SplitSlugs(string? text) => text?.Split(' ') ?? [];
@@ -109,4 +119,6 @@ public sealed class StoredPage
 public sealed record PageSummary(int Id, string Slug, string Title)
 {
     public IReadOnlyList<string> FormerSlugs { get; init; } = [];
+
+    public bool IsFooterOnly { get; init; }
 }

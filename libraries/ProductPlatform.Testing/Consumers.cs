@@ -30,6 +30,7 @@ internal static class Consumers
     {
         builder.AddConsumer<MainDbContext, ProductEvent, ProductProjector>(Topology.MainQueue);
         builder.AddConsumer<MainDbContext, ShopChanged, ShopProjector>(Topology.ShopQueue);
+        builder.AddConsumer<MainDbContext, PageMessage, PageProjector>(Topology.PageQueue);
         builder.AddMainRetention();
     }
 }

@@ -1,4 +1,5 @@
 using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Insights;
 
@@ -8,6 +9,24 @@ internal sealed record ObservedProduct(ProductFigures Product, string Image, boo
     internal Figures Figures => Product.Figures;
 
     internal bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
+
+    internal static async Task<List<ObservedProduct>> ReadAsync(
+        AdminDbContext db,
+        List<ProductFigures> rows,
+        ShopIdentity shop,
+        CancellationToken cancellationToken
+    )
+    {
+        var ids = rows.ConvertAll(row => row.Id);
+        var products = await db.Products.AsNoTracking().Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken);
+        return
+        [
+            .. from row in rows
+            join product in products on row.Id equals product.Id
+            let hasButton = shop.GetLink(product.Content) is not null
+            select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null),
+        ];
+    }
 }
 
 /// <summary>A sentence about something that stands out.</summary>

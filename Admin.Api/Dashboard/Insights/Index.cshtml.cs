@@ -137,30 +137,13 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
         var ids = shown.ConvertAll(row => row.Id);
         var views = await report.ReadViewsAsync(ids, Periods.Current, cancellationToken);
         var viewsBefore = await report.ReadViewsAsync(ids, Periods.Before, cancellationToken);
-        Rows = (await ObserveAsync(shown, shop, cancellationToken)).ConvertAll(row => new RankedProduct(
+        Rows = (await ObservedProduct.ReadAsync(db, shown, shop, cancellationToken)).ConvertAll(row => new RankedProduct(
             row,
             new Trend(views.GetValueOrDefault(row.Product.Id), viewsBefore.GetValueOrDefault(row.Product.Id), Periods, CountedSince)
         ));
 
         // Searches have no category.
-        var mostViewed = await ObserveAsync([.. products.Take(Findings.MaxCandidates)], shop, cancellationToken);
+        var mostViewed = await ObservedProduct.ReadAsync(db, [.. products.Take(Findings.MaxCandidates)], shop, cancellationToken);
         Notable = Findings.Find(mostViewed, Filter.Category is null ? NotFoundSearches : []);
-    }
-
-    private async Task<List<ObservedProduct>> ObserveAsync(
-        List<ProductFigures> rows,
-        ShopIdentity shop,
-        CancellationToken cancellationToken
-    )
-    {
-        var ids = rows.ConvertAll(row => row.Id);
-        var products = await db.Products.AsNoTracking().Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken);
-        return
-        [
-            .. from row in rows
-            join product in products on row.Id equals product.Id
-            let hasButton = shop.GetLink(product.Content) is not null
-            select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null),
-        ];
     }
 }

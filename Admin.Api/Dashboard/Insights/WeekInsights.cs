@@ -3,23 +3,27 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Insights;
 
-/// <summary>What the overview shows of the past seven days.</summary>
+/// <summary>What the overview shows of the past seven days, and what stands out in the past thirty.</summary>
 internal sealed record WeekInsights(
     Figures Total,
     Trend Views,
     Trend Clicks,
     IReadOnlyList<SearchSum> NotFound,
-    IReadOnlyList<TopProduct> MostViewed
+    IReadOnlyList<TopProduct> MostViewed,
+    IReadOnlyList<Finding> Notable
 )
 {
     internal const int Days = 7;
 
+    /// <summary>A small shop has too few visits in a week for anything to stand out.</summary>
+    private const int NotableDays = 30;
     private const int Listed = 5;
 
     /// <returns>Null if the shop doesn't count visits.</returns>
     internal static async Task<WeekInsights?> ReadAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
     {
-        if (!(await StoredShop.ReadAsync(db, cancellationToken)).Identity.CountsVisits)
+        var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
+        if (!shop.CountsVisits)
             return null;
 
         var week = DayRange.EndingOn(DayRange.Today(time), Days);
@@ -30,7 +34,22 @@ internal sealed record WeekInsights(
             days.Views,
             days.Clicks,
             await db.SumSearchesAsync(week, found: false, skip: 0, Listed, cancellationToken),
-            await report.FindMostViewedAsync(week, Listed, cancellationToken)
+            await report.FindMostViewedAsync(week, Listed, cancellationToken),
+            await FindNotableAsync(db, shop, DayRange.EndingOn(week.To, NotableDays), cancellationToken)
+        );
+    }
+
+    private static async Task<List<Finding>> FindNotableAsync(
+        AdminDbContext db,
+        ShopIdentity shop,
+        DayRange days,
+        CancellationToken cancellationToken
+    )
+    {
+        var products = await new VisitReport(db).ByProductAsync(days, cancellationToken);
+        return Findings.Find(
+            await ObservedProduct.ReadAsync(db, [.. products.Take(Findings.MaxCandidates)], shop, cancellationToken),
+            await db.SumSearchesAsync(days, found: false, skip: 0, Listed, cancellationToken)
         );
     }
 }

@@ -69,6 +69,14 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
         );
     }
 
+    /// <summary>Whether each row has the switch "Sold out", which replaces the badge.</summary>
+    internal bool HasSwitches => !Filter.Deleted && User.Can(Permissions.ChangeProducts);
+
+    /// <summary>Whether the list can have a product to which an action applies. Those of its other pages are unknown.</summary>
+    internal bool MayHave(Func<Product, bool> applies) => Links.Total > Rows.Count || Rows.Any(applies);
+
+    internal Task<bool> HasCopiesAsync() => db.PictureCopies.AnyAsync(HttpContext.RequestAborted);
+
     /// <summary>Returns the filter for a bulk action, which needs the exact name of the category that the list shows.</summary>
     internal string? GetBulkFilter()
     {

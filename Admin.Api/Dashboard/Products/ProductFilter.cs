@@ -37,6 +37,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     [
         (Visible, Translatable("Visible in the shop")),
         (Hidden, Translatable("Hidden in the shop")),
+        (SoldOut, Translatable("Sold out")),
+        (Available, Translatable("Not sold out")),
         (DeletedState, Translatable("Deleted products")),
     ];
 
@@ -52,6 +54,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     internal const string Hidden = "hidden";
     private const string Visible = "visible";
+    private const string SoldOut = "sold-out";
+    private const string Available = "available";
     private const string DeletedState = "deleted";
 
     private TitleMatches? _matches;
@@ -82,7 +86,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>Whether the list is limited by more than a search.</summary>
     internal bool HasChoices =>
-        Category.Length > 0 || Likes.Length > 0 || Updated.Length > 0 || On is not null || State is Visible or Hidden;
+        Category.Length > 0 || Likes.Length > 0 || Updated.Length > 0 || On is not null || State is not ("" or DeletedState);
 
     internal (ulong From, ulong To) LikeRange =>
         Array.Find(LikeRanges, range => range.Value == Likes) is { Value: not null } range ? (range.From, range.To) : (0, ulong.MaxValue);
@@ -188,6 +192,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         {
             Visible => Rows(db).Where(row => row.HiddenAt == null),
             Hidden => Rows(db).Where(row => row.HiddenAt != null),
+            SoldOut => Rows(db).Where(row => row.SoldOut),
+            Available => Rows(db).Where(row => !row.SoldOut),
             _ => Rows(db),
         };
 

@@ -6,10 +6,8 @@ namespace Admin.Api.Dashboard.SecondFactor;
 /// <summary>The key for an authenticator app, in the forms in which apps accept it.</summary>
 /// <param name="Key">The key in Base32.</param>
 /// <param name="Host">The host of the dashboard, by which users tell several shops apart.</param>
-internal sealed record AppKey(string Key, string UserName, string Host)
+internal sealed record AppKey(string Key, string ShopName, string UserName, string Host)
 {
-    private const string Issuer = "ProductPlatform";
-
     /// <summary>The key in groups of four characters, for typing.</summary>
     internal string Text => string.Join(' ', Key.Chunk(4).Select(group => new string(group)));
 
@@ -19,7 +17,8 @@ internal sealed record AppKey(string Key, string UserName, string Host)
         get
         {
             var account = Uri.EscapeDataString($"{UserName} ({Host})".Replace(':', '.'));
-            return $"otpauth://totp/{Issuer}:{account}?secret={Key}&issuer={Issuer}";
+            var issuer = Uri.EscapeDataString(ShopName.Replace(':', '.'));
+            return $"otpauth://totp/{issuer}:{account}?secret={Key}&issuer={issuer}";
         }
     }
 

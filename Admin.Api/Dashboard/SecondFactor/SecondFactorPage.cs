@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SecondFactor;
 
-/// <summary>A page that changes the second factor of the signed-in user, who must prove the identity again.</summary>
+/// <summary>A page that changes a second factor. The signed-in user must prove the identity again.</summary>
 [EnableRateLimiting(RateLimits.SignIns)]
 internal abstract class SecondFactorPage(AdminDbContext db, Accounts accounts, CredentialCheck credentials) : PageModel
 {
@@ -22,6 +22,8 @@ internal abstract class SecondFactorPage(AdminDbContext db, Accounts accounts, C
     /// <summary>Whether the form asks for the password. Users who signed in with a link don't know the initial one.</summary>
     internal bool AsksForPassword { get; private set; }
     internal bool AsksForCode { get; private set; }
+
+    protected AdminDbContext Db => db;
 
     /// <summary>Whether the page applies to <see cref="Account"/>. Otherwise, it redirects to the user's account.</summary>
     protected abstract bool IsAvailable { get; }

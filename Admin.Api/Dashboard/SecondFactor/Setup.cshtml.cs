@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.SignIn;
+using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.SecondFactor;
 
@@ -11,6 +12,7 @@ internal sealed class SetupModel(
     UserManager<User> users,
     SecondFactors factors,
     Sessions sessions,
+    ShopStore shop,
     AuditLog audit
 ) : SecondFactorPage(db, accounts, credentials)
 {
@@ -36,7 +38,7 @@ internal sealed class SetupModel(
     public async Task OnGetAsync(CancellationToken cancellationToken)
     {
         var key = await sessions.KeepOfferedKeyAsync(User.Session(), users.GenerateNewAuthenticatorKey(), cancellationToken);
-        Key = new AppKey(key, Account.Label, Request.Host.Host);
+        Key = new AppKey(key, (await shop.ReadAsync(cancellationToken)).Name, Account.Label, Request.Host.Host);
     }
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
@@ -45,7 +47,7 @@ internal sealed class SetupModel(
         if (await sessions.FindOfferedKeyAsync(User.Session(), cancellationToken) is not { } key)
             return RedirectToPage("/Account");
 
-        Key = new AppKey(key, Account.Label, Request.Host.Host);
+        Key = new AppKey(key, (await shop.ReadAsync(cancellationToken)).Name, Account.Label, Request.Host.Host);
         if (!await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
             RecoveryCodes = null;
         return Page();

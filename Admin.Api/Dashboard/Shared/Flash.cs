@@ -24,6 +24,15 @@ internal sealed record Flash(string Kind, string Text, string? Name = null, stri
 
     internal static Flash Warn(string text, string? name = null) => new("warning", text, name);
 
+    /// <summary>Adds a link to the shop's currency for a user who can change it.</summary>
+    internal static Flash WarnAboutCurrency(PageModel page, string text) =>
+        page.User.Can(Permissions.ChangeShop)
+            ? Warn(text + " {0}", T("Change the currency")) with
+            {
+                Url = page.Url.Page("/Shop/Region"),
+            }
+            : Warn(text);
+
     internal static Flash Fail(string text) => new("error", text);
 }
 

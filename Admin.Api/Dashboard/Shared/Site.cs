@@ -8,6 +8,9 @@ internal sealed record SiteModel(string Name, string Icon, string Url, string Vi
     /// <summary>The name of the list in the database and in forms.</summary>
     internal string Key => Url["/admin/".Length..];
 
+    /// <summary>Whether the list of users links to this one, so that the menu can leave it out.</summary>
+    internal bool IsBehindUsers => Key is "groups" or "tokens";
+
     internal string AddUrl => Url + "/add";
 
     internal bool MayAdd(ClaimsPrincipal user) => Add is not null && user.Can(Add);
@@ -26,6 +29,7 @@ internal static class Site
             [
                 new(Translatable("Products"), "products", "/admin/products", Permissions.ViewProducts, Permissions.AddProducts),
                 new(Translatable("Insights"), "insights", "/admin/likes", Permissions.ViewProducts),
+                new(Translatable("Home page"), "photos", "/admin/front", Permissions.ChangeShop),
                 new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
                 new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
             ]

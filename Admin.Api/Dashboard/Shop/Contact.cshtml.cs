@@ -22,8 +22,9 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
+        var shop = await StoredShop.ReadAsync(db, cancellationToken);
         var label = T("Email address, phone number or web address");
-        var link = ModelState.CheckText("address", label, Complete(Address ?? ""), ShopIdentity.MaxAddressLength);
+        var link = ModelState.CheckText("address", label, Complete(Address ?? "", shop.Identity.Country), ShopIdentity.MaxAddressLength);
         if (ModelState.IsValid && !ShopIdentity.IsDefaultLink(link!))
         {
             var error = FieldErrors.FindMissingCountryCode(label: link!, link!);
@@ -36,7 +37,6 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
         if (!ModelState.IsValid)
             return Page();
 
-        var shop = await StoredShop.ReadAsync(db, cancellationToken);
         if (
             !await store.TrySaveAsync(shop.Identity with { DefaultLink = link }, shop.Version, _ => AddAuditEntry(link!), cancellationToken)
         )
@@ -49,9 +49,9 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
         return RedirectToPage("/Index");
     }
 
-    private static string Complete(string typed)
+    private static string Complete(string typed, string? country)
     {
-        var link = TypedLinks.Complete(typed);
+        var link = TypedLinks.Complete(typed, country);
         return link.StartsWith(MailScheme, StringComparison.Ordinal) && link.Contains('@') && !link.Contains('?') ? link + Subject : link;
     }
 

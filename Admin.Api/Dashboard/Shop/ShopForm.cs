@@ -1,135 +1,132 @@
-using System.ComponentModel.DataAnnotations;
 using Admin.Api.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;
 
-internal sealed class FooterLinkForm
+/// <summary>Reads any form with settings of the shop. A setting that the form lacks keeps its value.</summary>
+internal sealed class ShopForm(IFormCollection form, ModelStateDictionary state)
 {
-    public string? Text { get; set; }
-    public string? Address { get; set; }
-}
-
-internal sealed class ShopForm
-{
-    private const string Square = "square";
-
-    public long Version { get; set; }
-    public string? Name { get; set; }
-    public string? Tagline { get; set; }
-    public string? Accent { get; set; }
-    public string? Currency { get; set; }
-    public string? LinkText { get; set; }
-    public bool ShowsName { get; set; }
-    public string? DefaultLink { get; set; }
-
-    /// <summary>Null if an earlier version has rendered the form. It then lacks <see cref="ShowsName"/> and the default link too.</summary>
-    public string? TileShape { get; set; }
-
-    /// <summary>Null if an earlier version has rendered the form.</summary>
-    public bool? CountsVisits { get; set; }
-
-    /// <summary>Null if an earlier version has rendered the form.</summary>
-    [DisplayFormat(ConvertEmptyStringToNull = false)]
-    public string? PriceNote { get; set; }
-    public List<FooterLinkForm> Links { get; set; } = [];
-
-    /// <summary>The name of the picture. It keeps an upload while the user corrects other fields.</summary>
-    public string? Logo { get; set; }
-    public IFormFile? File { get; set; }
-    public bool RemoveLogo { get; set; }
-
-    internal static ShopForm From(ShopIdentity shop, long version) =>
-        new()
-        {
-            Version = version,
-            Name = shop.Name,
-            Tagline = shop.Tagline,
-            Accent = shop.Accent ?? AccentColor.Default,
-            Currency = shop.Currency,
-            LinkText = shop.LinkText,
-            ShowsName = !shop.HidesName,
-            DefaultLink = shop.DefaultLink,
-            TileShape = shop.TileShape ?? Square,
-            CountsVisits = shop.CountsVisits,
-            PriceNote = shop.PriceNote,
-            Links = [.. shop.FooterLinks.Select(link => new FooterLinkForm { Text = link.Text, Address = link.Address })],
-            Logo = shop.Logo?.Picture,
-        };
-
-    /// <summary>Gives the stored values to the fields that the form of an earlier version lacks.</summary>
-    internal void Complete(ShopIdentity stored)
+    /// <summary>Adds the errors of the fields. With errors, the result only serves to show the form again.</summary>
+    internal ShopIdentity ApplyTo(ShopIdentity shop)
     {
-        CountsVisits ??= stored.CountsVisits;
-        PriceNote ??= stored.PriceNote;
-        if (TileShape is not null)
-            return;
-
-        ShowsName = !stored.HidesName;
-        DefaultLink ??= stored.DefaultLink;
-        TileShape = stored.TileShape ?? Square;
+        var country = ReadChoice(
+            "country",
+            shop.Country,
+            code => code == "" || Countries.Contains(code),
+            T("Choose a country from the list.")
+        );
+        return shop with
+        {
+            Name = Read("name", shop.Name, text => state.CheckText("name", T("Name"), text, ShopIdentity.MaxNameLength)!),
+            Language = ReadChoice(
+                "language",
+                shop.Language,
+                code => code == "" || Language.Find(code) is not null,
+                T("Choose a language from the list.")
+            ),
+            Country = country,
+            Currency = ReadChoice("currency", shop.Currency, ShopIdentity.IsCurrency, T("Choose a currency from the list."))!,
+            Tagline = ReadLine("tagline", shop.Tagline, T("Tagline"), ShopIdentity.MaxTaglineLength),
+            Accent = Read("accent", shop.Accent, CheckAccent),
+            LinkText = ReadLine("linkText", shop.LinkText, T("Text of the link button"), ShopIdentity.MaxLabelLength),
+            // A box without a tick sends nothing. Every form with this box also has the shape.
+            HidesName = Read("showsName", shop.HidesName || form.ContainsKey("tileShape"), text => !IsTrue(text)),
+            TileShape = ReadChoice("tileShape", shop.TileShape, ShopIdentity.TileShapes.Contains, T("Choose a shape from the list.")),
+            DefaultLink = Read("defaultLink", shop.DefaultLink, text => CheckDefaultLink(TypedLinks.Complete(text, country))),
+            CountsVisits = Read("countsVisits", shop.CountsVisits, IsTrue),
+            PriceNote = ReadLine("priceNote", shop.PriceNote, T("Note beneath prices"), ShopIdentity.MaxPriceNoteLength),
+            FooterLinks = ReadLinks(shop.FooterLinks, country),
+            Announcement = ReadLine("announcement", shop.Announcement, T("Announcement"), ShopIdentity.MaxAnnouncementLength),
+            OpeningText = Read("openingText", shop.OpeningText, CheckOpeningText),
+        };
     }
 
-    /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>
-    internal ShopIdentity Check(ModelStateDictionary state, ShopLogo? logo)
+    internal static bool IsTrue(string? text) => bool.TryParse(text, out var value) && value;
+
+    /// <summary>The field shows the typed text again if the form is refused.</summary>
+    private TValue Read<TValue>(string field, TValue stored, Func<string, TValue> check)
     {
-        if (!ShopIdentity.IsCurrency(Currency ?? ""))
-            state.AddModelError("currency", T("Choose a currency from the list."));
-        if (!ShopIdentity.TileShapes.Contains(TileShape))
-            state.AddModelError("tileShape", T("Choose a shape from the list."));
-        if (Links.Count > ShopIdentity.MaxFooterLinks)
+        if (form[field] is not [{ } text, ..])
+            return stored;
+
+        state.SetModelValue(field, text, text);
+        state.MarkFieldValid(field);
+        return check(text);
+    }
+
+    private string? ReadLine(string field, string? stored, string label, int limit) =>
+        Read(field, stored, text => CheckOptional(field, label, text, limit));
+
+    private string? ReadChoice(string field, string? stored, Func<string, bool> isValid, string error) =>
+        Read(
+            field,
+            stored,
+            text =>
+            {
+                if (isValid(text))
+                    return text == "" ? null : text;
+
+                state.AddModelError(field, error);
+                return stored;
+            }
+        );
+
+    private List<FooterLink> ReadLinks(IReadOnlyList<FooterLink> stored, string? country)
+    {
+        if (form.ContainsKey($"links[{ShopIdentity.MaxFooterLinks}].text"))
             state.AddModelError("", T("The footer can have up to {0} links.", ShopIdentity.MaxFooterLinks));
 
-        return new ShopIdentity(state.CheckText("name", T("Name"), Name, ShopIdentity.MaxNameLength) ?? "", Currency ?? "")
-        {
-            Tagline = CheckOptional(state, "tagline", T("Tagline"), Tagline, ShopIdentity.MaxTaglineLength),
-            Logo = logo,
-            Accent = CheckAccent(state),
-            LinkText = CheckOptional(state, "linkText", T("Text of the link button"), LinkText, ShopIdentity.MaxLabelLength),
-            HidesName = !ShowsName,
-            TileShape = TileShape,
-            DefaultLink = CheckDefaultLink(state),
-            CountsVisits = CountsVisits is true,
-            PriceNote = CheckOptional(state, "priceNote", T("Note beneath prices"), PriceNote, ShopIdentity.MaxPriceNoteLength),
-            FooterLinks = [.. Links.Select((link, index) => CheckLink(state, link, index)).OfType<FooterLink>()],
-        };
+        var indexes = Enumerable.Range(0, ShopIdentity.MaxFooterLinks);
+        return form.Keys.Any(key => key.StartsWith("links[", StringComparison.OrdinalIgnoreCase))
+            ? [.. indexes.Select(index => ReadLink(index, country)).OfType<FooterLink>()]
+            : [.. stored];
     }
 
-    private static string? CheckOptional(ModelStateDictionary state, string field, string label, string? text, int limit) =>
-        string.IsNullOrWhiteSpace(text) ? null : state.CheckText(field, label, text, limit);
-
-    private static FooterLink? CheckLink(ModelStateDictionary state, FooterLinkForm? link, int index)
+    private FooterLink? ReadLink(int index, string? country)
     {
-        if (link is null || string.IsNullOrWhiteSpace(link.Text + link.Address))
+        var textField = $"links[{index}].text";
+        var addressField = $"links[{index}].address";
+        var text = Read(textField, "", typed => typed.Trim());
+        var address = Read(addressField, "", typed => TypedLinks.Complete(typed, country).Trim());
+        if (text + address == "")
             return null;
 
-        var text = state.CheckText($"links[{index}].text", T("Text {0}", index + 1), link.Text, ShopIdentity.MaxLabelLength);
-        var field = $"links[{index}].address";
         var label = T("Address {0}", index + 1);
-        var address = state.CheckText(field, label, TypedLinks.Complete(link.Address ?? ""), ShopIdentity.MaxAddressLength);
-        if (!string.IsNullOrEmpty(address) && !FooterLink.IsAddress(address))
+        state.CheckText(textField, T("Text {0}", index + 1), text, ShopIdentity.MaxLabelLength);
+        state.CheckText(addressField, label, address, ShopIdentity.MaxAddressLength);
+        if (address != "" && !FooterLink.IsAddress(address))
         {
             var error = FieldErrors.FindMissingCountryCode(label, address);
-            state.AddModelError(field, error ?? T("Enter a complete address that begins with https://, http://, mailto: or tel:."));
+            state.AddModelError(addressField, error ?? T("Enter a complete address that begins with https://, http://, mailto: or tel:."));
         }
 
-        return new FooterLink(text ?? "", address ?? "");
+        return new FooterLink(text, address);
     }
 
-    private string? CheckDefaultLink(ModelStateDictionary state)
+    private string? CheckOptional(string field, string label, string text, int limit) =>
+        string.IsNullOrWhiteSpace(text) ? null : state.CheckText(field, label, text, limit);
+
+    private string? CheckOpeningText(string typed)
+    {
+        var text = typed.ReplaceLineEndings("\n").Replace('\t', ' ').Trim();
+        CheckOptional("openingText", T("A few sentences"), text.Replace('\n', ' '), ShopIdentity.MaxOpeningTextLength);
+        return text == "" ? null : text;
+    }
+
+    private string? CheckDefaultLink(string text)
     {
         var label = T("Default link");
-        var link = CheckOptional(state, "defaultLink", label, TypedLinks.Complete(DefaultLink ?? ""), ShopIdentity.MaxAddressLength);
+        var link = CheckOptional("defaultLink", label, text, ShopIdentity.MaxAddressLength);
         if (link is not null && !ShopIdentity.IsDefaultLink(link))
             state.AddModelError("defaultLink", FieldErrors.NotLink(label, link));
         return link;
     }
 
-    private string? CheckAccent(ModelStateDictionary state)
+    private string? CheckAccent(string text)
     {
-        var color = Accent?.Trim().ToLowerInvariant();
-        if (color is null or AccentColor.Default)
+        var color = text.Trim().ToLowerInvariant();
+        if (color is "" or AccentColor.Default)
             return null;
 
         if (!ShopIdentity.IsColor(color))
@@ -138,17 +135,17 @@ internal sealed class ShopForm
             return null;
         }
 
-        Accent = AccentColor.ForButtons(color);
-        if (Accent != color)
+        var readable = AccentColor.ForButtons(color);
+        if (readable != color)
         {
             // The field then shows the darker shade instead of the submitted color.
             state.Remove("accent");
             state.AddModelError(
                 "accent",
-                T("White text on {0} is hard to read. Save again to use the darker {1}, or choose another colour.", color, Accent)
+                T("White text on {0} is hard to read. Save again to use the darker {1}, or choose another colour.", color, readable)
             );
         }
 
-        return color;
+        return readable;
     }
 }

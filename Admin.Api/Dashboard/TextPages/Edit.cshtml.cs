@@ -1,3 +1,5 @@
+using Admin.Api.Dashboard.Products.Editing;
+using Admin.Api.Dashboard.Shop;
 using Admin.Data.Shop;
 using Microsoft.AspNetCore.Html;
 using ProductPlatform.Catalogue;
@@ -6,26 +8,41 @@ namespace Admin.Api.Dashboard.TextPages;
 
 /// <summary>Adds, previews, changes or deletes a text page.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class EditModel(AdminDbContext db, PageStore store, AuditLog audit) : PageModel
+[RequestSizeLimit(PictureInput.MaxFormBytes)]
+internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploads uploads, AuditLog audit) : PageModel
 {
     private const string List = "/TextPages/Index";
+    private const int MaxListedPlaceholders = 10;
+
+    private ShopIdentity _shop = ShopIdentity.Default;
 
     internal PageForm Form { get; private set; } = new();
+
+    /// <summary>The placeholders about which the page asks before it saves.</summary>
+    internal IReadOnlyList<string> Unfilled { get; private set; } = [];
 
     internal bool IsPrivacyDraft { get; private set; }
 
     /// <summary>What another user has saved since this form was opened.</summary>
     internal TextPage? Other { get; private set; }
 
-    internal HtmlString? Preview => Form.Text is { Length: > 0 and <= TextPage.MaxTextLength } text ? PageMarkdown.Render(text) : null;
+    internal HtmlString? Preview =>
+        Form.Text is { Length: > 0 and <= TextPage.MaxTextLength } text ? PageMarkdown.Render(text, _shop.Country) : null;
 
     public async Task<IActionResult> OnGetAsync(int? id, bool privacy, CancellationToken cancellationToken)
     {
+        _shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
         if (id is null)
         {
             IsPrivacyDraft = privacy;
-            var shop = await StoredShop.ReadAsync(db, cancellationToken);
-            Form = privacy ? new PageForm { Title = T("Privacy"), Text = PrivacyText.Create(shop.Identity.CountsVisits) } : new PageForm();
+            Form = privacy
+                ? new PageForm
+                {
+                    Title = T("Privacy"),
+                    Text = PrivacyText.Create(_shop.CountsVisits),
+                    FooterOnly = true,
+                }
+                : new PageForm();
             return Page();
         }
 
@@ -46,8 +63,18 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, AuditLog aud
         if (then == "delete" && form.Id is not null)
             return await DeleteAsync(cancellationToken);
 
-        var content = form.Check(ModelState);
+        _shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
+        form.FooterOnly ??= (await FindAsync(form.Id, cancellationToken))?.IsFooterOnly;
+        await InsertPictureAsync(cancellationToken);
+        if (then == "photo" || form.Picture is not null)
+            return Page();
+
+        var content = form.Check(ModelState, _shop.Language ?? Language.Current.Code);
         if (!ModelState.IsValid || then == "preview")
+            return Page();
+
+        Unfilled = then == "anyway" ? [] : [.. Placeholders.Find(content.Text).Take(MaxListedPlaceholders)];
+        if (Unfilled.Count > 0)
             return Page();
 
         var phrase = form.Id is null ? AuditPhrase.PageAdded : AuditPhrase.PageChanged;
@@ -57,6 +84,24 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, AuditLog aud
 
         TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment.")));
         return then == "stay" && form.Id is { } id ? RedirectToPage(new { id }) : RedirectToPage(List);
+    }
+
+    private async Task InsertPictureAsync(CancellationToken cancellationToken)
+    {
+        var picture = Form.Picture is { } name
+            ? await db.FindShopPictureAsync(name, cancellationToken)
+            : await uploads.TakeShopPictureAsync(this, "file");
+        if (picture is not null)
+        {
+            await uploads.KeepAsync(PictureAddress.Find(picture), User.Name(), cancellationToken);
+            Form.Insert(picture);
+            // The field would otherwise show the submitted text.
+            ModelState.Remove("text");
+        }
+        else if (Form.Picture is not null)
+        {
+            ModelState.AddModelError("file", T("This picture no longer exists. Upload it again."));
+        }
     }
 
     private async Task<IActionResult> DeleteAsync(CancellationToken cancellationToken)

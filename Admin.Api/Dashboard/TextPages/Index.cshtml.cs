@@ -1,13 +1,57 @@
+using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.TextPages;
 
+internal sealed record DeletedSummary(int Id, string Title, DateTime DeletedAt);
+
+/// <summary>Lists, orders and restores the text pages.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class IndexModel(AdminDbContext db, IOptions<StorefrontOptions> storefront) : PageModel
+internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore store, AuditLog audit, IOptions<StorefrontOptions> storefront)
+    : PageModel
 {
     internal IReadOnlyList<PageSummary> Pages { get; private set; } = [];
 
-    public async Task OnGetAsync(CancellationToken cancellationToken) => Pages = await StoredPage.ListAsync(db, cancellationToken);
+    internal IReadOnlyList<DeletedSummary> Deleted { get; private set; } = [];
+
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        Pages = await StoredPage.ListAsync(db, await shop.ReadAsync(cancellationToken), cancellationToken);
+        Deleted = await db
+            .DeletedPages.OrderByDescending(page => page.Id)
+            .Select(page => new DeletedSummary(page.Id, page.Title, page.DeletedAt))
+            .ToListAsync(cancellationToken);
+    }
+
+    /// <param name="to">The new position, from 0.</param>
+    public async Task<IActionResult> OnPostMoveAsync(int id, int to, CancellationToken cancellationToken)
+    {
+        var stored = await StoredShop.ReadAsync(db, cancellationToken);
+        var pages = await StoredPage.ListAsync(db, stored.Identity, cancellationToken);
+        if (pages.Find(page => page.Id == id) is not { } moved)
+            return this.Missing("/TextPages/Index", T("This page no longer exists."));
+
+        var ordered = stored.Identity with { PageOrder = OwnOrder.Move(pages.Select(page => page.Id), id, to) };
+        if (!await shop.TrySaveAsync(ordered, stored.Version, _ => AddAuditEntry(AuditPhrase.Moved, moved.Title), cancellationToken))
+            TempData.Add(Flash.Warn(T("The shop was changed at the same time. Try again.")));
+        return Moving.Return(this, id, up: to < pages.IndexOf(moved));
+    }
+
+    public async Task<IActionResult> OnPostRestoreAsync(int id, CancellationToken cancellationToken)
+    {
+        var flash = await store.RestoreAsync(id, title => AddAuditEntry(AuditPhrase.PageRestored, title), cancellationToken) switch
+        {
+            PageOutcome.Saved => Flash.Done(T("The page was restored.")),
+            PageOutcome.Full => Flash.Warn(T("A shop can have up to {0} pages.", TextPage.MaxCount)),
+            PageOutcome.SlugInUse => Flash.Warn(T("Another page has its address now. Change that address first.")),
+            _ => Flash.Warn(T("Nothing was changed.")),
+        };
+        TempData.Add(flash);
+        return RedirectToPage();
+    }
 
     internal string? FindAddress(PageSummary page) => storefront.Value.Find(TextPage.GetPath(page.Slug));
+
+    private void AddAuditEntry(AuditPhrase phrase, string title) =>
+        audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With(title));
 }

@@ -14,6 +14,15 @@ internal sealed class PageForm
     public string? Slug { get; set; }
     public string? Text { get; set; }
 
+    /// <summary>Null, in a form without this field, keeps the stored value.</summary>
+    public bool? FooterOnly { get; set; }
+
+    /// <summary>The name of an uploaded picture to add to the text.</summary>
+    public string? Picture { get; set; }
+
+    /// <summary>The position for that picture. Without scripts, it goes to the end.</summary>
+    public int? Cursor { get; set; }
+
     internal static PageForm From(StoredPage page) =>
         new()
         {
@@ -22,20 +31,29 @@ internal sealed class PageForm
             Title = page.Title,
             Slug = page.Slug,
             Text = page.Text,
+            FooterOnly = page.IsFooterOnly,
         };
 
     /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>
-    internal TextPage Check(ModelStateDictionary state)
+    internal TextPage Check(ModelStateDictionary state, string language)
     {
         var title = state.CheckText("title", T("Title"), Title, TextPage.MaxTitleLength) ?? "";
-        var slug = string.IsNullOrWhiteSpace(Slug) ? Slugs.Create(title) : PastedText.Clean(Slug).ToLowerInvariant();
+        var slug = string.IsNullOrWhiteSpace(Slug) ? Slugs.Create(title, language) : PastedText.Clean(Slug).ToLowerInvariant();
         if (title.Length > 0 && !TextPage.IsSlug(slug))
             state.AddModelError("slug", T("Enter up to {0} letters from a to z, digits and hyphens.", TextPage.MaxSlugLength));
 
         Text = (Text ?? "").ReplaceLineEndings("\n").Trim();
         if (FindError(Text) is { } error)
             state.AddModelError("text", error);
-        return new TextPage(slug, title, Text);
+        return new TextPage(slug, title, Text) { IsFooterOnly = FooterOnly is true };
+    }
+
+    /// <summary>Adds a picture as a paragraph after the line of the cursor.</summary>
+    internal void Insert(ShopPicture picture)
+    {
+        var text = (Text ?? "").ReplaceLineEndings("\n") + "\n";
+        var end = text.IndexOf('\n', Math.Clamp(Cursor ?? int.MaxValue, 0, text.Length - 1));
+        Text = $"{text[..end].TrimEnd()}\n\n{MarkdownPictures.Create(picture)}\n\n{text[end..].TrimStart('\n')}".Trim();
     }
 
     private static string? FindError(string text) =>

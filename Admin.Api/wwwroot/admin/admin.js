@@ -10,9 +10,11 @@ import { keyOf } from './keys.js';
 import './lists.js';
 import './live.js';
 import './next-steps.js';
+import './page-photos.js';
 import './photo-batch.js';
 import './photos.js';
 import './pictures.js';
+import './region.js';
 import { remember } from './remember.js';
 import './search.js';
 import './shop-links.js';
@@ -71,7 +73,7 @@ for (const secret of document.querySelectorAll('[data-copy]')) {
 
 // Asks before the user leaves a form with unsaved changes.
 for (const form of document.querySelectorAll('[data-guard]')) {
-  let changed = false;
+  let changed = form.dataset.guard === 'changed';
   form.addEventListener('input', () => { changed = true; });
   form.addEventListener('submit', () => { changed = false; });
   addEventListener('beforeunload', event => { if (changed) event.preventDefault(); });

@@ -1,12 +1,11 @@
 // Uploads photos one after the other while the user groups and names them, and then adds all their products together.
 import { find, PhotoCard } from './photo-card.js';
+import { PhotoGrid } from './photo-grid.js';
 import { proposeProducts } from './photo-groups.js';
 import { T } from './texts.js';
 import { acceptDrops, createBody, mayBePhoto, say, upload } from './uploads.js';
 
 class PhotoBatch {
-  /** @type {PhotoCard[]} */
-  cards = [];
   uploads = Promise.resolve();
   previews = Promise.resolve();
   isSaving = false;
@@ -20,7 +19,10 @@ class PhotoBatch {
   /** @param {HTMLFormElement} form */
   constructor(form) {
     this.form = form;
-    this.maxPictures = Number(form.dataset.maxPictures);
+    this.grid = new PhotoGrid(form, () => this.update());
+    this.category = find(form, '[data-all-categories]', HTMLInputElement);
+    this.suggestions = find(form, 'datalist', HTMLDataListElement);
+    this.knownCategories = [...this.suggestions.options].map(option => option.value);
     this.files = find(form, 'input[type=file]', HTMLInputElement);
     this.status = find(form, '[data-photo-status]', HTMLElement);
     this.buttons = [...form.querySelectorAll('button')].filter(button => button.type === 'submit');
@@ -39,6 +41,9 @@ class PhotoBatch {
       this.take([...(this.files.files ?? [])]);
       this.files.value = '';
     });
+    this.form.addEventListener('keydown', event => this.handleEnter(event));
+    find(this.form, '.photo-products', HTMLElement).addEventListener('change', () => this.suggestCategories());
+    this.category.addEventListener('input', () => this.update());
     this.form.addEventListener('submit', event => event.preventDefault());
     for (const button of this.buttons) {
       button.addEventListener('click', () => {
@@ -50,6 +55,14 @@ class PhotoBatch {
       if (this.accepted.length > 0) event.preventDefault();
     });
     this.update();
+  }
+
+  get cards() {
+    return this.grid.cards;
+  }
+
+  get products() {
+    return this.grid.products.filter(product => product.accepted.length > 0);
   }
 
   get accepted() {
@@ -64,37 +77,21 @@ class PhotoBatch {
     say(this.status, []);
     // The user hasn't seen the titles of these photos yet.
     this.choice = null;
-    for (const product of proposeProducts(files, this.maxPictures)) {
-      const [first, ...others] = product.files.map(file => this.add(file));
-      first.title.value = product.title;
-      for (const card of others) card.joins.checked = true;
+    for (const product of proposeProducts(files, this.grid.maxPictures)) {
+      const cards = product.files.map(file => this.createCard(file));
+      this.grid.add(cards, product.title);
     }
-    if (!this.form.contains(document.activeElement)) this.accepted[0]?.title.focus();
     this.update();
+    if (!this.form.contains(document.activeElement)) this.cards[0]?.box.focus();
   }
 
   /** @param {File} file */
-  add(file) {
-    const card = new PhotoCard(find(this.form, 'template', HTMLTemplateElement), file);
-    this.cards.push(card);
-    find(this.form, '.photo-cards', HTMLElement).append(card.element);
-    card.removeButton.addEventListener('click', () => {
-      this.passOnProduct(card);
-      this.focusAfter(card);
-      this.remove(card);
-      this.update();
-    });
+  createCard(file) {
+    const card = new PhotoCard(find(this.form, '[data-card]', HTMLTemplateElement), file);
     card.retryButton.addEventListener('click', () => {
       card.restart();
       this.enqueue(card);
       this.update();
-    });
-    card.joins.addEventListener('change', () => this.update());
-    // Enter would publish the photos that have no title yet.
-    card.element.addEventListener('keydown', event => {
-      if (event.key !== 'Enter' || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
-      event.preventDefault();
-      this.focusAfter(card, event.target === card.price ? 'price' : 'title');
     });
     if (mayBePhoto(file)) this.enqueue(card);
     else card.finish({ error: T('This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.') });
@@ -102,52 +99,29 @@ class PhotoBatch {
   }
 
   /**
-   * Gives the title and the price to the second photo of a product before its first one is removed.
-   * @param {PhotoCard} card
+   * Moves to the same field of the next product. Enter would otherwise publish the photos that have no title yet.
+   * @param {KeyboardEvent} event
    */
-  passOnProduct(card) {
-    const next = this.cards[this.cards.indexOf(card) + 1];
-    if (card.joins.checked || !next?.joins.checked) return;
-    next.joins.checked = false;
-    next.fields.hidden = false;
-    next.title.value = card.title.value;
-    next.price.value = card.price.value;
-  }
-
-  /** Shows to which product each photo belongs, and returns the cards of each product. */
-  arrange() {
-    /** @type {PhotoCard[][]} */
-    const products = [];
-    const places = this.cards.map(card => {
-      const previous = products.at(-1);
-      const canJoin = previous !== undefined && previous.length < this.maxPictures;
-      if (canJoin && card.joins.checked) previous.push(card);
-      else products.push([card]);
-      return { card, canJoin, product: products[products.length - 1] };
-    });
-    for (const { card, canJoin, product } of places) card.showPlace(product, canJoin);
-    return products;
-  }
-
-  /** @param {PhotoCard} card */
-  remove(card) {
-    this.cards = this.cards.filter(other => other !== card);
-    card.element.remove();
-  }
-
-  /**
-   * @param {PhotoCard} card
-   * @param {'title' | 'price'} field
-   */
-  focusAfter(card, field = 'title') {
-    const next = this.cards.slice(this.cards.indexOf(card) + 1).find(other => !other.fields.hidden)?.[field];
+  handleEnter(event) {
+    const { target } = event;
+    if (event.key !== 'Enter' || event.isComposing || !(target instanceof HTMLInputElement) || target === this.files) return;
+    event.preventDefault();
+    const index = this.products.findIndex(product => product.element.contains(target));
+    const [name] = Object.entries(this.products[index]?.fields ?? {}).find(([, field]) => field === target) ?? ['title'];
+    const next = this.products[index + 1]?.fields[name];
     (next ?? this.buttons[0]).focus();
     next?.select();
   }
 
+  /** Offers the categories that the user has typed for the other products too. */
+  suggestCategories() {
+    const typed = this.products.map(product => product.fields.category.value.trim()).filter(Boolean);
+    this.suggestions.replaceChildren(...[...new Set([...typed, ...this.knownCategories])].map(name => new Option('', name)));
+  }
+
   /** @param {PhotoCard} card */
   enqueue(card) {
-    this.previews = this.previews.then(() => card.preview());
+    this.previews = this.previews.then(() => card.preview()).then(() => this.grid.show());
     this.uploads = this.uploads.then(async () => {
       if (!this.cards.includes(card)) return;
       card.finish(await upload(this.form.dataset.photos ?? '', this.form, card.file, share => card.showProgress(share)));
@@ -158,8 +132,9 @@ class PhotoBatch {
   }
 
   update() {
-    const { accepted } = this;
-    const products = this.arrange().filter(cards => cards.some(card => card.state !== 'failed'));
+    const { accepted, products } = this;
+    this.grid.show();
+    for (const product of products) product.fields.category.placeholder = this.category.value;
     const stored = accepted.filter(card => card.state === 'stored');
     if (accepted.length === 0) this.choice = null;
     if (this.choice && !this.isSaving && stored.length === accepted.length) this.save(products, this.choice);
@@ -181,19 +156,20 @@ class PhotoBatch {
   }
 
   /**
-   * @param {PhotoCard[][]} products
+   * @param {import('./photo-product.js').PhotoProduct[]} products
    * @param {HTMLButtonElement} button
    */
   async save(products, button) {
     this.isSaving = true;
     const body = createBody(this.form);
     body.append(button.name, button.value);
-    for (const cards of products) {
-      const [first, ...others] = cards.map(card => card.picture).filter(Boolean);
+    const sent = products.flatMap(product => product.cards);
+    for (const { accepted, fields } of products) {
+      const [first, ...others] = accepted.map(card => card.picture);
       body.append('picture', first);
       body.append('others', others.join(' '));
-      body.append('title', cards[0].title.value);
-      body.append('price', cards[0].price.value);
+      // The placeholder is the category for all.
+      for (const [name, field] of Object.entries(fields)) body.append(name, field.value || field.placeholder);
     }
     /** @type {{ next?: string, index?: number, field?: string, error?: string }} */
     const answer = await fetch(this.form.dataset.addPhotos ?? '', { method: 'POST', body, redirect: 'manual' })
@@ -203,13 +179,13 @@ class PhotoBatch {
     this.choice = null;
 
     if (answer.next) {
-      for (const card of products.flat()) this.remove(card);
+      this.grid.remove(sent);
       // More photos can have been dropped in the meantime.
       if (this.accepted.length === 0) location.assign(answer.next);
     } else if (answer.index !== undefined) {
-      const [card] = products[answer.index];
-      card.error.textContent = answer.error ?? '';
-      (answer.field === 'price' ? card.price : card.title).focus();
+      const { error, fields } = products[answer.index];
+      error.textContent = answer.error ?? '';
+      (fields[answer.field ?? ''] ?? fields.title).focus();
     } else {
       this.showError(T('Adding the products wasn’t confirmed. Check the list in another tab before you try again.'));
     }

@@ -1,15 +1,15 @@
-// Shows one photo of a batch with its thumbnail, its progress, and the title and price of its product.
-import { suggestTitle } from './photo-groups.js';
+// Shows one photo of a batch in the grid, with its progress and the number of its product.
+import { T } from './texts.js';
 
 const thumbnailWidth = 400;
 // Decoding a larger photo can exhaust the memory of a phone.
 const maxPreviewBytes = 12 * 1024 * 1024;
 
 /**
- * @template {Element} T
+ * @template {Element} Found
  * @param {ParentNode} parent
  * @param {string} selector
- * @param {new () => T} type
+ * @param {new () => Found} type
  */
 export const find = (parent, selector, type) => {
   const element = parent.querySelector(selector);
@@ -30,40 +30,38 @@ export class PhotoCard {
    */
   constructor(template, file) {
     this.file = file;
-    this.element = find(document.importNode(template.content, true), 'li', HTMLElement);
+    const parts = document.importNode(template.content, true);
+    this.element = find(parts, 'li', HTMLElement);
     this.thumbnail = find(this.element, '.picture', HTMLElement);
     this.progress = find(this.element, 'progress', HTMLProgressElement);
-    this.title = find(this.element, '[data-title]', HTMLInputElement);
-    this.price = find(this.element, '[data-price]', HTMLInputElement);
-    this.fields = find(this.element, '.fields', HTMLElement);
-    this.joins = find(this.element, '[type=checkbox]', HTMLInputElement);
-    this.joinsLabel = find(this.element, '.joins', HTMLElement);
-    this.error = find(this.element, '.errors', HTMLElement);
-    this.retryButton = find(this.element, '[data-retry]', HTMLButtonElement);
-    this.removeButton = find(this.element, '[data-remove]', HTMLButtonElement);
-
-    find(this.element, 'bdi', HTMLElement).textContent = file.name;
+    this.box = find(this.element, 'input', HTMLInputElement);
+    /** The entry in the list of failed photos. */
+    this.failure = find(parts, '[data-failure]', HTMLElement);
+    this.retryButton = find(this.failure, 'button', HTMLButtonElement);
     this.progress.setAttribute('aria-label', file.name);
-    this.removeButton.setAttribute('aria-label', `${this.removeButton.textContent}: ${file.name}`);
-    for (const input of [this.title, this.price, this.joins]) {
-      input.setAttribute('aria-label', `${input.closest('label')?.textContent?.trim()} ${file.name}`);
-    }
-    this.title.value = suggestTitle(file.name);
-    this.fields.addEventListener('input', () => {
-      if (this.state !== 'failed') this.error.textContent = '';
-    });
+    this.element.title = file.name;
   }
 
   /**
-   * @param {PhotoCard[]} product The cards of the product to which the photo belongs.
-   * @param {boolean} canJoin Whether a product with room for the photo precedes it.
+   * @param {number} number The number of the product, from 1.
+   * @param {PhotoCard[]} cards The photos of that product.
    */
-  showPlace(product, canJoin) {
-    const isJoined = product[0] !== this;
-    this.element.classList.toggle('joined', isJoined);
-    this.fields.hidden = isJoined || product.every(card => card.state === 'failed');
-    this.joins.checked = isJoined;
-    this.joinsLabel.hidden = !canJoin || (this.state === 'failed' && !isJoined);
+  showPlace(number, cards) {
+    this.element.classList.toggle('grouped', cards.length > 1);
+    this.element.classList.toggle('even', number % 2 === 0);
+    this.element.classList.toggle('first', cards[0] === this);
+    this.element.classList.toggle('last', cards.at(-1) === this);
+    this.element.classList.toggle('failed', this.state === 'failed');
+    find(this.element, '.place', HTMLElement).textContent = String(number);
+    this.box.setAttribute('aria-label', T('{0}, product {1}', this.file.name, number));
+  }
+
+  /** Returns another element with the thumbnail, if there is one yet. */
+  copyThumbnail() {
+    const shown = this.thumbnail.firstElementChild;
+    const copy = shown?.cloneNode();
+    if (shown instanceof HTMLCanvasElement && copy instanceof HTMLCanvasElement) copy.getContext('2d')?.drawImage(shown, 0, 0);
+    return copy;
   }
 
   /** Shows the local file until the server has made a thumbnail. */
@@ -89,9 +87,7 @@ export class PhotoCard {
 
   restart() {
     this.state = 'waiting';
-    this.error.textContent = '';
-    this.retryButton.hidden = true;
-    this.removeButton.focus();
+    this.box.focus();
   }
 
   /** @param {import('./uploads.js').Upload} upload */
@@ -99,7 +95,7 @@ export class PhotoCard {
     this.state = name ? 'stored' : 'failed';
     this.picture = name ?? '';
     this.progress.value = name ? 1 : 0;
-    this.error.textContent = error ?? '';
+    find(this.failure, '.errors', HTMLElement).textContent = `${this.file.name}: ${error}`;
     this.retryButton.hidden = !canRetry;
     if (small) this.thumbnail.replaceChildren(Object.assign(new Image(), { src: small, alt: '' }));
   }

@@ -104,7 +104,7 @@ export const acceptDrops = (target, take, showError) => {
   addEventListener('paste', event => {
     const photos = [...(event.clipboardData?.files ?? [])].filter(mayBePhoto);
     // Spreadsheet programs copy a cell both as text and as a picture.
-    const isText = event.target instanceof Element && event.target.closest('.photo-cards') && event.clipboardData?.getData('text/plain');
+    const isText = event.target instanceof Element && event.target.closest('.workbench') && event.clipboardData?.getData('text/plain');
     if (photos.length === 0 || isText) return;
     event.preventDefault();
     take(photos);

@@ -6,7 +6,7 @@ namespace Main.Api.Catalogue.Memory;
 /// <summary>The categories that have products in the shop. The object is immutable, and sorts them when they are first listed.</summary>
 internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> byKey)
 {
-    private const int MaxLargest = 12;
+    private const int MaxInMenu = 12;
 
     internal static readonly CategoryDirectory Empty = new([]);
 
@@ -19,24 +19,33 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
     private readonly Lazy<List<Category>> _sorted = new(() => [.. byKey.Values.Order(Category.ByName)]);
 
     private readonly Lazy<List<Category>> _largest = new(() =>
-        [
-            .. byKey
-                .Values.OrderByDescending(category => category.Products)
-                .ThenBy(category => category, Category.ByName)
-                .Take(MaxLargest)
-                .Order(Category.ByName),
-        ]
+        [.. byKey.Values.OrderByDescending(category => category.Products).ThenBy(category => category, Category.ByName).Take(MaxInMenu)]
     );
 
     private readonly Lazy<ILookup<string, Category>> _similar = new(() => byKey.Values.ToLookup(category => category.Name, Similarity));
+
+    private Menu? _menu;
 
     internal int Count => byKey.Count;
 
     /// <summary>All categories, sorted by name.</summary>
     internal IReadOnlyList<Category> All => _sorted.Value;
 
-    /// <summary>The few categories with the most products, sorted by name.</summary>
-    internal IReadOnlyList<Category> Largest => _largest.Value;
+    /// <summary>Returns all categories in the owner's order.</summary>
+    internal IReadOnlyList<Category> Arrange(IReadOnlyList<string> order) => order is [] ? All : [.. FindAll(order).Union(All)];
+
+    /// <summary>Returns the first categories of the owner's order. The largest of the others fill the menu, sorted by name.</summary>
+    internal IReadOnlyList<Category> GetMenu(IReadOnlyList<string> order)
+    {
+        if (_menu is not { } menu || !ReferenceEquals(menu.Order, order))
+        {
+            var first = FindAll(order).Take(MaxInMenu).ToList();
+            menu = new Menu(order, [.. first, .. _largest.Value.Except(first).Take(MaxInMenu - first.Count).Order(Category.ByName)]);
+            _menu = menu;
+        }
+
+        return menu.Categories;
+    }
 
     internal bool Contains(string name) => byKey.ContainsKey(Category.GetKey(name));
 
@@ -62,4 +71,9 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
 
         return changed == byKey ? this : new CategoryDirectory(changed);
     }
+
+    private IEnumerable<Category> FindAll(IEnumerable<string> names) =>
+        names.Select(name => byKey.GetValueOrDefault(Category.GetKey(name))).OfType<Category>().Distinct();
+
+    private sealed record Menu(IReadOnlyList<string> Order, IReadOnlyList<Category> Categories);
 }

@@ -44,7 +44,7 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
             request.Headers.AcceptEncoding.Count == 0
                 ? null
                 : services.GetRequiredService<IResponseCompressionProvider>().GetCompressionProvider(context.HttpContext)?.EncodingName;
-        var language = IsPage ? $"{Language.From(request).Code} {PageLanguage.GetNumberCulture(request).Name}" : "";
+        var language = IsPage ? PageLanguage.GetVariant(request) : "";
         var variant = $"{encoding} {language} {query}";
         context.CacheVaryByRules.CacheKeyPrefix = variant;
         context.AllowCacheStorage =

@@ -15,16 +15,17 @@ for (const image of document.querySelectorAll('.picture img')) {
 const category = document.querySelector('.categories [aria-current]');
 category?.parentElement.scrollTo(category.offsetLeft - (innerWidth - category.offsetWidth) / 2, 0);
 
-// The sort menu closes like other menus.
-const menu = document.querySelector('.sort');
-document.addEventListener('click', event => {
-  if (menu && !menu.contains(event.target)) menu.open = false;
-});
-menu?.addEventListener('keydown', event => {
-  if (event.key !== 'Escape') return;
-  menu.open = false;
-  menu.querySelector('summary').focus();
-});
+// These menus close like those of the browser.
+for (const menu of document.querySelectorAll('.sort, .page-menu')) {
+  document.addEventListener('click', event => {
+    if (!menu.contains(event.target)) menu.open = false;
+  });
+  menu.addEventListener('keydown', event => {
+    if (event.key !== 'Escape') return;
+    menu.open = false;
+    menu.querySelector('summary').focus();
+  });
+}
 
 // The dashboard marks its links, so that the visits of this tab don't count. The mark leaves the address, which staff may pass on.
 if (location.hash === '#own-visit') {

@@ -47,7 +47,7 @@ public sealed partial class MakerJourneyTests : IDisposable
         await using var maker = await chrome.OpenOtherAsync(_admin, TabOptions.Usual);
         await using var visitor = await chrome.OpenOtherAsync(_shop, TabOptions.Usual with { Width = 390 });
         await maker.GoAsync(SignInLink.Match(platform.Output).Value);
-        await Expect(maker.Page.Locator(".next-steps .mark:not(.done)")).ToHaveCountAsync(5);
+        await Expect(maker.Page.Locator(".next-steps .mark:not(.done)")).ToHaveCountAsync(6);
 
         await NameShopAsync(maker);
         await AddPiecesAsync(maker);
@@ -71,7 +71,7 @@ public sealed partial class MakerJourneyTests : IDisposable
             "Insights has the arrival, view, like and clicks of the visitor, and none of the maker"
         );
         await Expect(maker.Page.Locator(".sources li")).ToHaveTextAsync(["social.example 1"]);
-        await Expect(maker.Page.Locator(".ranking tbody tr").First).ToHaveTextAsync("Kännchen 1 – 1 2 – –");
+        await Expect(maker.Page.Locator(".ranking tbody tr").First).ToHaveTextAsync("Kännchen 1 1 2");
     }
 
     private static async Task NameShopAsync(Tab maker)

@@ -52,7 +52,8 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
 
-        await tab.Button("Remove: IMG_2.png").ClickAsync();
+        await SelectAsync(tab, "IMG_2.png");
+        await tab.Button("Remove").ClickAsync();
         await tab.Field("Title IMG_1.png").FillAsync($"{_word} T-shirt no. 1");
         await tab.Page.Keyboard.PressAsync("Enter");
         await tab.Page.Keyboard.TypeAsync($"{_word} vase");
@@ -101,10 +102,22 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
 
         await tab.Field("Title mug-1.png").FillAsync($"{_word} mug");
         await tab.Field("Price (USD) mug-1.png").FillAsync("twelve");
-        await tab.Button("Remove: mug-1.png").ClickAsync();
-        await tab.Field("Add to the previous product mug-4.png").UncheckAsync();
-        await tab.Field("Add to the previous product IMG_5.png").CheckAsync();
+        await SelectAsync(tab, "mug-1.png");
+        await tab.Button("Remove").ClickAsync();
+        await SelectAsync(tab, "mug-4.png");
+        await tab.Button("Separate").ClickAsync();
         await tab.Field("Title mug-4.png").FillAsync($"{_word} jug");
+        await SelectAsync(tab, "IMG_5.png", "mug-4.png");
+        await tab.Button("One product").ClickAsync();
+        await Expect(tab.Field("Title IMG_5.png")).ToHaveValueAsync($"{_word} jug");
+        await SelectAsync(tab, "IMG_5.png");
+        await tab.Button("Move later").ClickAsync();
+        await SelectAsync(tab, "mug-4.png");
+        await tab.Button("Move earlier").ClickAsync();
+        await Expect(tab.Field("mug-2.png, product 2")).ToBeVisibleAsync();
+        await tab.Button("Move later").ClickAsync();
+        await tab.Field("mug-4.png, product").UncheckAsync();
+        await tab.Field("IMG_5.png, product").UncheckAsync();
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
         await tab.Button("Publish").ClickAsync();
@@ -144,7 +157,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
             """
         );
 
-        await Expect(tab.Page.Locator(".photo-cards .errors"))
+        await Expect(tab.Page.Locator(".photo-failures .errors"))
             .ToContainTextAsync(["The web server in front of the dashboard refuses files of this size.", "This picture is too large."]);
     }
 
@@ -168,7 +181,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
 
         await tab.Field("Title vase.png").FillAsync(" ");
         await tab.Button("Publish").ClickAsync();
-        await Expect(tab.Page.Locator(".photo-cards .errors")).ToContainTextAsync(["Title is missing.", "This file isn’t a picture."]);
+        await Expect(tab.Page.Locator(".workbench .errors")).ToContainTextAsync(["This file isn’t a picture.", "Title is missing."]);
         await tab.Field("Title vase.png").FillAsync(_word);
         await tab.Button("Publish").ClickAsync();
 
@@ -197,7 +210,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         );
         await tab.Button("Publish").ClickAsync();
         await Expect(tab.Message.First).ToContainTextAsync("13 products were added.");
-        await Expect(tab.Page.Locator(".errors")).ToContainTextAsync("x.png: This file isn’t a picture.");
+        await Expect(tab.Page.Locator(".field .errors")).ToContainTextAsync("x.png: This file isn’t a picture.");
 
         await tab.GoAsync("/admin/products/add");
         await tab.Page.SetInputFilesAsync("[name=photos]", Photo("chair.png", 6));

@@ -28,6 +28,13 @@ internal static class Uploads
             Buffer = TestPictures.Png(300, 200, seed),
         };
 
+    /// <summary>Selects photos in the grid, in this order.</summary>
+    internal static async Task SelectAsync(Tab tab, params string[] files)
+    {
+        foreach (var file in files)
+            await tab.Page.GetByTitle(file).ClickAsync();
+    }
+
     internal static async Task SendAsync(Tab tab, string type, params FilePayload[] files)
     {
         // The script shows this text when it accepts files.

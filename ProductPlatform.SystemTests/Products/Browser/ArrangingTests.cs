@@ -43,7 +43,7 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
 
         await ApplyToAllAsync(tab, "Mark as sold out");
-        await Expect(tab.Page.Locator("tbody .badge")).ToHaveTextAsync(["Sold out"]);
+        await Expect(tab.Page.Locator("tbody [aria-pressed=true]")).ToHaveTextAsync(["Sold out"]);
 
         await ApplyToAllAsync(tab, "Mark as available");
         await Expect(tab.Message).ToContainTextAsync("1 product is now available.");

@@ -20,6 +20,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.Button("Edit selected…").ClickAsync();
         await Expect(tab.Heading).ToHaveTextAsync("Change 1 product");
         await tab.Page.FillAsync("[name=prefix]", "Sale: ");
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
         await tab.Button("Preview").ClickAsync();
         await Expect(tab.Page.Locator("td ins")).ToHaveTextAsync([$"Sale: {_word} lamp", "/pictures/lamp.svg"]);

@@ -16,6 +16,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.Page.FillAsync("[name=title]", $"  {title} ");
         await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
         await tab.Page.GetByText("More options").ClickAsync();
+        await tab.Page.GetByText("Technical details").ClickAsync();
         await tab.Page.FillAsync("[name=likes]", "7");
         await tab.Button("Save").ClickAsync();
 
@@ -33,6 +34,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("[name=title]", new string('t', 201));
         await tab.Page.GetByText("More options").ClickAsync();
+        await tab.Page.GetByText("Technical details").ClickAsync();
         await tab.Page.FillAsync("[name=likes]", "-1");
         await tab.Button("Save").ClickAsync();
 

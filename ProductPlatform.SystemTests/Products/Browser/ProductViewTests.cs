@@ -18,6 +18,7 @@ public sealed class ProductViewTests(BrowserFixture dashboard) : IClassFixture<B
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{_word} mug", $"{_word} lamp"]);
         await Expect(tab.Page.Locator("main [type=search]")).ToBeFocusedAsync();
 
+        await tab.Page.GetByText("More filters").ClickAsync();
         await tab.Page.SelectOptionAsync("[name=likes]", "1-9");
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{_word} lamp"]);
         await Expect(tab.Page.Locator("[name=likes] option:checked")).ToHaveTextAsync("1 to 9 likes (1)");

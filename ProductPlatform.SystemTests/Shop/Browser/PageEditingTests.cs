@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;
 
-/// <summary>Tests the text pages and the first steps. It has its own database, because a shop has only five pages.</summary>
+/// <summary>Tests the text pages and the first steps. It has its own database, because a shop has a limited number of pages.</summary>
 public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>, IAsyncLifetime
 {
     public Task InitializeAsync() => dashboard.WithAsync((AdminDbContext db) => db.Pages.ExecuteDeleteAsync());
@@ -26,15 +26,16 @@ public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.AssertFitsAsync();
         await tab.Button("Save").ClickAsync();
 
-        await Expect(tab.Page.Locator("tbody td")).ToHaveTextAsync(["Größe & Café", "/pages/grosse-cafe"]);
+        await Expect(tab.Page.Locator(".attention li")).ToHaveCountAsync(3);
+        await tab.Button("Publish anyway").ClickAsync();
+        await Expect(tab.Page.Locator("td.long")).ToHaveTextAsync("Größe & Café Only in the footer /pages/grosse-cafe");
         await tab.GoAsync("/admin");
         await Expect(tab.Page.Locator(".next-steps .done + a")).ToHaveTextAsync(["Add a page, such as a legal notice"]);
         await tab.Button("Hide these steps").ClickAsync();
         await Expect(tab.Page.Locator(".next-steps")).ToHaveCountAsync(0);
 
         await tab.GoAsync("/admin/pages/edit?id=1");
-        await tab.Page.GetByText("Delete…").ClickAsync();
-        await tab.Button("Delete page").ClickAsync();
+        await tab.Button("Delete").ClickAsync();
         await Expect(tab.Page.Locator(".empty strong")).ToHaveTextAsync("No pages yet");
         await tab.GoAsync("/admin/changes");
         await Expect(tab.Page.Locator("tbody")).ToContainTextAsync("page Größe & Café deleted");
@@ -44,9 +45,9 @@ public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<B
     [Fact]
     public async Task A_refused_page_keeps_its_text()
     {
-        foreach (var slug in "abcde")
+        foreach (var slug in "abcdefghijklmnopqrst")
             await SaveAsync(null, 0, new($"{slug}", "Title", "Text"));
-        Assert.Equal(PageOutcome.Full, await SaveAsync(null, 0, new("f", "Title", "Text")));
+        Assert.Equal(PageOutcome.Full, await SaveAsync(null, 0, new("u", "Title", "Text")));
         await using var tab = await dashboard.OpenAsync(new TabOptions { Script = false });
         await tab.GoAsync("/admin/pages/edit?id=1");
         await SaveAsync(1, 1, new("a", "Title", "Theirs"));

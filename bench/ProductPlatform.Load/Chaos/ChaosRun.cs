@@ -26,7 +26,18 @@ internal static class ChaosRun
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
         var fleetOptions = FleetOptions.ForChaos(options.Replicas) with { Route = routes.For };
         await using var fleet = await Fleet.StartAsync(scenario, fleetOptions, cancellationToken);
-        string[] queues = ["main", "admin", "admin.unlikes", "admin.visits", "admin.arrivals", "main.shop", "main.dead", "admin.dead"];
+        string[] queues =
+        [
+            "main",
+            "admin",
+            "admin.unlikes",
+            "admin.visits",
+            "admin.arrivals",
+            "main.shop",
+            "main.pages",
+            "main.dead",
+            "admin.dead",
+        ];
         foreach (var queue in queues)
             await scenario.WaitForQueueAsync(queue);
 

@@ -5,20 +5,26 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.Load.Upgrade;
 
-/// <summary>Checks a text page whose event only a worker of the last release has received.</summary>
+/// <summary>Checks text pages and settings that were saved while only a worker of the last release was running.</summary>
 internal static class PageCheck
 {
-    private static readonly TextPage Page = new("legal", "Legal notice", "# Größe & Co");
+    private static readonly TextPage Page = new("legal", "Legal notice", "# Größe & Co") { IsFooterOnly = true };
 
-    /// <summary>Saves the page, and waits until the old worker has applied its event. A dead letter would leave the version at 0.</summary>
+    /// <summary>Waits until the old worker has applied the last event. A dead letter would leave an earlier version.</summary>
     internal static async Task AddAsync(Scenario scenario)
     {
         await using var admin = scenario.OpenAdmin();
-        await new PageStore(admin, TimeProvider.System).SaveAsync(null, 0, Page, _ => { }, CancellationToken.None);
+        var pages = new PageStore(admin, TimeProvider.System);
+        foreach (var number in Enumerable.Range(1, TextPage.MaxCount))
+            await pages.SaveAsync(null, 0, Page with { Slug = $"legal-{number}" }, _ => { }, CancellationToken.None);
+
+        var stored = await StoredShop.ReadAsync(admin, CancellationToken.None);
+        var german = stored.Identity with { Language = "de" };
+        await new ShopStore(admin, TimeProvider.System).TrySaveAsync(german, stored.Version, _ => { }, CancellationToken.None);
         await using var main = scenario.OpenMain();
         await Eventually.IsTrueAsync(
-            () => main.Set<StoredShop>().AnyAsync(shop => shop.Version > 0),
-            "the old worker accepts the event of a page"
+            () => main.Set<StoredShop>().AnyAsync(shop => shop.Version > stored.Version),
+            "the old worker accepts the events of pages and settings"
         );
     }
 
@@ -26,8 +32,10 @@ internal static class PageCheck
     {
         await using var main = scenario.OpenMain();
         await Eventually.IsTrueAsync(
-            () => main.Set<StoredPage>().AnyAsync(page => page.Text == Page.Text),
-            "Main has the page after resync"
+            async () =>
+                await main.Pages.CountAsync(page => page.Text == Page.Text && page.IsFooterOnly) == TextPage.MaxCount
+                && (await StoredShop.ReadAsync(main, CancellationToken.None)).Identity.Language == "de",
+            "Main has the pages and settings after resync"
         );
     }
 }

@@ -36,6 +36,15 @@ public sealed class StorefrontFixture : IAsyncLifetime
 
     public Task SetIdentityAsync(ShopIdentity identity) => _main.SetIdentityAsync(identity);
 
+    /// <summary>Replaces the text pages.</summary>
+    public Task SetPagesAsync(IReadOnlyList<TextPage> pages) =>
+        _main.WithDatabaseAsync(async db =>
+        {
+            foreach (var place in await StoredPage.ReadAllAsync(db, CancellationToken.None))
+                place.Content = pages.ElementAtOrDefault(place.Id - 1);
+            await db.SaveChangesAsync();
+        });
+
     internal Task<Tab> OpenAsync(TabOptions? options = null) => _chrome.OpenAsync((options ?? new TabOptions()) with { Person = null });
 
     /// <summary>Opens another storefront with different settings. The caller disposes both.</summary>

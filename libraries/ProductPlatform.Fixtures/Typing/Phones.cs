@@ -4,7 +4,7 @@ using PhoneNumbers;
 namespace ProductPlatform.Fixtures.Typing;
 
 /// <param name="Dialed">A plus and the digits that a caller from abroad dials.</param>
-internal sealed record Phone(string Dialed, string International, string National);
+internal sealed record Phone(string Dialed, string International, string National, string Country);
 
 /// <summary>Generates valid phone numbers of all countries, as people there write them. Tests only read them.</summary>
 internal static class Phones
@@ -21,6 +21,7 @@ internal static class Phones
         select new Phone(
             $"+{number.CountryCode}{Plans.GetNationalSignificantNumber(number)}",
             Plans.Format(number, PhoneNumberFormat.INTERNATIONAL),
-            Plans.Format(number, PhoneNumberFormat.NATIONAL)
+            Plans.Format(number, PhoneNumberFormat.NATIONAL),
+            country
         );
 }

@@ -20,6 +20,9 @@ public static class EventNames
     /// <summary>The identity of the shop, a text page or the name of a category changed.</summary>
     public const string ShopChanged = "shop_changed";
 
+    /// <summary>A text page was saved or deleted.</summary>
+    public const string PageChanged = "page_changed";
+
     /// <summary>Visitors viewed products, clicked their buttons or searched.</summary>
     public const string VisitsCounted = "visits_counted";
 

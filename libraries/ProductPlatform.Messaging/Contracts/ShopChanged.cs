@@ -4,27 +4,19 @@ using ProductPlatform.Catalogue;
 namespace ProductPlatform.Messaging.Contracts;
 
 /// <summary>
-/// The whole identity of the shop at a version. The event can also carry one text page or the renamed categories, each with a version of
-/// its own, or the likes of the sample data. Earlier workers ignore these members, whereas they would reject a new event.
+/// The settings of the shop at a version. The event can also carry one text page or the renamed categories, each with a version of its
+/// own, or the likes of the sample data.
 /// </summary>
-public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomingEvent<ShopChanged>
+/// <param name="Members">The checked body, for <see cref="ShopMembers.With"/>.</param>
+public sealed record ShopChanged(JsonElement Members, long Version) : IIncomingEvent<ShopChanged>
 {
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    internal static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };
 
     public int ProductId => 0;
-
-    /// <summary>False if the sender doesn't know the hidden name, the tile shape and the default link. They then keep their values.</summary>
-    public bool IsComplete { get; private init; }
-
-    /// <summary>False if the sender doesn't know <see cref="ShopIdentity.CountsVisits"/>, which then keeps its value.</summary>
-    public bool KnowsVisits { get; private init; }
-
-    /// <summary>False if the sender doesn't know <see cref="ShopIdentity.PriceNote"/>, which then keeps its value.</summary>
-    public bool KnowsPriceNote { get; private init; }
 
     public PageMessage? Page { get; private init; }
 
@@ -47,11 +39,8 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
             _ = parts.Page?.ReadContent();
             Require("renamedCategories", parts.RenamedCategories is null || IsValid(parts.RenamedCategories));
             Require("sampleLikes", parts.SampleLikes?.All(SampleLikeCount.IsValid) != false);
-            return new ShopChanged(identity, version)
+            return new ShopChanged(body.Clone(), version)
             {
-                IsComplete = body.TryGetProperty("hidesName", out _) || identity.TileShape is not null || identity.DefaultLink is not null,
-                KnowsVisits = body.TryGetProperty("countsVisits", out _),
-                KnowsPriceNote = body.TryGetProperty("priceNote", out _),
                 Page = parts.Page,
                 Renames = parts.RenamedCategories,
                 SampleLikes = parts.SampleLikes ?? [],
@@ -76,6 +65,14 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
         Require("tileShape", shop.TileShape is null || ShopIdentity.TileShapes.Contains(shop.TileShape));
         Require("defaultLink", Fits(shop.DefaultLink, ShopIdentity.MaxAddressLength));
         Require("defaultLink", shop.DefaultLink is null || ShopIdentity.IsDefaultLink(shop.DefaultLink));
+        Require("language", shop.Language is null or [>= 'a' and <= 'z', >= 'a' and <= 'z']);
+        Require("country", shop.Country is null or [>= 'A' and <= 'Z', >= 'A' and <= 'Z']);
+        Require("announcement", Fits(shop.Announcement, ShopIdentity.MaxAnnouncementLength));
+        Require("openingPicture", shop.OpeningPicture is null || shop.OpeningPicture == ShopPicture.Sample || IsValid(shop.OpeningPicture));
+        Require("openingText", Fits(shop.OpeningText, ShopIdentity.MaxOpeningTextLength));
+        Require("categoryOrder", shop.CategoryOrder.Count <= ShopIdentity.MaxOrderedCategories);
+        Require("categoryOrder", shop.CategoryOrder.All(name => Fits(name ?? "", ProductDetails.MaxCategoryLength)));
+        Require("pageOrder", shop.PageOrder.Count <= TextPage.MaxCount);
     }
 
     private static bool IsValid(RenamesMessage renames) =>
@@ -85,8 +82,8 @@ public sealed record ShopChanged(ShopIdentity Identity, long Version) : IIncomin
             rename is not null && Fits(rename.From, ProductDetails.MaxCategoryLength) && Fits(rename.To, ProductDetails.MaxCategoryLength)
         );
 
-    private static bool IsValid(ShopLogo logo) =>
-        logo is { Picture.Length: 32, Width: > 0, Height: > 0 } && logo.Picture.All(char.IsAsciiHexDigitLower);
+    private static bool IsValid(ShopPicture picture) =>
+        picture is { Picture.Length: 32, Width: > 0, Height: > 0 } && picture.Picture.All(char.IsAsciiHexDigitLower);
 
     private static bool IsValid(FooterLink? link) =>
         link is not null

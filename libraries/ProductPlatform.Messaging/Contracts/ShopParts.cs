@@ -1,13 +1,18 @@
 using System.IO.Compression;
+using System.Text.Json;
 using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 
-/// <summary>The member <c>page</c> of <c>shop_changed</c>. A deleted page has only its ID and version.</summary>
+/// <summary>The body of <c>page_changed</c>, and the member <c>page</c> of <c>shop_changed</c>. A deleted page has only its ID and version.</summary>
 /// <param name="Brotli">The text in UTF-8, compressed with Brotli. Otherwise, a long privacy statement wouldn't fit into a message.</param>
 public sealed record PageMessage(int Id, long Version, string? Slug = null, string? Title = null, byte[]? Brotli = null)
+    : IIncomingEvent<PageMessage>
 {
-    /// <summary>In Base64, this leaves room for the largest identity.</summary>
+    /// <summary>Consumers of <c>shop_changed</c> know only the places up to this one, and refuse others.</summary>
+    public const int MaxIdInShopEvent = 5;
+
+    /// <summary>In Base64, this leaves room for the basic members of the largest identity.</summary>
     private const int MaxCompressedBytes = 30_000;
 
     /// <summary>Higher qualities take much longer and save little.</summary>
@@ -18,18 +23,42 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
     /// <summary>The earlier slugs, which lead to the page. Null if the sender doesn't know them.</summary>
     public IReadOnlyList<string>? FormerSlugs { get; init; }
 
+    /// <summary>Null if the sender doesn't know it.</summary>
+    public bool? FooterOnly { get; init; }
+
+    int IIncomingEvent.ProductId => 0;
+
+    public static PageMessage? Read(string? name, IncomingMessage message)
+    {
+        if (name != EventNames.PageChanged)
+            return null;
+
+        try
+        {
+            var page = message.ReadObject().Deserialize<PageMessage>(ShopChanged.Json)!;
+            _ = page.ReadContent();
+            return page;
+        }
+        catch (JsonException)
+        {
+            throw Invalid();
+        }
+    }
+
     public static PageMessage From(StoredPage page) =>
         new(page.Id, page.Version, page.Slug, page.Title, page.Text is null ? null : Compress(page.Text))
         {
             FormerSlugs = page.FormerSlugs,
+            FooterOnly = page.IsFooterOnly,
         };
 
     /// <summary>Whether a text fits into a message. The limit of characters doesn't ensure that for all scripts.</summary>
     public static bool Fits(string text) => Compress(text).Length <= MaxCompressedBytes;
 
+    /// <param name="wasFooterOnly">The stored value, which applies if the message has none.</param>
     /// <returns>Null for a deleted page.</returns>
     /// <exception cref="InvalidMessageException">The shop can't show the page.</exception>
-    public TextPage? ReadContent()
+    public TextPage? ReadContent(bool wasFooterOnly = false)
     {
         if (Id is < 1 or > TextPage.MaxCount || !ProductVersions.IsValid(Version))
             throw Invalid();
@@ -43,12 +72,12 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
             TextPage.IsSlug(Slug)
             && Title is { Length: > 0 and <= TextPage.MaxTitleLength }
             && BrotliDecoder.TryDecompress(Brotli, buffer, out var length)
-            ? new TextPage(Slug, Title, Encoding.UTF8.GetString(buffer, 0, length))
+            ? new TextPage(Slug, Title, Encoding.UTF8.GetString(buffer, 0, length)) { IsFooterOnly = FooterOnly ?? wasFooterOnly }
             : throw Invalid();
     }
 
     private static InvalidMessageException Invalid() =>
-        new("A member of 'page' is missing, too long or has the wrong form. See docs/messages.md#text-pages-and-renamed-categories.");
+        new("A member of the page is missing, too long or has the wrong form. See docs/messages.md#text-pages-and-renamed-categories.");
 
     private static byte[] Compress(string text)
     {

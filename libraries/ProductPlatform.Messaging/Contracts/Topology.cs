@@ -20,6 +20,9 @@ public static class Topology
     /// <summary>The topic exchange for the shop's identity, which consumers of <see cref="ProductExchange"/> would reject.</summary>
     public const string ShopExchange = "admin.shop_changed";
 
+    /// <summary>The topic exchange for text pages. An earlier consumer of <see cref="ShopExchange"/> accepts only five of them.</summary>
+    public const string PageExchange = "admin.page_changed";
+
     /// <summary>The topic exchange for the sums of views, clicks and searches.</summary>
     public const string VisitExchange = "main.visits_counted";
 
@@ -47,6 +50,9 @@ public static class Topology
     /// <summary>The queue with the shop's identity for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
     public const string ShopQueue = "main.shop";
 
+    /// <summary>The queue with text pages for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
+    public const string PageQueue = "main.pages";
+
     /// <summary>The prefix of the exclusive queues that receive the outcomes of a replay.</summary>
     public const string ReplayQueuePrefix = "replay.";
 
@@ -62,6 +68,9 @@ public static class Topology
     /// <summary>Only Admin declares this binding, because Main's broker account may not read from the exchange.</summary>
     public static readonly QueueBinding ShopBinding = new(ShopQueue, ShopExchange, "#");
 
+    /// <inheritdoc cref="ShopBinding"/>
+    public static readonly QueueBinding PageBinding = new(PageQueue, PageExchange, "#");
+
     internal static readonly IReadOnlyList<string> Exchanges =
     [
         ProductExchange,
@@ -70,6 +79,7 @@ public static class Topology
         VisitExchange,
         ArrivalExchange,
         ShopExchange,
+        PageExchange,
         DeadLetterExchange,
     ];
 
@@ -79,6 +89,7 @@ public static class Topology
         VisitQueue,
         ArrivalQueue,
         ShopQueue,
+        PageQueue,
         MainQueue,
         AdminQueue,
         DeadQueue(MainQueue),
@@ -98,7 +109,7 @@ public static class Topology
         queue switch
         {
             UnlikeQueue or VisitQueue or ArrivalQueue => DeadQueue(AdminQueue),
-            ShopQueue => DeadQueue(MainQueue),
+            ShopQueue or PageQueue => DeadQueue(MainQueue),
             _ => queue + ".dead",
         };
 
@@ -107,7 +118,7 @@ public static class Topology
         queue switch
         {
             AdminQueue => [AdminQueue, UnlikeQueue, VisitQueue, ArrivalQueue],
-            MainQueue => [MainQueue, ShopQueue],
+            MainQueue => [MainQueue, ShopQueue, PageQueue],
             _ => [queue],
         };
 
@@ -119,6 +130,7 @@ public static class Topology
             (AdminQueue, EventNames.VisitsCounted) => VisitQueue,
             (AdminQueue, EventNames.ArrivalsCounted) => ArrivalQueue,
             (MainQueue, EventNames.ShopChanged) => ShopQueue,
+            (MainQueue, EventNames.PageChanged) => PageQueue,
             _ => queue,
         };
 

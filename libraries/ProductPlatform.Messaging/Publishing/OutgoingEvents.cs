@@ -71,8 +71,14 @@ public static class OutgoingEvents
             Version = version,
         };
 
-    public static OutboxMessage PageChanged(StoredShop shop, StoredPage page, DateTime occurredAt) =>
-        CreateShopEvent(shop, "page", PageMessage.From(page), occurredAt);
+    /// <summary>Returns <c>page_changed</c>, and for the places that its consumers know, also <c>shop_changed</c>.</summary>
+    public static IReadOnlyList<OutboxMessage> PageChanged(StoredShop shop, StoredPage page, DateTime occurredAt)
+    {
+        var message = PageMessage.From(page);
+        var body = JsonSerializer.SerializeToUtf8Bytes(message, DetailedJson);
+        var own = new OutboxMessage(Topology.PageExchange, EventNames.PageChanged, body, occurredAt);
+        return page.Id <= PageMessage.MaxIdInShopEvent ? [own, CreateShopEvent(shop, "page", message, occurredAt)] : [own];
+    }
 
     public static OutboxMessage CategoriesRenamed(StoredShop shop, DateTime occurredAt) =>
         CreateShopEvent(shop, "renamedCategories", new RenamesMessage(shop.RenamesVersion, shop.Renames), occurredAt);
@@ -80,11 +86,12 @@ public static class OutgoingEvents
     public static OutboxMessage SampleLikesChanged(StoredShop shop, IReadOnlyList<SampleLikeCount> likes, DateTime occurredAt) =>
         CreateShopEvent(shop, "sampleLikes", likes, occurredAt);
 
-    /// <summary>Repeats the current identity, which all workers require, and adds one member.</summary>
+    /// <summary>Repeats the members that earlier workers require, and adds one. The other settings would leave no room for it.</summary>
     private static OutboxMessage CreateShopEvent(StoredShop shop, string member, object value, DateTime occurredAt)
     {
         OrderedDictionary<string, object> members = [];
-        foreach (var known in JsonSerializer.SerializeToElement(shop.Identity, DetailedJson).EnumerateObject())
+        var identity = JsonSerializer.SerializeToElement(shop.Identity, DetailedJson);
+        foreach (var known in identity.EnumerateObject().Where(known => ShopMembers.IsBasic(known.Name)))
             members[known.Name] = known.Value;
 
         members[member] = value;

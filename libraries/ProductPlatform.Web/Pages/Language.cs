@@ -35,9 +35,11 @@ public sealed class Language
     public static Language? Find(string? code) => code is null ? null : ByCode.GetValueOrDefault(code);
 
     /// <summary>Returns the supported language that the browser prefers, or English.</summary>
-    public static Language From(HttpRequest request) =>
-        Accepted(request).Select(accepted => Find(accepted.Split('-')[0].ToLowerInvariant())).OfType<Language>().FirstOrDefault()
-        ?? English;
+    public static Language From(HttpRequest request) => FindPreferred(request) ?? English;
+
+    /// <summary>Returns the supported language that the browser prefers, or null.</summary>
+    public static Language? FindPreferred(HttpRequest request) =>
+        Accepted(request).Select(accepted => Find(accepted.Split('-')[0].ToLowerInvariant())).OfType<Language>().FirstOrDefault();
 
     /// <summary>Returns the languages of the Accept-Language header in order of preference.</summary>
     public static IEnumerable<string> Accepted(HttpRequest request) =>

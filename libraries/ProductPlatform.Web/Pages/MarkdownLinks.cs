@@ -18,7 +18,7 @@ internal static partial class MarkdownLinks
             match => match.Groups["target"] is { Success: true } target ? $"](<{target.Value.Trim()}>)" : match.Value
         );
 
-    internal static void Restrict(MarkdownDocument document)
+    internal static void Restrict(MarkdownDocument document, string? country)
     {
         var links = document.Descendants<LinkInline>().ToList();
         // The text of a link can look like an address.
@@ -26,9 +26,12 @@ internal static partial class MarkdownLinks
         foreach (var (index, link) in links.Index())
         {
             var typed = link.Url ?? "";
-            link.IsImage = false;
             link.Title = null;
-            link.Url = TypedLinks.Complete(typed);
+            if (link.IsImage && index < MaxLinks && MarkdownPictures.TryShow(link))
+                continue;
+
+            link.IsImage = false;
+            link.Url = TypedLinks.Complete(typed, country);
             if (index >= MaxLinks || nested.Contains(link))
                 RemoveLink(link);
             else if (!IsSafe(link.Url))
@@ -60,7 +63,7 @@ internal static partial class MarkdownLinks
         $$"""
             `[^`\n]{1,500}`
             | \]\(
-              (?=[ ]?[{{PastedText.DirectionMarks}}]?(?:tel:|mailto:|https?://|www\.|(?:\+|00)[0-9]|[^\s()@]{1,64}@))
+              (?=[ ]?[{{PastedText.DirectionMarks}}]?(?:tel:|mailto:|https?://|www\.|[+(0-9][0-9]|[^\s()@]{1,64}@))
               (?<target>(?>(?:[^\n<>"()]|\([^\n<>"()]{0,100}\)){1,500}))(?<!')
               \)
             """,

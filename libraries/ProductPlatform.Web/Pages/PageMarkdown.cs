@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Html;
 
 namespace ProductPlatform.Web.Pages;
 
-/// <summary>Renders the text of a page. The result has no raw HTML, no pictures, and only links that can't run a script.</summary>
+/// <summary>Renders the text of a page. The result has no raw HTML, only the shop's pictures, and only links that can't run a script.</summary>
 public static class PageMarkdown
 {
     /// <summary>Each row of a table is filled up to the longest one, so a short text could have millions of cells.</summary>
@@ -16,13 +16,14 @@ public static class PageMarkdown
     private static readonly MarkdownPipeline WithTables = CreateBuilder().UsePipeTables().Build();
     private static readonly MarkdownPipeline WithoutTables = CreateBuilder().Build();
 
-    public static HtmlString Render(string text)
+    /// <param name="country">The shop's country, which completes local phone numbers in links.</param>
+    public static HtmlString Render(string text, string? country = null)
     {
         try
         {
             var pipeline = CountPossibleCells(text) is > 0 and <= MaxCells ? WithTables : WithoutTables;
             var document = Markdown.Parse(MarkdownLinks.EncloseTargets(text), pipeline);
-            MarkdownLinks.Restrict(document);
+            MarkdownLinks.Restrict(document, country);
             NestHeadings(document);
             KeepNumbers(document);
             AlignTables(document);

@@ -15,11 +15,14 @@ public static partial class PhoneLinks
         LabeledNumber.Match(PastedText.Clean(text)).Groups["number"].Value is [not '+', ..] and { Length: >= MinLength };
 
     /// <param name="text">A text without invisible marks.</param>
-    /// <returns>Null unless the text is a phone number with its country code or with the scheme.</returns>
-    internal static string? Create(string text)
+    /// <param name="country">The ISO code of the country to which local numbers belong, or null.</param>
+    /// <returns>Null unless the text is a phone number of that country, with a country code or with the scheme.</returns>
+    internal static string? Create(string text, string? country)
     {
         if (LabeledNumber.Match(text).Groups["number"] is not { Success: true, Value: var number })
             return null;
+        if (country is not null && FindValid(number, country) is { } completed)
+            return Scheme + completed;
         if (text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
             return Scheme + JoinDigits(number);
         if (FindInternational(number) is { } international)
@@ -33,13 +36,15 @@ public static partial class PhoneLinks
     private static string? FindInternational(string number)
     {
         var withPlus = number is ['0', '0', .. var rest] ? "+" + rest : number;
-        if (!withPlus.Contains('+'))
-            return null;
+        return withPlus.Contains('+') ? FindValid(withPlus, country: null) : null;
+    }
 
+    private static string? FindValid(string number, string? country)
+    {
         var plans = PhoneNumberUtil.GetInstance();
         try
         {
-            var parsed = plans.Parse(withPlus, defaultRegion: null);
+            var parsed = plans.Parse(number, country);
             return plans.IsValidNumber(parsed) ? plans.Format(parsed, PhoneNumberFormat.E164) : null;
         }
         catch (NumberParseException)

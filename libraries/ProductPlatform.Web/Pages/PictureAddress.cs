@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace ProductPlatform.Web.Pages;
@@ -23,6 +24,27 @@ public static class PictureAddress
                 + $"{PictureName.Path}/{PictureName.MediumFile(name)} {PictureName.MediumSide}w, "
                 + $"{PictureName.Path}/{PictureName.LargeFile(name)} {PictureName.LargeSide}w"
             : null;
+
+    public static string Find(ShopPicture picture) =>
+        IsSample(picture) ? ShopPicture.SampleAddress : $"{PictureName.Path}/{PictureName.LargeFile(picture.Picture)}";
+
+    /// <summary>Returns the <c>srcset</c> of a picture that fills a width. The files of an upright one are narrower than their limits.</summary>
+    public static string? FindSourceSet(ShopPicture picture)
+    {
+        if (IsSample(picture))
+            return null;
+
+        var share = Math.Min(1, (double)picture.Width / picture.Height);
+        (string Name, int Side)[] files =
+        [
+            (PictureName.SmallFile(picture.Picture), PictureName.SmallSide),
+            (PictureName.MediumFile(picture.Picture), PictureName.MediumSide),
+            (PictureName.LargeFile(picture.Picture), PictureName.LargeSide),
+        ];
+        return string.Join(", ", files.Select(file => $"{PictureName.Path}/{file.Name} {(int)Math.Ceiling(file.Side * share)}w"));
+    }
+
+    private static bool IsSample(ShopPicture picture) => picture.Picture == ShopPicture.Sample.Picture;
 
     /// <summary>Returns a URL for pages; null for text that isn't a relative URL or one with the scheme HTTP or HTTPS.</summary>
     public static string? Parse(string? image)

@@ -56,12 +56,13 @@ public static partial class TypedLinks
     );
 
     /// <summary>Adds the scheme that people leave out, as in <c>hello@example.com</c>, <c>example.com/shop</c> or <c>+44 20 7946 0000</c>.</summary>
-    public static string Complete(string input) =>
+    /// <param name="country">The shop's country, which completes a local phone number.</param>
+    public static string Complete(string input, string? country = null) =>
         PastedText.RemoveMarks(input) switch
         {
             { Length: > MaxLength } => input,
             var text when WholeMailAddress.IsMatch(text) => "mailto:" + PastedText.Clean(text),
-            var text when PhoneLinks.Create(text) is { } link => link,
+            var text when PhoneLinks.Create(text, country) is { } link => link,
             // The keyboard of a phone begins with a capital letter.
             var text when text.StartsWith("mailto:", StringComparison.OrdinalIgnoreCase) => "mailto:"
                 + PastedText.Clean(text["mailto:".Length..]),

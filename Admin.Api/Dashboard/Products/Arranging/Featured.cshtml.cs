@@ -12,11 +12,6 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
 
     internal IReadOnlyList<Product> Products { get; private set; } = [];
 
-    /// <summary>The product that was moved last. Its button keeps the focus.</summary>
-    internal int? Moved { get; private set; }
-
-    internal bool WasMovedUp { get; private set; }
-
     private IQueryable<Product> Featured =>
         db
             .Products.AsNoTracking()
@@ -24,12 +19,8 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
             .OrderBy(product => product.Featured)
             .ThenByDescending(product => product.Id);
 
-    public async Task OnGetAsync(int? moved, bool up, CancellationToken cancellationToken)
-    {
+    public async Task OnGetAsync(CancellationToken cancellationToken) =>
         Products = await Featured.Take(MaxCount).ToListAsync(cancellationToken);
-        Moved = moved;
-        WasMovedUp = up;
-    }
 
     /// <summary>Puts the selected products after those that are already featured.</summary>
     public async Task<IActionResult> OnPostAsync([FromForm] Selection selection, CancellationToken cancellationToken)
@@ -68,7 +59,7 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
             await SaveAsync(Number(order), cancellationToken);
         }
 
-        return RedirectToPage(new { moved = id, up = to < from });
+        return Moving.Return(this, id, up: to < from);
     }
 
     public async Task<IActionResult> OnPostRemoveAsync(int id, CancellationToken cancellationToken)

@@ -9,13 +9,15 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches)
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
+    /// <param name="single">The product whose own switch was pressed.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
         [FromQuery] bool soldOut,
+        [FromForm(Name = "product")] int? single,
         CancellationToken cancellationToken
     )
     {
-        var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
+        var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
         var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
         var edits = products
             .Values.Where(product => product.Content.Display.SoldOut != soldOut)
@@ -35,7 +37,7 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches)
             TempData.Add(Flash.Warn(T("Another user has changed these products. Try again.")));
         else if (result.Changed == 0)
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
-        return LocalRedirect(Url.List("/Products/Index", selection.Filter));
+        return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null ? "" : $"#p{single}"));
     }
 
     private static string Describe(int count, bool soldOut) =>

@@ -4,7 +4,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
-/// <summary>Changes to the titles, pictures and categories of many products. Spaces are significant, because users can replace or add them.</summary>
+/// <summary>Changes to the prices, titles, pictures and categories of many products. Spaces are significant, because users can replace or add them.</summary>
 /// <param name="Image">The picture for all products; empty to keep the pictures.</param>
 internal sealed record BulkChange(string Find = "", string Replacement = "", string Prefix = "", string Suffix = "", string Image = "")
 {
@@ -16,8 +16,11 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal bool RemovesCategory { get; init; }
 
+    internal PriceChange? Price { get; init; }
+
     internal bool IsEmpty =>
-        !RemovesCategory
+        Price is null
+        && !RemovesCategory
         && Category.Length == 0
         && Find.Length == 0
         && Prefix.Length == 0
@@ -73,6 +76,8 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal ProductDetails ApplyTo(ProductDetails details)
     {
+        if (Price is not null && details.Price is { } price)
+            details = details with { Price = Price.Apply(price) };
         if (RemovesCategory)
             return details with { Category = null };
 

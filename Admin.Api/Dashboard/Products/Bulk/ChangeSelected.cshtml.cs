@@ -1,15 +1,17 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
-/// <summary>Changes titles, pictures and categories of the selected products, or of all that match the filter, after a preview.</summary>
+/// <summary>Changes prices, titles, pictures and categories of the selected products, or of all that match the filter, after a preview.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
 {
     internal const int MaxShown = 100;
 
     internal Selection Selection { get; private set; } = new();
     internal BulkChange Change { get; private set; } = new();
+    internal string Currency { get; private set; } = "";
     internal int Total { get; private set; }
 
     /// <summary>The preview; null before the user has requested it.</summary>
@@ -31,7 +33,9 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batc
         CancellationToken cancellationToken
     )
     {
-        (Selection, Change) = (selection, BulkChange.Read(Request.Form));
+        Selection = selection;
+        Currency = (await shop.ReadAsync(cancellationToken)).Currency;
+        Change = BulkChange.Read(Request.Form) with { Price = PriceChange.Read(Request.Form, Currency, ModelState) };
         var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
         var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
         Total = products.Count;
@@ -44,8 +48,8 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batc
         if (step is null)
             return Page();
 
-        if (Change.IsEmpty)
-            ModelState.AddModelError("", T("Fill in what to replace, what to add, a picture or a category."));
+        if (Change.IsEmpty && ModelState.IsValid)
+            ModelState.AddModelError("", T("Fill in what you want to change."));
         Change.Check(ModelState);
         if (!ModelState.IsValid)
             return Page();

@@ -31,7 +31,7 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
     {
         Form.ReadTexts(Request.Form, ProductContent.Empty);
         await pictures.TakePictureAsync(this, Form);
-        var patch = Form.Check(ModelState, stored: null, (await identity.ReadAsync(cancellationToken)).Currency);
+        var patch = Form.Check(ModelState, stored: null, await identity.ReadAsync(cancellationToken));
         var likes = Form.CheckLikes(ModelState);
         if (!ModelState.IsValid)
             return Page();

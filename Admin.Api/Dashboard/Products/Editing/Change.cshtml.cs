@@ -67,7 +67,7 @@ internal sealed class ChangeModel(
             return elsewhere;
         Form.ReadTexts(Request.Form, Product.Content);
         await pictures.TakePictureAsync(this, Form);
-        var patch = Form.Check(ModelState, Product.Content, (await identity.ReadAsync(cancellationToken)).Currency);
+        var patch = Form.Check(ModelState, Product.Content, await identity.ReadAsync(cancellationToken));
         if (!ModelState.IsValid)
             return Page();
 

@@ -71,12 +71,14 @@ internal sealed class ProductForm
 
     /// <summary>Adds the errors of the fields to <paramref name="state"/>, and returns the change, which is valid if there are none.</summary>
     /// <param name="stored">The content to change; null for a new product.</param>
-    /// <param name="currency">The shop's currency, which decides a price with two meanings.</param>
-    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, string currency)
+    /// <param name="shop">Its currency decides a price with two meanings, and its country completes a phone number.</param>
+    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, ShopIdentity shop)
     {
         var price = Texts[ProductField.Price];
-        _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, currency);
-        Dictionary<ContentField, string> texts = new(Texts) { [ProductField.Price] = PriceField.Resolve(price, currency) };
+        _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, shop.Currency);
+        Dictionary<ContentField, string> texts = new(Texts) { [ProductField.Price] = PriceField.Resolve(price, shop.Currency) };
+        if (texts[ProductField.Link] != stored?.Details.Link)
+            texts[ProductField.Link] = TypedLinks.Complete(texts[ProductField.Link], shop.Country);
         var (content, errors) = CheckedContent.Parse(texts, stored);
         foreach (var (field, sentences) in errors)
         {
@@ -112,7 +114,7 @@ internal sealed class ProductForm
     internal void AddWarnings(PageModel page)
     {
         if (_currencyWarning is not null)
-            page.TempData.Add(Flash.Warn(_currencyWarning));
+            page.TempData.Add(Flash.WarnAboutCurrency(page, _currencyWarning));
     }
 
     /// <summary>Returns the initial likes of a new product, and adds their errors to <paramref name="state"/>.</summary>

@@ -10,7 +10,7 @@ namespace Admin.Api.Dashboard.Products.Uploading;
 /// <summary>Adds products from photos. Scripts upload and group the photos; without scripts, each photo of the form becomes a product.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
-[RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes)]
+[RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes, ValueCountLimit = 10 * MaxPhotos)]
 internal sealed class PhotosModel(PictureUploads pictures, ProductImporter importer, ShopStore shop, AuditLog audit) : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
@@ -73,12 +73,14 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
 
     /// <summary>Adds products with uploaded pictures and typed texts for a script, which keeps them on the page if this fails.</summary>
     /// <param name="picture">The name of the first picture of each product.</param>
-    /// <param name="others">The names of its other pictures, separated by spaces. Like the prices, this list can be missing.</param>
+    /// <param name="others">The names of its other pictures, separated by spaces. Like the lists after the titles, it can be missing.</param>
     public async Task<IActionResult> OnPostAddAsync(
         List<string> picture,
         List<string?> others,
         List<string?> title,
         List<string?> price,
+        List<string?> category,
+        List<string?> description,
         bool hidden,
         CancellationToken cancellationToken
     )
@@ -98,7 +100,17 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
         List<ProductDraft> drafts = [];
         foreach (var (index, names) in galleries.Index())
         {
-            var input = Check(names, title[index] ?? "", PriceField.Resolve(price.ElementAtOrDefault(index) ?? "", currency));
+            var addresses = names.Distinct().Select(pictures.GetAddress).ToList();
+            Dictionary<ContentField, string> texts = new()
+            {
+                [ProductField.Title] = title[index] ?? "",
+                [ProductField.Price] = PriceField.Resolve(price.ElementAtOrDefault(index) ?? "", currency),
+                [ProductField.Category] = category.ElementAtOrDefault(index) ?? "",
+                [ProductField.Description] = description.ElementAtOrDefault(index) ?? "",
+                [ProductField.Image] = addresses[0],
+                [ProductField.Gallery] = string.Join('\n', addresses.Skip(1)),
+            };
+            var input = CheckedContent.Parse(texts, stored: null);
             if (input.Errors.Count > 0)
             {
                 return new JsonResult(
@@ -151,26 +163,13 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
 
     private static bool IsPictureName(string name) => PictureName.FromFile(PictureName.LargeFile(name)) is not null;
 
-    private CheckedContent Check(string[] names, string title, string price)
-    {
-        var addresses = names.Distinct().Select(pictures.GetAddress).ToList();
-        Dictionary<ContentField, string> texts = new()
-        {
-            [ProductField.Title] = title,
-            [ProductField.Price] = price,
-            [ProductField.Image] = addresses[0],
-            [ProductField.Gallery] = string.Join('\n', addresses.Skip(1)),
-        };
-        return CheckedContent.Parse(texts, stored: null);
-    }
-
     private void WarnAboutCurrency(List<string?> prices, string currency)
     {
         var warnings = prices.Select(price =>
             PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price ?? "").Currency, currency)
         );
         if (warnings.FirstOrDefault(warning => warning is not null) is { } first)
-            TempData.Add(Flash.Warn(first));
+            TempData.Add(Flash.WarnAboutCurrency(this, first));
     }
 
     private async Task AddAsync(List<ProductDraft> drafts, bool hidden, CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ groups:
             rate(http_server_request_duration_seconds_bucket[5m])))
       # Ready and unacknowledged messages.
       - record: queue:messages:sum
-        expr: sum by (queue) (rabbitmq_detailed_queue_messages{queue=~"(main|admin)(.dead|.unlikes|.visits|.arrivals|.shop)?"})
+        expr: sum by (queue) (rabbitmq_detailed_queue_messages{queue=~"(main|admin)(.dead|.unlikes|.visits|.arrivals|.shop|.pages)?"})
       # All replicas report the same value, so use the maximum. Likes whose messages are delayed are also part of the difference.
       - record: platform:like_difference:likes
         expr: abs(max(likes_stored) - max(likes_total))
@@ -42,6 +42,7 @@ groups:
           absent(rabbitmq_detailed_queue_messages{queue="main"}) or absent(rabbitmq_detailed_queue_messages{queue="admin"})
           or absent(rabbitmq_detailed_queue_messages{queue="main.shop"}) or absent(rabbitmq_detailed_queue_messages{queue="admin.unlikes"})
           or absent(rabbitmq_detailed_queue_messages{queue="admin.visits"}) or absent(rabbitmq_detailed_queue_messages{queue="admin.arrivals"})
+          or absent(rabbitmq_detailed_queue_messages{queue="main.pages"})
           or absent(rabbitmq_detailed_queue_messages{queue="main.dead"}) or absent(rabbitmq_detailed_queue_messages{queue="admin.dead"})
           or absent(rabbitmq_detailed_queue_consumers{job="rabbitmq-queues"})
           or absent(messaging_outbox_oldest_age_seconds{job="main-api"}) or absent(messaging_outbox_oldest_age_seconds{job="admin-api"})
@@ -80,14 +81,14 @@ groups:
           summary: "the oldest event of {{ $labels.job }} has been waiting for publication for {{ $value | humanizeDuration }}"
           runbook_url: docs/monitoring.md#platformoutboxold
       - alert: PlatformNoConsumers
-        expr: sum by (queue) (rabbitmq_detailed_queue_consumers{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop"}) == 0
+        expr: sum by (queue) (rabbitmq_detailed_queue_consumers{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop|main.pages"}) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "no process consumes the queue {{ $labels.queue }}"
           runbook_url: docs/monitoring.md#platformnoconsumers
       - alert: PlatformBacklog
-        expr: queue:messages:sum{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop"} > 1000
+        expr: queue:messages:sum{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop|main.pages"} > 1000
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -32,6 +32,7 @@ tests:
     input_series:
       - { series: 'rabbitmq_detailed_queue_messages{queue="main"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="main.shop"}', values: "0x30" }
+      - { series: 'rabbitmq_detailed_queue_messages{queue="main.pages"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="main.dead"}', values: "0x15 stale" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin"}', values: "0x30" }
       - { series: 'rabbitmq_detailed_queue_messages{queue="admin.unlikes"}', values: "0x30" }

@@ -1,0 +1,38 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Shop;
+
+/// <summary>The first question to an owner: language, country and currency.</summary>
+/// <param name="Shop">The stored answer, or a proposal.</param>
+/// <param name="IsCurrencyOpen">Whether the owner has neither answered nor entered a price. Only then may a proposal change the currency.</param>
+internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
+{
+    /// <summary>Only the newest products are checked, so that a large catalogue doesn't slow down the pages.</summary>
+    private const int CheckedProducts = 200;
+
+    internal static bool IsAnswered(ShopIdentity shop) => shop.Country is not null || shop.Language is not null;
+
+    internal static async Task<RegionQuestion> ReadAsync(AdminDbContext db, HttpContext context)
+    {
+        var shop = (await StoredShop.ReadAsync(db, context.RequestAborted)).Identity;
+        var newest = db.Products.OrderByDescending(product => product.Id).Take(CheckedProducts);
+        var isOpen =
+            !IsAnswered(shop)
+            && shop.Currency == ShopIdentity.Default.Currency
+            && !await newest.AnyAsync(product => product.Price != null, context.RequestAborted);
+        return new RegionQuestion(shop, isOpen);
+    }
+
+    internal RegionQuestion WithProposal(HttpRequest request)
+    {
+        if (IsAnswered(Shop))
+            return this;
+
+        // An Italian owner reads the dashboard in English, but doesn't write her texts in it.
+        var spoken = Language.Accepted(request).FirstOrDefault()?.Split('-')[0].ToLowerInvariant();
+        var language = Preference.ChosenLanguage(request) ?? Language.Find(spoken);
+        var country = Countries.Propose(request);
+        var currency = IsCurrencyOpen ? Countries.FindCurrency(country) : null;
+        return this with { Shop = Shop with { Language = language?.Code, Country = country, Currency = currency ?? Shop.Currency } };
+    }
+}

@@ -1,0 +1,78 @@
+using Admin.Api.Dashboard.Products.Editing;
+using Admin.Data.Shop;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Shop;
+
+/// <summary>The model of each page that edits settings of the shop. The fields of a page decide which ones it changes.</summary>
+[Authorize(Policy = Permissions.ChangeShop)]
+[RequestSizeLimit(PictureInput.MaxFormBytes)]
+internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUploads uploads, AuditLog audit) : PageModel
+{
+    internal ShopIdentity Shop { get; private set; } = null!;
+
+    internal long Version { get; private set; }
+
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        var stored = await StoredShop.ReadAsync(db, cancellationToken);
+        Shop = stored.Identity;
+        Version = stored.Version;
+    }
+
+    /// <param name="version">The version that the user has seen. Without it, the fields apply to the current one.</param>
+    /// <param name="next">The page that has asked for these settings.</param>
+    public async Task<IActionResult> OnPostAsync([FromForm] long? version, [FromForm] string? next, CancellationToken cancellationToken)
+    {
+        await OnGetAsync(cancellationToken);
+        Version = version ?? Version;
+        Shop = new ShopForm(Request.Form, ModelState).ApplyTo(Shop) with
+        {
+            Logo = await ReadPictureAsync("logo", "file", Shop.Logo, cancellationToken),
+            OpeningPicture = await ReadPictureAsync("openingPicture", "openingFile", Shop.OpeningPicture, cancellationToken),
+        };
+        if (!ModelState.IsValid)
+            return Page();
+
+        if (!await store.TrySaveAsync(Shop, Version, AddAuditEntry, cancellationToken))
+        {
+            Version = (await StoredShop.ReadAsync(db, cancellationToken)).Version;
+            ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
+            return Page();
+        }
+
+        TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")) with { KeepsDrafts = next is not null });
+        return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
+    }
+
+    /// <param name="field">The hidden field with the name of the picture. It keeps an upload while the user corrects other fields.</param>
+    private async Task<ShopPicture?> ReadPictureAsync(
+        string field,
+        string fileField,
+        ShopPicture? stored,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await uploads.TakeShopPictureAsync(this, fileField) is { } uploaded)
+            return uploaded;
+        if (ShopForm.IsTrue(Request.Form["remove" + field].FirstOrDefault()))
+            return null;
+        if (Request.Form[field] is not [{ } name, ..] || name == stored?.Picture)
+            return stored;
+
+        var picture = await db.FindShopPictureAsync(name, cancellationToken);
+        if (picture is null && name != "")
+            ModelState.AddModelError(fileField, T("This picture no longer exists. Upload it again."));
+        return picture;
+    }
+
+    private void AddAuditEntry(ShopIdentity previous)
+    {
+        List<AuditText> details = [Describe(Shop)];
+        if (Describe(previous) != Describe(Shop))
+            details.Add(AuditPhrase.Was.With(Describe(previous)));
+        audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, AuditText.FromList(details));
+
+        static string Describe(ShopIdentity shop) => $"{shop.Name} ({shop.Currency})";
+    }
+}

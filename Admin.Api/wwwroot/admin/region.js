@@ -1,0 +1,8 @@
+// Proposes the currency of the chosen country. The page names one only while the shop has no prices.
+const country = document.querySelector('select[name=country]');
+const currency = document.querySelector('select[name=currency]');
+if (country instanceof HTMLSelectElement && currency instanceof HTMLSelectElement) {
+  country.addEventListener('change', () => {
+    currency.value = country.selectedOptions[0]?.dataset.currency || currency.value;
+  });
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using Admin.Api.Dashboard.Products.Bulk;
+using CsCheck;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc.ModelBinding;
+using ProductPlatform.Fixtures.Typing;
+
+namespace ProductPlatform.UnitTests.Products;
+
+public sealed class PriceChangeTests
+{
+    [Fact]
+    public void A_typed_percentage_changes_a_price_to_the_nearest_cent() =>
+        Gen.Select(
+                Gen.Long[100, 500_000],
+                Gen.Int[0, 900],
+                Gen.OneOf("", "+", "-", "− "),
+                Gen.OneOf(".", ","),
+                Gen.OneOf("", "%", "\u00A0%")
+            )
+            .ForAll(sample =>
+            {
+                var (cents, tenths, sign, mark, unit) = sample;
+                var expected = (cents * (1000 + (sign is "" or "+" ? tenths : -tenths)) + 500) / 1000;
+
+                Assert.Equal(expected / 100m, Read($"{sign}{tenths / 10}{mark}{tenths % 10}{unit}")!.Apply(cents / 100m));
+            });
+
+    [Theory]
+    [InlineData("2,50 €", "raise", "", "30.50")]
+    [InlineData("10", "lower", "0.5-0", "25")]
+    [InlineData("-10", "lower", "1-0.1", "24.90")]
+    [InlineData("10", "raise", "1-0.01", "30.99")]
+    [InlineData("95", "lower", "10-0", "10")]
+    [InlineData("30 EUR", "lower", "10-0", "-2")]
+    public void A_price_of_28_is_changed_and_rounded(string typed, string direction, string rounding, string expected) =>
+        Assert.Equal(decimal.Parse(expected, CultureInfo.InvariantCulture), Read(typed, direction, rounding)!.Apply(28));
+
+    [Fact]
+    public void A_currency_without_cents_gets_whole_prices() => Assert.Equal(1099, Read("10", currency: "JPY")!.Apply(999));
+
+    [Theory]
+    [InlineData("ten")]
+    [InlineData("-")]
+    [InlineData("--5")]
+    [InlineData("9999999999999999999")]
+    public void Other_text_is_an_error(string typed) => Assert.Null(Read(typed));
+
+    private static PriceChange? Read(string typed, string direction = "raise", string rounding = "", string currency = "EUR")
+    {
+        var state = new ModelStateDictionary();
+        var form = new FormCollection(
+            new()
+            {
+                ["priceBy"] = typed,
+                ["priceDirection"] = direction,
+                ["rounding"] = rounding,
+            }
+        );
+        var change = PriceChange.Read(form, currency, state);
+        Assert.Equal(change is not null, state.IsValid);
+        return change;
+    }
+}
