@@ -1,5 +1,6 @@
 using Admin.Data.Shop;
 using Admin.Data.Uploads;
+using Admin.Data.Webhooks;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
@@ -24,6 +25,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddScoped<ShopStore>();
         builder.Services.AddScoped<PageStore>();
+        builder.Services.AddScoped<WebhookStore>();
     }
 
     /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>

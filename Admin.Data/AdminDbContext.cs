@@ -5,7 +5,9 @@ using Admin.Data.Insights;
 using Admin.Data.Likes;
 using Admin.Data.Lists;
 using Admin.Data.Pictures;
+using Admin.Data.Sending;
 using Admin.Data.Shop;
+using Admin.Data.Webhooks;
 using Microsoft.EntityFrameworkCore.Design;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
@@ -24,6 +26,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<ProductVisits> ProductVisits => Set<ProductVisits>();
     public DbSet<SearchCount> Searches => Set<SearchCount>();
     public DbSet<ArrivalCount> Arrivals => Set<ArrivalCount>();
+    public DbSet<CampaignCount> Campaigns => Set<CampaignCount>();
     public DbSet<User> Users => Set<User>();
     public DbSet<Group> Groups => Set<Group>();
     public DbSet<UserGrant> UserGrants => Set<UserGrant>();
@@ -39,6 +42,9 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<PictureCopy> PictureCopies => Set<PictureCopy>();
     public DbSet<StoredPage> Pages => Set<StoredPage>();
     public DbSet<DeletedPage> DeletedPages => Set<DeletedPage>();
+    public DbSet<Webhook> Webhooks => Set<Webhook>();
+    public DbSet<WebhookAttempt> WebhookAttempts => Set<WebhookAttempt>();
+    public DbSet<WeeklySubscription> WeeklySubscriptions => Set<WeeklySubscription>();
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
     /// <summary>Saves all changes, and ends the links of the accounts that they affect.</summary>

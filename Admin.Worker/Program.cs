@@ -1,22 +1,25 @@
+using System.Data.Common;
 using Admin.Data.Auth;
 using Admin.Data.Insights;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Seeding;
+using Admin.Data.Sending;
 using Admin.Data.Shop;
 using Admin.Worker.Import;
 using Admin.Worker.Pictures;
 using Admin.Worker.Reconcile;
 using Admin.Worker.Resync;
 using Admin.Worker.Users;
+using Admin.Worker.Webhooks;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Pictures;
 
 namespace Admin.Worker;
 
-/// <summary>Counts likes and visits, and maintains Admin's data.</summary>
+/// <summary>Counts likes and visits, sends webhooks, and maintains Admin's data.</summary>
 internal sealed class AdminWorker : IWorker
 {
     public static string Name => "admin-worker";
@@ -60,7 +63,11 @@ internal sealed class AdminWorker : IWorker
         builder.AddPictureStorage();
         builder.Services.AddScoped<StoredPictures>();
         builder.Services.AddHostedService<UnusedPictures>();
+        builder.AddWebhooks();
     }
+
+    public static Task AdaptRestoredAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        SendingHold.BeginAsync(connection, cancellationToken);
 
     public static Task<int> SettleAsync(IServiceProvider services, bool isReplay, string? id, string? text, Func<Task<int>> settle) =>
         CommandTrail.RunAsync(

@@ -90,6 +90,7 @@ app.MapLikeButton();
 app.MapHearts();
 app.MapVisits();
 app.MapSitemap();
+app.MapProductFeed();
 app.MapBrandFiles();
 app.MapStaticAssets();
 app.MapRazorPages().WithStaticAssets();

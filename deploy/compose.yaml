@@ -134,6 +134,7 @@ services:
   admin-worker:
     <<: *service
     image: ${REGISTRY:-localhost}/productplatform/admin-worker:${VERSION:-latest}
+    networks: [platform, outbound]
     environment:
       <<: *environment
       services__main-worker__http__0: http://main-worker:8080
@@ -219,6 +220,8 @@ networks:
   # This network has no access to the internet. Only services that are also in 'public' are reachable from outside.
   platform: { internal: true }
   public:
+  # Lets Admin.Worker send webhooks. No port is published on it.
+  outbound:
 
 volumes:
   mysql-data:

@@ -74,8 +74,15 @@ internal sealed class AccountModel(AdminDbContext db, UserManager<User> users, S
         Store(Preference.ChosenZoneCookie, AuditPhrase.TimeZone, Preference.FindZone(zone)?.Id);
         if (changes.Count > 0)
             await audit.WriteAsync(HttpContext, AuditKind.SettingsChanged, AuditText.FromUser(User.Name()), AuditText.FromList(changes));
-        // The message is in the chosen language.
+        // The message and the weekly mail are in the chosen language.
         CultureInfo.CurrentUICulture = (Language.Find(language) ?? Language.From(Request)).Culture;
+        var code = Language.Current.Code;
+        await db
+            .WeeklySubscriptions.Where(row => row.UserId == User.Id() && row.Language != code)
+            .ExecuteUpdateAsync(
+                set => set.SetProperty(row => row.Language, code).SetProperty(row => row.Culture, code),
+                HttpContext.RequestAborted
+            );
         TempData.Add(Flash.Done(T("Your settings were saved.")));
         return RedirectToPage();
 

@@ -6,6 +6,7 @@ using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Data.Insights;
 using Admin.Data.Seeding;
+using Admin.Data.Webhooks;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;
 using ProductPlatform.Messaging.Connection;
@@ -41,6 +42,8 @@ internal sealed class IndexModel(
 
     /// <summary>Whether sample data exists and the user is allowed to remove it.</summary>
     internal bool OffersSampleRemoval { get; private set; }
+
+    internal IReadOnlyList<Webhook> FailingWebhooks { get; private set; } = [];
 
     internal NextSteps? Steps { get; private set; }
 
@@ -93,7 +96,11 @@ internal sealed class IndexModel(
             OffersSampleRemoval = !(await samples.FindAsync(cancellationToken)).IsEmpty;
         Warnings = await warnings.FindAsync(User, cancellationToken);
         if (User.Can(Permissions.ChangeGroups))
+        {
             Backup = await backups.ReadAsync(cancellationToken);
+            FailingWebhooks = await db.Webhooks.AsNoTracking().Where(row => row.Failures > 0 && !row.IsHeld).ToListAsync(cancellationToken);
+        }
+
         if (SeesSystem)
         {
             Health = await checks.CheckHealthAsync(cancellationToken);

@@ -28,13 +28,16 @@ internal static class SecurityHeaders
         );
     }
 
+    /// <summary>Adds a directive to the content security policy of this page.</summary>
+    internal static void Allow(HttpContext context, string directive) => context.Items[typeof(SecurityHeaders)] = "; " + directive;
+
     private static Task SetAsync(HttpContext context)
     {
         var headers = context.Response.Headers;
         var path = context.Request.Path;
         var isPage = path.StartsWithSegments("/admin");
         headers.ContentSecurityPolicy =
-            isPage ? ImportMap.Allow(context, PagePolicy)
+            isPage ? ImportMap.Allow(context, PagePolicy) + context.Items[typeof(SecurityHeaders)]
             : path.StartsWithSegments("/scalar") ? DescriptionPolicy
             : DataPolicy;
         headers.XContentTypeOptions = "nosniff";

@@ -28,6 +28,9 @@ internal enum MailFault
 /// <param name="Reason">A sentence for users.</param>
 internal sealed record MailFailure(MailFault Fault, string Reason)
 {
+    /// <summary>Whether the server fell silent after it had got the text. Another attempt could then be a second mail.</summary>
+    internal bool MayHaveArrived { get; init; }
+
     internal bool IsTemporary => Fault is MailFault.Unreachable or MailFault.Deferred;
 
     internal static MailFailure From(Exception exception, bool isConnected, string recipient) =>

@@ -1,3 +1,4 @@
+using MailKit;
 using MailKit.Net.Smtp;
 using MimeKit;
 using ProductPlatform.Mail;
@@ -17,24 +18,28 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
     /// <summary>The outcome of the last mail or check; null if the server works.</summary>
     internal MailFailure? ServerFailure => _serverFailure;
 
+    /// <param name="complete">Runs when the server is ready, once for each attempt. It can add to the mail, or cancel it with false.</param>
     /// <returns>Why it failed; null if the server has accepted the mail.</returns>
-    internal async Task<MailFailure?> TrySendAsync(User user, string subject, string text)
+    internal async Task<MailFailure?> TrySendAsync(User user, string subject, string text, Func<MimeMessage, Task<bool>>? complete = null)
     {
+        var transfer = new Transfer();
         using var timeout = new CancellationTokenSource(Timeout, time);
         var failure = await TryAsync(SendAsync, user.Email!, timeout.Token);
         if (failure is { Fault: MailFault.Deferred })
         {
+            transfer = new Transfer();
             await Task.Delay(RetryDelay, time, CancellationToken.None);
             failure = await TryAsync(SendAsync, user.Email!, timeout.Token);
         }
 
         _serverFailure = failure is { Fault: MailFault.Recipient } ? null : failure;
-        return failure;
+        return failure is { Fault: MailFault.Unreachable } && transfer.HasBegun ? failure with { MayHaveArrived = true } : failure;
 
         async Task SendAsync(SmtpClient client)
         {
             using var message = options.Value.CreateMessage(new MailboxAddress(user.Name, user.Email!), subject, text);
-            await client.SendAsync(message, timeout.Token);
+            if (complete is null || await complete(message))
+                await client.SendAsync(message, timeout.Token, transfer);
         }
     }
 
@@ -74,6 +79,15 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
             Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, message);
             return failure;
         }
+    }
+
+    private sealed class Transfer : ITransferProgress
+    {
+        internal bool HasBegun { get; private set; }
+
+        public void Report(long bytesTransferred, long totalSize) => Report(bytesTransferred);
+
+        public void Report(long bytesTransferred) => HasBegun = true;
     }
 
     private static partial class Log

@@ -9,9 +9,9 @@ internal static class ApiDescription
 
         Use `/api/v2` for new clients:
 
-        - **Authenticate** with `Authorization: Bearer <token>`. Create the token in the dashboard, under **API tokens**.
+        - **Authenticate** with `Authorization: Bearer <token>`. Create the token in the dashboard, under **Users → API tokens**.
         - **Synchronize** from another system with `PATCH` and `PUT /api/v2/products/by-sku/{sku}`, which are safe to repeat.
-        - **Follow changes**, including deletions, with `GET /api/v2/changes`.
+        - **Follow changes**, including deletions, with `GET /api/v2/changes` or with webhooks.
         - **Read lists** page by page: pass `next` of a page as `after`.
         - **Errors** are RFC 9457 problem details, with invalid fields in `errors`.
 
@@ -50,6 +50,7 @@ internal static class ApiDescription
                     return Task.CompletedTask;
                 }
             );
+            options.AddDocumentTransformer(WebhookDescription.AddAsync);
             // Problem details are the alternative format of all errors.
             options.AddOperationTransformer(
                 async (operation, context, _) =>

@@ -24,6 +24,9 @@ internal sealed record SearchInsightResponse(string? Text, long Searches, bool F
 /// </param>
 internal sealed record SourceInsightResponse(string? Source, long Arrivals);
 
+/// <param name="Campaign">The `utm_source` or `ref` of the links, in lower case. It is null for those that exceeded the limit of a day.</param>
+internal sealed record CampaignInsightResponse(string? Campaign, long Arrivals);
+
 internal static class InsightEndpoints
 {
     private const string AboutDays =
@@ -46,6 +49,11 @@ internal static class InsightEndpoints
             .MapGetAndHead("/sources", ListSourcesAsync)
             .WithName("listSourceInsights")
             .WithSummary("List the sites from which visitors came")
+            .WithDescription($"The most frequent first. {AboutDays}");
+        insights
+            .MapGetAndHead("/campaigns", ListCampaignsAsync)
+            .WithName("listCampaignInsights")
+            .WithSummary("List the campaigns with whose links visitors came")
             .WithDescription($"The most frequent first. {AboutDays}");
     }
 
@@ -115,6 +123,24 @@ internal static class InsightEndpoints
         var skip = CountSkipped(after);
         var rows = await db.SumSources(days).Skip(skip).Take(limit + 1).ToListAsync(cancellationToken);
         return TypedResults.Ok(rows.ToPage(limit, row => new SourceInsightResponse(row.Source, row.Arrivals), _ => skip + limit));
+    }
+
+    private static async Task<Results<Ok<Page<CampaignInsightResponse>>, ValidationProblem>> ListCampaignsAsync(
+        AdminDbContext db,
+        TimeProvider time,
+        string? from,
+        string? to,
+        Cursor<int>? after,
+        [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (CheckDays(from, to, time, out var days) is { } problem)
+            return problem;
+
+        var skip = CountSkipped(after);
+        var rows = await db.SumCampaigns(days).Skip(skip).Take(limit + 1).ToListAsync(cancellationToken);
+        return TypedResults.Ok(rows.ToPage(limit, row => new CampaignInsightResponse(row.Source, row.Arrivals), _ => skip + limit));
     }
 
     /// <summary>A cursor is the number of rows before it, because a sum doesn't stay the same either.</summary>

@@ -79,6 +79,15 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase Moved = Define("moved", "{0} moved");
     public static readonly AuditPhrase CategoriesSorted = Define("categories-sorted", "categories sorted by name");
 
+    // Webhooks
+    public static readonly AuditPhrase WebhookAdded = Define("webhook-added", "webhook {0} added");
+    public static readonly AuditPhrase WebhookChanged = Define("webhook-changed", "webhook {0} changed");
+    public static readonly AuditPhrase WebhookDeleted = Define("webhook-deleted", "webhook {0} deleted");
+    public static readonly AuditPhrase WebhookPaused = Define("webhook-paused", "webhook {0} paused");
+    public static readonly AuditPhrase WebhookResumed = Define("webhook-resumed", "webhook {0} resumed");
+    public static readonly AuditPhrase WebhookSecretReplaced = Define("webhook-secret-replaced", "secret of webhook {0} replaced");
+    public static readonly AuditPhrase SendingAllowed = Define("sending-allowed", "sending turned on after a restore");
+
     // Dead letters
     public static readonly AuditPhrase OneMessage = Define("one-message", "1 message");
     public static readonly AuditPhrase Messages = Define("messages", "{0} messages");

@@ -30,6 +30,7 @@ public sealed class ArrivalCounter : IBatchHandler<AdminDbContext, ArrivalsCount
             }
 
             await AddAsync(db, day.Key, sums, cancellationToken);
+            await Campaigns.AddAsync(db, day.Key, [.. day.SelectMany(arrivals => arrivals.Campaigns ?? [])], cancellationToken);
         }
     }
 

@@ -1,10 +1,28 @@
 namespace Admin.Data.Insights;
 
-/// <param name="Source">A host name; empty if the browsers named no site; null for the hosts that exceeded a limit.</param>
+/// <param name="Source">A host, a site or a campaign; empty if the browsers named no site; null for those that exceeded a limit.</param>
 public sealed record SourceSum(string? Source, long Arrivals);
 
 public static class SourceReport
 {
+    /// <summary>Only the most frequent hosts are read, because anybody can report new ones.</summary>
+    private const int MaxAddedHosts = 5000;
+
+    /// <summary>Returns the most frequent sources, with the hosts and apps of <see cref="KnownSites"/> added up.</summary>
+    public static async Task<List<SourceSum>> SumSitesAsync(
+        this AdminDbContext db,
+        DayRange days,
+        int count,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await db.SumSources(days).Take(MaxAddedHosts).ToListAsync(cancellationToken))
+                .GroupBy(sum => KnownSites.Find(sum.Source ?? "") ?? sum.Source)
+                .Select(site => new SourceSum(site.Key, site.Sum(sum => sum.Arrivals)))
+                .OrderByDescending(sum => sum.Arrivals)
+                .Take(count),
+        ];
+
     /// <summary>Returns the sites from which visitors came on some days, the most frequent first.</summary>
     public static IQueryable<SourceSum> SumSources(this AdminDbContext db, DayRange days) =>
         db

@@ -422,6 +422,30 @@ namespace Admin.Data.Migrations
                     b.ToTable("arrivals", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Insights.CampaignCount", b =>
+                {
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<long>("TextKey")
+                        .HasColumnType("bigint")
+                        .HasColumnName("text_key");
+
+                    b.Property<long>("Arrivals")
+                        .HasColumnType("bigint")
+                        .HasColumnName("arrivals");
+
+                    b.Property<string>("Text")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("text");
+
+                    b.HasKey("Day", "TextKey");
+
+                    b.ToTable("campaigns", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Insights.ProductVisits", b =>
                 {
                     b.Property<DateOnly>("Day")
@@ -1068,6 +1092,49 @@ namespace Admin.Data.Migrations
                     b.ToTable("product_history", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Sending.WeeklySubscription", b =>
+                {
+                    b.Property<int>("UserId")
+                        .HasColumnType("int")
+                        .HasColumnName("user_id");
+
+                    b.Property<string>("Culture")
+                        .IsRequired()
+                        .HasMaxLength(85)
+                        .HasColumnType("varchar(85)")
+                        .HasColumnName("culture");
+
+                    b.Property<string>("Dashboard")
+                        .IsRequired()
+                        .HasMaxLength(500)
+                        .HasColumnType("varchar(500)")
+                        .HasColumnName("dashboard");
+
+                    b.Property<DateOnly>("DoneUntil")
+                        .HasColumnType("date")
+                        .HasColumnName("done_until");
+
+                    b.Property<bool>("IsHeld")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_held");
+
+                    b.Property<string>("Key")
+                        .IsRequired()
+                        .HasMaxLength(32)
+                        .HasColumnType("varchar(32)")
+                        .HasColumnName("key");
+
+                    b.Property<string>("Language")
+                        .IsRequired()
+                        .HasMaxLength(10)
+                        .HasColumnType("varchar(10)")
+                        .HasColumnName("language");
+
+                    b.HasKey("UserId");
+
+                    b.ToTable("weekly_subscriptions", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Shop.DeletedPage", b =>
                 {
                     b.Property<int>("Id")
@@ -1304,6 +1371,178 @@ namespace Admin.Data.Migrations
                     b.HasKey("UserId", "Permission");
 
                     b.ToTable("user_permissions", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Webhooks.Webhook", b =>
+                {
+                    b.Property<int>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<int>("Id"));
+
+                    b.Property<Guid?>("Claim")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("claim");
+
+                    b.Property<DateTime?>("ClaimedUntil")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("claimed_until");
+
+                    b.Property<string>("Events")
+                        .IsRequired()
+                        .HasMaxLength(500)
+                        .HasColumnType("varchar(500)")
+                        .HasColumnName("events");
+
+                    b.Property<DateTime?>("FailingSince")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("failing_since");
+
+                    b.Property<int>("Failures")
+                        .HasColumnType("int")
+                        .HasColumnName("failures");
+
+                    b.Property<bool>("IsHeld")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_held");
+
+                    b.Property<bool>("IsPaused")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_paused");
+
+                    b.Property<long>("Position")
+                        .HasColumnType("bigint")
+                        .HasColumnName("position");
+
+                    b.Property<string>("PreviousSecret")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("previous_secret");
+
+                    b.Property<DateTime?>("PreviousSecretUntil")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("previous_secret_until");
+
+                    b.Property<DateTime?>("ResetAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("reset_at");
+
+                    b.Property<DateTime?>("RetryAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("retry_at");
+
+                    b.Property<string>("Secret")
+                        .IsRequired()
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("secret");
+
+                    b.Property<long>("Start")
+                        .HasColumnType("bigint")
+                        .HasColumnName("start");
+
+                    b.Property<long>("Ticks")
+                        .HasColumnType("bigint")
+                        .HasColumnName("ticks");
+
+                    b.Property<string>("Url")
+                        .IsRequired()
+                        .HasMaxLength(2000)
+                        .HasColumnType("varchar(2000)")
+                        .HasColumnName("url");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("webhooks", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Webhooks.WebhookAttempt", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
+
+                    b.Property<string>("Fault")
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("fault");
+
+                    b.Property<string>("MessageId")
+                        .IsRequired()
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("message_id");
+
+                    b.Property<int>("Milliseconds")
+                        .HasColumnType("int")
+                        .HasColumnName("milliseconds");
+
+                    b.Property<DateTime>("OccurredAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("occurred_at");
+
+                    b.Property<int?>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<DateTime?>("SentAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("sent_at");
+
+                    b.Property<int?>("Status")
+                        .HasColumnType("int")
+                        .HasColumnName("status");
+
+                    b.Property<string>("Type")
+                        .IsRequired()
+                        .HasMaxLength(50)
+                        .HasColumnType("varchar(50)")
+                        .HasColumnName("type");
+
+                    b.Property<int>("WebhookId")
+                        .HasColumnType("int")
+                        .HasColumnName("webhook_id");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("WebhookId");
+
+                    b.ToTable("webhook_attempts", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Webhooks.WebhookTotal", b =>
+                {
+                    b.Property<int>("WebhookId")
+                        .HasColumnType("int")
+                        .HasColumnName("webhook_id");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<DateTime>("ChangedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("changed_at");
+
+                    b.Property<ulong>("Likes")
+                        .HasColumnType("bigint unsigned")
+                        .HasColumnName("likes");
+
+                    b.Property<DateTime?>("WaitingSince")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("waiting_since");
+
+                    b.HasKey("WebhookId", "ProductId");
+
+                    b.HasIndex("WebhookId", "WaitingSince")
+                        .HasDatabaseName("ix_webhook_totals_waiting_since");
+
+                    b.ToTable("webhook_totals", (string)null);
                 });
 
             modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<int>", b =>
@@ -1706,6 +1945,15 @@ namespace Admin.Data.Migrations
                         .HasConstraintName("fk_saved_filters_user");
                 });
 
+            modelBuilder.Entity("Admin.Data.Sending.WeeklySubscription", b =>
+                {
+                    b.HasOne("Admin.Data.Users.User", null)
+                        .WithOne()
+                        .HasForeignKey("Admin.Data.Sending.WeeklySubscription", "UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
             modelBuilder.Entity("Admin.Data.Users.GroupGrant", b =>
                 {
                     b.HasOne("Admin.Data.Users.Group", null)
@@ -1724,6 +1972,24 @@ namespace Admin.Data.Migrations
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_user_permissions_user");
+                });
+
+            modelBuilder.Entity("Admin.Data.Webhooks.WebhookAttempt", b =>
+                {
+                    b.HasOne("Admin.Data.Webhooks.Webhook", null)
+                        .WithMany()
+                        .HasForeignKey("WebhookId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("Admin.Data.Webhooks.WebhookTotal", b =>
+                {
+                    b.HasOne("Admin.Data.Webhooks.Webhook", null)
+                        .WithMany()
+                        .HasForeignKey("WebhookId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
                 });
 
             modelBuilder.Entity("Microsoft.AspNetCore.Identity.IdentityUserLogin<int>", b =>

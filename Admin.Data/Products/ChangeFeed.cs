@@ -59,6 +59,23 @@ public sealed class ChangeFeed(AdminDbContext db)
         );
     }
 
+    /// <summary>Returns the bookmark of a reader that needs only the changes that are committed from now on.</summary>
+    public async Task<FeedBookmark> FindEndAsync(CancellationToken cancellationToken)
+    {
+        int assigned;
+        do
+        {
+            assigned = await db.InTransactionAsync(AssignPositionsAsync, cancellationToken);
+        } while (assigned == BatchSize);
+
+        var last = (await ReadStateAsync(cancellationToken)).LastPosition;
+        return new FeedBookmark(last, (await FindTimeAsync(last, cancellationToken))?.Ticks ?? 0, last);
+    }
+
+    /// <summary>Returns the entries that a reader has yet to read, in any order.</summary>
+    public IQueryable<ProductRevision> After(FeedBookmark bookmark) =>
+        db.ProductHistory.Where(entry => entry.FeedPosition == null || entry.FeedPosition > bookmark.Position);
+
     /// <summary>Ends the bookmarks of readers that haven't read these history entries. Call it before deleting the entries.</summary>
     internal async Task ExpireAsync(List<long> ids, CancellationToken cancellationToken)
     {
@@ -76,10 +93,7 @@ public sealed class ChangeFeed(AdminDbContext db)
 
     private async Task<bool> IsExpiredAsync(FeedBookmark bookmark, CancellationToken cancellationToken)
     {
-        var time = await db
-            .ProductHistory.Where(entry => entry.FeedPosition == bookmark.Position)
-            .Select(entry => (DateTime?)entry.ChangedAt)
-            .SingleOrDefaultAsync(cancellationToken);
+        var time = await FindTimeAsync(bookmark.Position, cancellationToken);
         var state = await ReadStateAsync(cancellationToken);
         var hasMissedEntries = state.ExpiredPosition > Math.Max(bookmark.Position, bookmark.Start);
         var isOfOtherHistory = bookmark.Position > state.ExpiredPosition && time?.Ticks != bookmark.Ticks;
@@ -105,6 +119,12 @@ public sealed class ChangeFeed(AdminDbContext db)
             .ProductHistory.Where(entry => ids.Contains(entry.Id))
             .ExecuteUpdateAsync(update => update.SetProperty(entry => entry.FeedPosition, entry => entry.Id + offset), cancellationToken);
     }
+
+    private Task<DateTime?> FindTimeAsync(long position, CancellationToken cancellationToken) =>
+        db
+            .ProductHistory.Where(entry => entry.FeedPosition == position)
+            .Select(entry => (DateTime?)entry.ChangedAt)
+            .SingleOrDefaultAsync(cancellationToken);
 
     private async Task<FeedState> ReadStateAsync(CancellationToken cancellationToken) =>
         await db.Set<FeedState>().AsNoTracking().SingleOrDefaultAsync(cancellationToken) ?? new FeedState();

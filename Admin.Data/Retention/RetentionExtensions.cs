@@ -25,7 +25,7 @@ public sealed class RetentionOptions
     [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
     public TimeSpan Visits { get; set; } = TimeSpan.FromDays(800);
 
-    /// <summary>The texts of searches and the sources of arrivals, by day.</summary>
+    /// <summary>The texts of searches, and the sources and campaigns of arrivals, by day.</summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3660.00:00:00")]
     public TimeSpan Searches { get; set; } = TimeSpan.FromDays(400);
 
@@ -62,6 +62,12 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("product_visits", "day < DATE({0})", Option(options => options.Visits)),
             RetentionRule.Create<AdminDbContext>("searches", "day < DATE({0})", Option(options => options.Searches)),
             RetentionRule.Create<AdminDbContext>("arrivals", "day < DATE({0})", Option(options => options.Searches)),
+            RetentionRule.Create<AdminDbContext>("campaigns", "day < DATE({0})", Option(options => options.Searches)),
+            RetentionRule.Create<AdminDbContext>(
+                "webhook_totals",
+                "changed_at < {0} AND NOT EXISTS (SELECT 1 FROM product WHERE id = product_id)",
+                _ => TimeSpan.FromDays(1)
+            ),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),

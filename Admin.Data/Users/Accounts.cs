@@ -40,7 +40,7 @@ public sealed class Accounts(AdminDbContext db, UserManager<User> users, Passwor
         );
 
     /// <summary>Makes other changes of accounts wait until the current transaction ends.</summary>
-    internal static Task LockAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+    public static Task LockAsync(AdminDbContext db, CancellationToken cancellationToken) =>
         db.Database.SqlQuery<int>($"SELECT id AS Value FROM users WHERE is_superuser FOR UPDATE").ToListAsync(cancellationToken);
 
     /// <summary>Adds a user. The password is optional.</summary>

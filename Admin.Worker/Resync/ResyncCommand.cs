@@ -1,6 +1,7 @@
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Shop;
+using Admin.Data.Webhooks;
 using Admin.Worker.InternalApi;
 
 namespace Admin.Worker.Resync;
@@ -41,6 +42,9 @@ internal static class ResyncCommand
 
     internal static async Task<ResyncResult> RunAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
+        // This command follows each restore, also that of a snapshot, which nothing else notices.
+        await services.GetRequiredService<WebhookStore>().ResetAllAsync(cancellationToken);
+
         var client = services.GetRequiredService<MainClient>();
         await services.GetRequiredService<ShopStore>().ResyncAsync(await client.GetShopVersionAsync(cancellationToken), cancellationToken);
 

@@ -20,12 +20,19 @@ internal static class PageLanguage
     /// <summary>The language applies until the calling asynchronous method returns.</summary>
     internal static void Apply(HttpContext context, ShopIdentity shop)
     {
-        var language = Language.FindPreferred(context.Request) ?? Language.Find(shop.Language) ?? Language.English;
-        CultureInfo.CurrentUICulture = language.Culture;
         // The culture of prices and counts includes the region, and the pages don't have to be translated to it.
-        PageCulture.Current =
-            FindCulture(Language.Accepted(context.Request)) ?? FindCulture([$"{language.Code}-{shop.Country}"]) ?? language.Culture;
+        Apply(Language.FindPreferred(context.Request), FindCulture(Language.Accepted(context.Request)), shop);
         context.Response.AddVary(HeaderNames.AcceptLanguage);
+    }
+
+    /// <summary>Applies the language of the shop, for a response that is the same for all readers.</summary>
+    internal static void ApplyOwn(ShopIdentity shop) => Apply(preferred: null, numbers: null, shop);
+
+    private static void Apply(Language? preferred, CultureInfo? numbers, ShopIdentity shop)
+    {
+        var language = preferred ?? Language.Find(shop.Language) ?? Language.English;
+        CultureInfo.CurrentUICulture = language.Culture;
+        PageCulture.Current = numbers ?? FindCulture([$"{language.Code}-{shop.Country}"]) ?? language.Culture;
     }
 
     private static CultureInfo? FindCulture(IEnumerable<string> names) =>

@@ -23,7 +23,7 @@ internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager
         var state = await catalogue.GetWithIndexesAsync(HttpContext);
         Snapshot = state.Snapshot;
         if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
-            return LocalRedirect("~" + CatalogueQuery.From(q, newName, sort, page).GetUrl());
+            return this.RedirectWithCampaign(CatalogueQuery.From(q, newName, sort, page).GetUrl());
 
         Catalogue = await pager.FindAsync(state, CatalogueQuery.From(q, category, sort, page), cancellationToken);
         Liked = await hearts.FindAsync(HttpContext, Catalogue.Items.Select(item => item.Id));

@@ -16,7 +16,7 @@ internal sealed class TextPageModel(MainDbContext db, CurrentShop shop) : PageMo
 
         // Another page can take the address later, so browsers must not keep this redirect.
         if (page.Slug != slug)
-            return LocalRedirect("~" + TextPage.GetPath(page.Slug));
+            return this.RedirectWithCampaign(TextPage.GetPath(page.Slug));
 
         Shown = page;
         return Page();

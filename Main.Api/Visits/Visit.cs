@@ -16,6 +16,9 @@ internal enum VisitKind
 /// <param name="Similar">Whether a search without a match has shown similar products.</param>
 internal readonly record struct Visit(VisitKind Kind, int Product, string Text = "", bool Found = false, bool Similar = false)
 {
+    /// <summary>The campaign in the link of an arrival.</summary>
+    internal string? Campaign { get; init; }
+
     /// <returns>Null unless the body has exactly the members of one report.</returns>
     internal static Visit? Parse(ReadOnlySequence<byte> body)
     {
@@ -28,7 +31,7 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
                 1 => ReadProduct(report, "view"u8, VisitKind.View)
                     ?? ReadProduct(report, "click"u8, VisitKind.Click)
                     ?? ReadArrival(report),
-                2 => ReadSearch(report),
+                2 => ReadSearch(report) ?? ReadCampaign(report),
                 3 => ReadSimilarSearch(report),
                 _ => null,
             };
@@ -55,6 +58,14 @@ internal readonly record struct Visit(VisitKind Kind, int Product, string Text =
             ? search with
             {
                 Similar = similar.GetBoolean() && !search.Found,
+            }
+            : null;
+
+    private static Visit? ReadCampaign(JsonElement report) =>
+        ReadArrival(report) is { } arrival && report.TryGetProperty("campaign"u8, out var campaign)
+            ? arrival with
+            {
+                Campaign = campaign.GetString(),
             }
             : null;
 

@@ -3,6 +3,7 @@ using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Likes;
 using ProductPlatform.Database.Transactions;
+using ProductPlatform.Web.Visits;
 
 namespace Main.Api.Visits;
 
@@ -77,7 +78,8 @@ internal static class VisitEndpoints
             VisitKind.Arrival => ArrivalSource.Normalize(visit.Text),
             _ => visit.Text,
         };
-        return text is null ? null : visit with { Text = text };
+        var campaign = visit.Campaign is null ? null : SearchedText.Normalize(visit.Campaign);
+        return text is null ? null : visit with { Text = text, Campaign = campaign };
     }
 
     /// <summary>Reads the setting, because another replica can have rendered the page. It is read again before sums are stored.</summary>

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Main.Data.Visits;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Web.Visits;
 
 namespace Main.Api.Visits;
 
@@ -10,13 +11,14 @@ internal sealed class VisitTally(TimeProvider time)
     /// <summary>Reports of further products are dropped until the sums are taken.</summary>
     internal const int MaxProducts = 50_000;
 
-    /// <summary>Searches for further texts count without their text, and arrivals from further hosts without their host.</summary>
+    /// <summary>Searches for further texts count without their text, and arrivals from further hosts or campaigns without their name.</summary>
     internal const int MaxTexts = 2000;
 
     private readonly Lock _lock = new();
     private Dictionary<(DateOnly Day, int Id), (int Views, int Clicks)> _products = [];
     private Dictionary<(DateOnly Day, string? Text, bool Found), (int Searches, int Similar)> _searches = [];
     private Dictionary<(DateOnly Day, string? Source), int> _arrivals = [];
+    private Dictionary<(DateOnly Day, string? Campaign), int> _campaigns = [];
 
     /// <param name="visit">A search must have a text of <see cref="SearchedText"/>, and an arrival one of <see cref="ArrivalSource"/>.</param>
     internal void Add(Visit visit)
@@ -27,7 +29,7 @@ internal sealed class VisitTally(TimeProvider time)
             if (visit.Kind == VisitKind.Search)
                 AddSearch(day, visit);
             else if (visit.Kind == VisitKind.Arrival)
-                AddArrival(day, visit.Text);
+                AddArrival(day, visit);
             else
                 AddProduct(day, visit);
         }
@@ -44,6 +46,8 @@ internal sealed class VisitTally(TimeProvider time)
                 sum => new CountedSearch(sum.Key.Text, sum.Key.Found, sum.Value.Searches) { Similar = sum.Value.Similar }
             );
             var arrivals = _arrivals.ToLookup(sum => sum.Key.Day, sum => new CountedSource(sum.Key.Source, sum.Value));
+            var campaigns = _campaigns.ToLookup(sum => sum.Key.Day, sum => new CountedCampaign(sum.Key.Campaign, sum.Value));
+            _campaigns = [];
             _products = [];
             _searches = [];
             _arrivals = [];
@@ -51,7 +55,7 @@ internal sealed class VisitTally(TimeProvider time)
             return new VisitSums
             {
                 Visits = [.. days.Select(day => new VisitsCounted(day, [.. products[day]], [.. searches[day]]))],
-                Arrivals = [.. arrivals.Select(day => new ArrivalsCounted(day.Key, [.. day]))],
+                Arrivals = [.. arrivals.Select(day => new ArrivalsCounted(day.Key, [.. day]) { Campaigns = [.. campaigns[day.Key]] })],
             };
         }
     }
@@ -77,9 +81,16 @@ internal sealed class VisitTally(TimeProvider time)
             sums.Similar++;
     }
 
-    private void AddArrival(DateOnly day, string source)
+    private void AddArrival(DateOnly day, Visit visit)
     {
-        var hasRoom = source.Length == 0 || _arrivals.Count < MaxTexts || _arrivals.ContainsKey((day, source));
-        CollectionsMarshal.GetValueRefOrAddDefault(_arrivals, (day, hasRoom ? source : null), out _)++;
+        Count(_arrivals, visit.Text);
+        if (visit.Campaign is not null)
+            Count(_campaigns, visit.Campaign);
+
+        void Count(Dictionary<(DateOnly, string?), int> sums, string name)
+        {
+            var hasRoom = name.Length == 0 || sums.Count < MaxTexts || sums.ContainsKey((day, name));
+            CollectionsMarshal.GetValueRefOrAddDefault(sums, (day, hasRoom ? name : null), out _)++;
+        }
     }
 }

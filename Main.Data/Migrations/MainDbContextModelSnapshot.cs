@@ -147,6 +147,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("decimal(15,4)")
                         .HasColumnName("price");
 
+                    b.Property<DateTime?>("PublishedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("published_at");
+
                     b.Property<string>("Sku")
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")

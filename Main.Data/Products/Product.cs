@@ -18,6 +18,9 @@ public sealed class Product : ProductColumns
     /// <summary>The UTC time at which the newest event was applied.</summary>
     public DateTime ChangedAt { get; set; }
 
+    /// <summary>The UTC time at which the shop first showed the product; null if an earlier version has stored it.</summary>
+    public DateTime? PublishedAt { get; set; }
+
     /// <summary>The total of the product's likes. It changes in the transactions that add and remove them.</summary>
     public int Likes { get; internal init; }
 }

@@ -35,13 +35,16 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
         if (!products.TryGetValue(change.ProductId, out var product))
         {
             // An update or deletion can arrive before the event that created the product.
-            products[change.ProductId] = product = new Product { Id = change.ProductId };
+            products[change.ProductId] = product = new Product { Id = change.ProductId, DeletedAt = now };
             added.Add(product);
         }
         else if (change.Version <= product.Version && ProductVersions.IsValid(product.Version))
         {
             return;
         }
+
+        if (product.DeletedAt is not null && change.Content is not null)
+            product.PublishedAt ??= now;
 
         product.Version = change.Version ?? product.Version;
         product.ChangedAt = now;

@@ -1,5 +1,6 @@
 using System.Net;
 using Admin.Api.Pictures.Copying;
+using ProductPlatform.ServiceDefaults.Outbound;
 
 namespace ProductPlatform.UnitTests.Pictures;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using CsCheck;
 using Main.Api.Visits;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.Web.Visits;
 
 namespace ProductPlatform.UnitTests.Visits;
 

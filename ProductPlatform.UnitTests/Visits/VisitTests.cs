@@ -4,6 +4,7 @@ using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
+using ProductPlatform.Web.Visits;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.UnitTests.Visits;

@@ -17,6 +17,7 @@ public static class InstallationData
         ("api_tokens", "TRUE", 0),
         ("text_pages", "slug IS NOT NULL", 0),
         ("deleted_pages", "TRUE", 0),
+        ("webhooks", "TRUE", 0),
         ("users", "TRUE", 1),
         ("groups", "TRUE", 3),
     ];

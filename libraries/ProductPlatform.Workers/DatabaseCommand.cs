@@ -55,7 +55,7 @@ public static class DatabaseCommand
             CreateAction(
                 "load",
                 "Reads a dump from standard input, and deletes the messages that wait for this worker.",
-                (services, parse, connection, token) => LoadAsync(services, connection, queues, parse, token),
+                (services, parse, connection, token) => LoadAsync<TWorker>(services, connection, queues, parse, token),
                 Replace,
                 NoCommit,
                 DropDamaged
@@ -131,13 +131,14 @@ public static class DatabaseCommand
         await new DumpWriter(connection, output).WriteAsync(cancellationToken);
     }
 
-    private static async Task LoadAsync(
+    private static async Task LoadAsync<TWorker>(
         IServiceProvider services,
         DbConnection connection,
         IEnumerable<string> queues,
         ParseResult parse,
         CancellationToken cancellationToken
     )
+        where TWorker : IWorker
     {
         var kept = new KeptTables(connection);
         var hasTables =
@@ -154,6 +155,7 @@ public static class DatabaseCommand
         if (parse.GetValue(DropDamaged))
             await kept.DropDamagedAsync(cancellationToken);
         await new DumpLoader(connection).LoadAsync(input, cancellationToken);
+        await TWorker.AdaptRestoredAsync(connection, cancellationToken);
         if (parse.GetValue(NoCommit))
             return;
 

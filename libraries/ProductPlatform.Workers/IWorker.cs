@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Hosting;
 
@@ -26,6 +27,9 @@ public interface IWorker
     /// <param name="settle">Replays or discards them, and returns their number.</param>
     static virtual Task<int> SettleAsync(IServiceProvider services, bool isReplay, string? id, string? text, Func<Task<int>> settle) =>
         settle();
+
+    /// <summary>Changes the tables of a backup before any service uses them. They aren't migrated yet.</summary>
+    static virtual Task AdaptRestoredAsync(DbConnection connection, CancellationToken cancellationToken) => Task.CompletedTask;
 
     static virtual void Map(WebApplication app) { }
 }

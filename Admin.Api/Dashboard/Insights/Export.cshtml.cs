@@ -3,13 +3,14 @@ using Admin.Data.Insights;
 
 namespace Admin.Api.Dashboard.Insights;
 
-/// <summary>Exports all products, searches or sources of a period. Both writers keep a visitor's text from becoming a formula.</summary>
+/// <summary>Exports all products, searches, sources or campaigns of a period. Both writers keep a visitor's text from becoming a formula.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvider time) : PageModel
 {
     private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
     private static readonly string[] SearchColumns = ["text", "searches", "found", "similar"];
     private static readonly string[] SourceColumns = ["source", "arrivals"];
+    private static readonly string[] CampaignColumns = ["campaign", "arrivals"];
 
     public async Task<IActionResult> OnGetAsync(
         int days,
@@ -18,7 +19,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         CancellationToken cancellationToken = default
     )
     {
-        if (table is not ("products" or "searches" or "sources") || format is not ("csv" or "xlsx"))
+        if (table is not ("products" or "searches" or "sources" or "campaigns") || format is not ("csv" or "xlsx"))
             return NotFound();
 
         var filter = await InsightFilter.ReadAsync(Request.Query, days, db, time, cancellationToken);
@@ -27,7 +28,8 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         {
             "products" => (ProductColumns, (await ReadProductsAsync(filter, cancellationToken)).ToAsyncEnumerable()),
             "searches" => (SearchColumns, await ReadSearchesAsync(filter, cancellationToken)),
-            _ => (SourceColumns, await ReadSourcesAsync(filter, cancellationToken)),
+            "campaigns" => (CampaignColumns, await ReadSourcesAsync(db.SumCampaigns(filter.Days), cancellationToken)),
+            _ => (SourceColumns, await ReadSourcesAsync(db.SumSources(filter.Days), cancellationToken)),
         };
         Response.StartDownload($"insights-{table}", format);
         if (format == "xlsx")
@@ -64,9 +66,9 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found, search.Similar });
     }
 
-    private async Task<IAsyncEnumerable<object[]>> ReadSourcesAsync(InsightFilter filter, CancellationToken cancellationToken)
+    private static async Task<IAsyncEnumerable<object[]>> ReadSourcesAsync(IQueryable<SourceSum> sums, CancellationToken cancellationToken)
     {
-        var sources = await db.SumSources(filter.Days).ToListAsync(cancellationToken);
+        var sources = await sums.ToListAsync(cancellationToken);
         return sources.Select(sum => new object[] { sum.Source ?? "(other)", sum.Arrivals }).ToAsyncEnumerable();
     }
 }

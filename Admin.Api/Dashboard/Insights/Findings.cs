@@ -1,3 +1,4 @@
+using Admin.Api.Languages;
 using Admin.Data.Insights;
 using ProductPlatform.Catalogue;
 
@@ -36,6 +37,27 @@ internal sealed record Finding(FindingKind Kind, string Subject, int? Product, l
     internal double Rate { get; init; }
 
     internal double OtherRate { get; init; }
+
+    /// <summary>The English sentence, with the subject and then the <see cref="Figures"/> as its arguments.</summary>
+    internal string Sentence =>
+        Kind switch
+        {
+            FindingKind.NoButton => Translatable("{0} was opened {1} times, but has no button. Add a link."),
+            FindingKind.LikedButSoldOut => Translatable("{0} got {1} likes, but is sold out. Can you offer it again?"),
+            FindingKind.RarelyClicked => Translatable(
+                "{0} is often opened, but rarely clicked: {1}, against {2} for the others. Check its price and description."
+            ),
+            FindingKind.OftenClicked => Translatable("{0} is often clicked: {1}, against {2} for the others. Try featuring it."),
+            FindingKind.OnlySimilar => Translatable(
+                "Visitors searched for “{0}” {1} times and found only similar products. Check that these are what they meant."
+            ),
+            _ => Translatable("Visitors searched for “{0}” {1} times and found nothing. Add the product, or put the words into a title."),
+        };
+
+    internal string[] Figures =>
+        Kind is FindingKind.RarelyClicked or FindingKind.OftenClicked
+            ? [ProductRanking.FormatRate(Rate), ProductRanking.FormatRate(OtherRate)]
+            : [Numbers.Format(Count)];
 }
 
 internal enum FindingKind

@@ -38,6 +38,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
     internal IReadOnlyList<SearchSum> NotFoundSearches { get; private set; } = [];
     internal IReadOnlyList<SearchSum> FoundSearches { get; private set; } = [];
     internal IReadOnlyList<SourceSum> Sources { get; private set; } = [];
+    internal IReadOnlyList<SourceSum> Campaigns { get; private set; } = [];
     internal IReadOnlyList<Finding> Notable { get; private set; } = [];
 
     /// <summary>The page of the shop on which staff leave their browser out.</summary>
@@ -67,7 +68,8 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
 
         NotFoundSearches = await db.SumSearchesAsync(Filter.Days, found: false, skip: 0, ListLength, cancellationToken);
         FoundSearches = await db.SumSearchesAsync(Filter.Days, found: true, skip: 0, ListLength, cancellationToken);
-        Sources = await db.SumSources(Filter.Days).Take(ListLength).ToListAsync(cancellationToken);
+        Sources = await db.SumSitesAsync(Filter.Days, ListLength, cancellationToken);
+        Campaigns = await db.SumCampaigns(Filter.Days).Take(ListLength).ToListAsync(cancellationToken);
         await ReadProductsAsync(report, shop, cancellationToken);
         return Page();
     }

@@ -35,17 +35,18 @@ internal sealed record WeekInsights(
             days.Clicks,
             await db.SumSearchesAsync(week, found: false, skip: 0, Listed, cancellationToken),
             await report.FindMostViewedAsync(week, Listed, cancellationToken),
-            await FindNotableAsync(db, shop, DayRange.EndingOn(week.To, NotableDays), cancellationToken)
+            await FindNotableAsync(db, shop, week.To, cancellationToken)
         );
     }
 
-    private static async Task<List<Finding>> FindNotableAsync(
+    internal static async Task<List<Finding>> FindNotableAsync(
         AdminDbContext db,
         ShopIdentity shop,
-        DayRange days,
+        DateOnly lastDay,
         CancellationToken cancellationToken
     )
     {
+        var days = DayRange.EndingOn(lastDay, NotableDays);
         var products = await new VisitReport(db).ByProductAsync(days, cancellationToken);
         return Findings.Find(
             await ObservedProduct.ReadAsync(db, [.. products.Take(Findings.MaxCandidates)], shop, cancellationToken),

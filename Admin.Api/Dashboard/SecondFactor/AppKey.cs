@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Html;
-using QRCoder;
 
 namespace Admin.Api.Dashboard.SecondFactor;
 
@@ -23,10 +22,5 @@ internal sealed record AppKey(string Key, string ShopName, string UserName, stri
     }
 
     /// <summary>Returns the address as an SVG element, so that the key appears in no URL and in no cache.</summary>
-    internal HtmlString DrawQrCode()
-    {
-        using var data = QRCodeGenerator.GenerateQrCode(Address, QRCodeGenerator.ECCLevel.M);
-        using var picture = new SvgQRCode(data);
-        return new HtmlString(picture.GetGraphic());
-    }
+    internal HtmlString DrawQrCode() => new(QrCodes.DrawSvg(Address));
 }

@@ -8,8 +8,11 @@ internal sealed record SiteModel(string Name, string Icon, string Url, string Vi
     /// <summary>The name of the list in the database and in forms.</summary>
     internal string Key => Url["/admin/".Length..];
 
-    /// <summary>Whether the list of users links to this one, so that the menu can leave it out.</summary>
+    /// <summary>Whether the list of users links to this one.</summary>
     internal bool IsBehindUsers => Key is "groups" or "tokens";
+
+    /// <summary>Whether the menu leaves it out, because another page of this user links to it.</summary>
+    internal bool IsSecondary(ClaimsPrincipal user) => Key == "webhooks" || (IsBehindUsers && user.Can(Permissions.ViewUsers));
 
     internal string AddUrl => Url + "/add";
 
@@ -29,9 +32,11 @@ internal static class Site
             [
                 new(Translatable("Products"), "products", "/admin/products", Permissions.ViewProducts, Permissions.AddProducts),
                 new(Translatable("Insights"), "insights", "/admin/likes", Permissions.ViewProducts),
+                new(Translatable("Share"), "export", "/admin/share", Permissions.ViewProducts),
                 new(Translatable("Home page"), "photos", "/admin/front", Permissions.ChangeShop),
                 new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
                 new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
+                new(Translatable("Webhooks"), "outbox", "/admin/webhooks", Permissions.ChangeShop),
             ]
         ),
         new(

@@ -32,7 +32,7 @@ internal static class ViewerCulture
         return languages.Append(Language.English.Code).Select(Find).OfType<CultureInfo>().First();
     }
 
-    private static CultureInfo? Find(string language) =>
+    internal static CultureInfo? Find(string language) =>
         (Cultures.GetValueOrDefault(language) ?? Cultures.GetValueOrDefault(WithoutRegion(language)))?.Value;
 
     private static string WithoutRegion(string language) => language.Split('-')[0];

@@ -1,12 +1,9 @@
 using System.Net;
-using System.Net.Sockets;
+using ProductPlatform.ServiceDefaults.Outbound;
 
 namespace Admin.Api.Pictures.Copying;
 
-/// <summary>
-/// Downloads pictures from addresses that users supply. It checks each address at the moment of connecting, because a name can resolve
-/// differently each time. It uses no proxy, which would connect in its place.
-/// </summary>
+/// <summary>Downloads pictures from addresses that users supply.</summary>
 internal sealed class PictureDownloader : IDisposable
 {
     private const int MaxRedirects = 5;
@@ -17,19 +14,7 @@ internal sealed class PictureDownloader : IDisposable
     public PictureDownloader(IOptions<CopyOptions> options)
     {
         _options = options.Value;
-        _http = new HttpClient(
-            new SocketsHttpHandler
-            {
-                ConnectCallback = ConnectAsync,
-                ConnectTimeout = TimeSpan.FromSeconds(10),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(1),
-                AllowAutoRedirect = false,
-                UseProxy = false,
-                UseCookies = false,
-                ActivityHeadersPropagator = null,
-            }
-        );
-        _http.DefaultRequestHeaders.UserAgent.ParseAdd("ProductPlatform");
+        _http = _options.CreateClient();
         _http.DefaultRequestHeaders.Accept.ParseAdd("image/jpeg, image/png, image/webp, image/*;q=0.8");
     }
 
@@ -50,7 +35,10 @@ internal sealed class PictureDownloader : IDisposable
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            throw exception.InnerException as CopyException ?? new CopyException(CopyFault.Unreachable, exception);
+            throw new CopyException(
+                exception.InnerException is HostNotAllowedException ? CopyFault.NotPublic : CopyFault.Unreachable,
+                exception
+            );
         }
     }
 
@@ -96,26 +84,5 @@ internal sealed class PictureDownloader : IDisposable
         }
 
         throw new CopyException(CopyFault.BadRedirect);
-    }
-
-    private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
-    {
-        var host = context.DnsEndPoint.Host;
-        var found = IPAddress.TryParse(host, out var literal) ? [literal] : await Dns.GetHostAddressesAsync(host, cancellationToken);
-        var allowed = Array.FindAll(found, address => _options.Allows(host, address));
-        if (allowed.Length == 0)
-            throw new CopyException(CopyFault.NotPublic);
-
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(allowed, context.DnsEndPoint.Port, cancellationToken);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
     }
 }

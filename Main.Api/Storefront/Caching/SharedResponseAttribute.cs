@@ -17,9 +17,13 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
     /// <summary>Whether the response is a page, which has a language and can have hearts.</summary>
     public bool IsPage { get; init; } = true;
 
+    /// <summary>Whether a page has no hearts, so that visitors with likes get the shared response too.</summary>
+    public bool IgnoresVisitor { get; init; }
+
     /// <summary>Whether this request gets the shared response.</summary>
     internal bool AppliesTo(HttpRequest request) =>
-        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && !(IsPage && HeartCookies.NeedsOwnPage(request));
+        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && !(IsPage && !IgnoresVisitor && HeartCookies.NeedsOwnPage(request));
 
     public ValueTask CacheRequestAsync(OutputCacheContext context, CancellationToken cancellation)
     {

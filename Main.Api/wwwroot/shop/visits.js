@@ -1,7 +1,9 @@
 // Reports arrivals, views, clicks on the button and searches. A report has no cookie, and the script stores nothing in the browser.
 const endpoint = new URL('../visits', import.meta.url);
 
-/** @param {{ view: number } | { click: number } | { search: string, found: boolean, similar?: true } | { arrival: string }} visit */
+/** @typedef {{ arrival: string, campaign?: string }} Arrival */
+
+/** @param {{ view: number } | { click: number } | { search: string, found: boolean, similar?: true } | Arrival} visit */
 function report(visit) {
   fetch(endpoint, {
     method: 'POST',
@@ -47,10 +49,18 @@ function isOwnVisit() {
 /** @param {string} name */
 const findData = name => document.querySelector(`[data-${name}]`)?.getAttribute(`data-${name}`);
 
-function reportPage() {
+function reportArrival() {
   const referrer = document.referrer ? new URL(document.referrer) : undefined;
-  if (referrer?.host !== location.host) report({ arrival: referrer?.hostname ?? '' });
+  const query = new URLSearchParams(location.search);
+  // A longer text would make the report too large. The server keeps 100 characters.
+  const campaign = [...(query.get('utm_source') || query.get('ref') || '')].slice(0, 500).join('');
+  if (referrer?.host !== location.host) report({ arrival: referrer?.hostname ?? '', ...(campaign ? { campaign } : {}) });
+  // The frame on the owner's website is a page of this host.
+  else if (referrer.pathname === '/embed') report({ arrival: '', campaign: 'embed' });
+}
 
+function reportPage() {
+  reportArrival();
   const [view, search] = [findData('view'), findData('search')];
   if (view) report({ view: Number(view) });
   if (!search) return;

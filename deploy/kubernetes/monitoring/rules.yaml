@@ -100,6 +100,13 @@ spec:
           annotations:
             summary: "{{ $value }} messages are waiting in {{ $labels.queue }}"
             runbook_url: docs/monitoring.md#platformbacklog
+        - alert: PlatformWebhookFailing
+          expr: max(webhooks_endpoints{state="failing"}) > 0
+          for: 30m
+          labels: { severity: warning }
+          annotations:
+            summary: "failing endpoints of webhooks: {{ $value }}"
+            runbook_url: docs/monitoring.md#platformwebhookfailing
         # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
         - alert: PlatformLikeDrift
           expr: >-

@@ -49,6 +49,10 @@ public static class ChangeCounter
             cancellationToken
         );
 
+    /// <summary>Returns a number that differs after each counted change.</summary>
+    public static async Task<long> ReadTotalVersionAsync(this DbContext db, CancellationToken cancellationToken) =>
+        (await db.ReadVersionAsync(cancellationToken)).Total;
+
     internal static async Task<DataVersion> ReadVersionAsync(this DbContext db, CancellationToken cancellationToken)
     {
         var rows = await db.ReadRowsAsync(

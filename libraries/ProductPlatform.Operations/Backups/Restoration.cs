@@ -81,6 +81,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         var likes = await platform.ReconcileAsync(cancellationToken);
         await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.");
         await output.WriteLineAsync("Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.");
+        await output.WriteLineAsync("If the shop has webhooks or weekly mails, they are off. Turn them on in the dashboard's overview.");
         if (platform.PictureFolder is null && backup.ListPictures() is [_, ..])
         {
             throw new OperationException(

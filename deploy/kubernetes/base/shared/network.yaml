@@ -34,7 +34,7 @@ spec:
     - ports: [{ port: 8080 }]
       to: [{ podSelector: { matchLabels: { app.kubernetes.io/name: admin-api } } }, { podSelector: { matchLabels: { app.kubernetes.io/name: main-worker } } }]
 ---
-# Allows HTTPS to a bucket for pictures and to an OpenID Connect provider.
+# Allows HTTPS to a bucket for pictures, to an OpenID Connect provider and to the receivers of webhooks.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -181,3 +181,16 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: main-api, setting: SQL_SSL_CA }
             exp_annotations: { summary: "the certificate of SQL_SSL_CA in main-api expires in 20d 0h 0m 0s", runbook_url: "docs/monitoring.md#platformcertificateexpires" }
+
+  - name: an alert fires if a webhook fails for half an hour
+    interval: 1m
+    input_series:
+      - { series: 'webhooks_endpoints{job="admin-worker", instance="a", state="failing"}', values: "1x40" }
+      - { series: 'webhooks_endpoints{job="admin-worker", instance="b", state="failing"}', values: "1x40" }
+    alert_rule_test:
+      - { eval_time: 20m, alertname: PlatformWebhookFailing, exp_alerts: [] }
+      - eval_time: 40m
+        alertname: PlatformWebhookFailing
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "failing endpoints of webhooks: 1", runbook_url: "docs/monitoring.md#platformwebhookfailing" }

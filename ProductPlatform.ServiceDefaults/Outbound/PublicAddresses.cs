@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Admin.Api.Pictures.Copying;
+namespace ProductPlatform.ServiceDefaults.Outbound;
 
 /// <summary>Tells the addresses of the internet from those of this machine, its networks and its cloud (IANA's special-purpose registries).</summary>
-internal static class PublicAddresses
+public static class PublicAddresses
 {
     private static readonly IPNetwork GlobalUnicast = IPNetwork.Parse("2000::/3");
     private static readonly IPNetwork Nat64 = IPNetwork.Parse("64:ff9b::/96");
@@ -18,7 +18,7 @@ internal static class PublicAddresses
         .. Parse("168.63.129.16/32"),
     ];
 
-    internal static bool IsPublic(IPAddress address)
+    public static bool IsPublic(IPAddress address)
     {
         // Such an IPv6 address leads to the IPv4 address in its last bytes.
         if (address.AddressFamily == AddressFamily.InterNetworkV6 && (address.IsIPv4MappedToIPv6 || Nat64.Contains(address)))

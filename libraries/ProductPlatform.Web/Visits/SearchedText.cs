@@ -1,14 +1,16 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using ProductPlatform.Messaging.Contracts;
 
-namespace Main.Api.Visits;
+namespace ProductPlatform.Web.Visits;
 
-/// <summary>Decides what is kept of a text that a visitor has searched for.</summary>
-internal static partial class SearchedText
+/// <summary>Decides what is kept of a text that a visitor has searched for, and of the name of a campaign.</summary>
+public static partial class SearchedText
 {
+    /// <summary>The most code points that the events of visits accept.</summary>
+    public const int MaxLength = 100;
+
     /// <returns>Null for an empty text, and for one that looks like an email address or a phone number.</returns>
-    internal static string? Normalize(string typed)
+    public static string? Normalize(string typed)
     {
         // Normalization refuses U+FFFE. It turns full-width signs and digits into those that the patterns know.
         var text = Invisible.Replace(typed, "").Normalize(NormalizationForm.FormKC).ToLowerInvariant();
@@ -16,7 +18,7 @@ internal static partial class SearchedText
         if (text.Length == 0 || EmailAddress.IsMatch(text) || PhoneNumbers.OccursIn(text))
             return null;
 
-        return string.Concat(text.EnumerateRunes().Take(VisitsCounted.MaxTextLength)).TrimEnd();
+        return string.Concat(text.EnumerateRunes().Take(MaxLength)).TrimEnd();
     }
 
     /// <summary>Format characters, except the two joiners, which Persian words and emoji need.</summary>

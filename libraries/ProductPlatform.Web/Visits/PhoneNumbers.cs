@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Main.Api.Visits;
+namespace ProductPlatform.Web.Visits;
 
 /// <summary>Tells phone numbers from years and sizes. In doubt, seven digits with the usual separators are a phone number.</summary>
 internal static partial class PhoneNumbers

@@ -1,0 +1,32 @@
+using Admin.Data.Sending;
+using Admin.Data.Webhooks;
+
+namespace Admin.Api.Dashboard.Webhooks;
+
+[Authorize(Policy = Permissions.ChangeShop)]
+[Authorize(Policy = Permissions.ViewProducts)]
+internal sealed class IndexModel(AdminDbContext db, WebhookStore store, AuditLog audit, TimeProvider time) : PageModel
+{
+    internal List<(Webhook Webhook, WebhookBacklog Backlog)> Rows { get; } = [];
+
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        foreach (var webhook in await db.Webhooks.AsNoTracking().OrderBy(row => row.Id).ToListAsync(cancellationToken))
+            Rows.Add((webhook, await store.ReadBacklogAsync(webhook, cancellationToken)));
+    }
+
+    public async Task<IActionResult> OnPostAllowAsync(CancellationToken cancellationToken)
+    {
+        await db.InTransactionAsync(
+            async token =>
+            {
+                await SendingHold.EndAsync(db, time, token);
+                audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, AuditPhrase.SendingAllowed);
+                return await db.SaveChangesAsync(token);
+            },
+            cancellationToken
+        );
+        TempData.Add(Flash.Done(T("Webhooks and weekly mails are on again.")));
+        return LocalRedirect(Request.FormPage() ?? Addresses.Root);
+    }
+}

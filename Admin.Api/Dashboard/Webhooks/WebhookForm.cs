@@ -1,0 +1,38 @@
+using Admin.Api.Fields;
+using Admin.Data.Webhooks;
+using Microsoft.AspNetCore.Mvc.ModelBinding;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Webhooks;
+
+internal sealed class WebhookForm
+{
+    public string? Url { get; set; }
+
+    public List<string> Events { get; set; } = [];
+
+    /// <summary>Adds the errors of the fields. Admin.Worker checks whether the host is public, each time that it connects.</summary>
+    internal bool Check(ModelStateDictionary state)
+    {
+        Url = state.CheckText("url", T("Address of the receiver"), PastedText.Clean(Url ?? ""), Webhook.MaxUrlLength);
+        if (state.IsValid && !IsAddress(Url!))
+            state.AddModelError("url", T("Enter an address such as https://example.com/hooks, without a user name or a password."));
+
+        Events = [.. WebhookTypes.Optional.Intersect(Events)];
+        if (Events.Count == 0)
+            state.AddModelError("", T("Choose at least one event."));
+        return state.IsValid;
+    }
+
+    private static bool IsAddress(string text)
+    {
+        try
+        {
+            return new Uri(text) is { Scheme: "http" or "https", UserInfo: "", Port: > 0, IdnHost.Length: > 0 and < 254 };
+        }
+        catch (UriFormatException)
+        {
+            return false;
+        }
+    }
+}

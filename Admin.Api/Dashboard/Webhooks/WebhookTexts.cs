@@ -1,0 +1,24 @@
+using Admin.Data.Webhooks;
+
+namespace Admin.Api.Dashboard.Webhooks;
+
+internal static class WebhookTexts
+{
+    internal static string Describe(this WebhookAttempt attempt) =>
+        attempt switch
+        {
+            { SentAt: null } => T("Waiting. Reload this page in a few seconds."),
+            { Status: >= 300 and < 400 } => T("HTTP {0}. Redirects aren’t followed, so enter the final address.", attempt.Status),
+            { Status: { } status } => $"HTTP {status}",
+            { Fault: WebhookFault.NotPublic } => T(
+                "The address isn’t public. The setting {0} of Admin.Worker can allow it.",
+                "Webhooks__AllowedHosts"
+            ),
+            { Fault: WebhookFault.Certificate } => T("There is no secure connection. Check the receiver’s certificate."),
+            { Fault: WebhookFault.TimedOut } => T("The receiver didn’t answer in time."),
+            _ => T("The receiver can’t be reached."),
+        };
+
+    internal static void AddWebhook(this AuditLog audit, HttpContext context, AuditPhrase phrase, Webhook webhook) =>
+        audit.Add(context, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With(webhook.Host));
+}

@@ -1,0 +1,20 @@
+namespace Admin.Api.Dashboard.WeeklyMail;
+
+/// <summary>
+/// Ends a subscription by the key in its mails. A mail service posts here without cookies and expects no redirect (RFC 8058). Opening the
+/// link changes nothing, because virus scanners open links too.
+/// </summary>
+[AllowAnonymous]
+[IgnoreAntiforgeryToken]
+internal sealed class UnsubscribeModel(AdminDbContext db) : PageModel
+{
+    internal bool IsKnown { get; private set; }
+
+    internal bool HasEnded { get; private set; }
+
+    public async Task OnGetAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
+        IsKnown = await db.WeeklySubscriptions.AnyAsync(row => row.Key == key, cancellationToken);
+
+    public async Task OnPostAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
+        HasEnded = await db.WeeklySubscriptions.Where(row => row.Key == key).ExecuteDeleteAsync(cancellationToken) > 0;
+}

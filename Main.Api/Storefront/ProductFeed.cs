@@ -1,0 +1,120 @@
+using System.Net;
+using System.Xml;
+using System.Xml.Linq;
+using Main.Api.Catalogue;
+using Main.Api.Languages;
+using Main.Api.Storefront.Caching;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.StaticFiles;
+using ProductPlatform.Catalogue;
+
+namespace Main.Api.Storefront;
+
+/// <summary>Serves the newest products as RSS 2.0. It has no likes, so its entity tag changes only with these products or the shop.</summary>
+internal static class ProductFeed
+{
+    internal const string Path = "/feed.xml";
+    internal const string MediaType = "application/rss+xml";
+
+    private const int Size = 50;
+
+    private static readonly XNamespace Media = "http://search.yahoo.com/mrss/";
+    private static readonly XNamespace Atom = "http://www.w3.org/2005/Atom";
+    private static readonly FileExtensionContentTypeProvider FileTypes = new();
+
+    internal static void MapProductFeed(this IEndpointRouteBuilder app) =>
+        app.MapGetAndHead(Path, GetAsync).WithMetadata(new SharedResponseAttribute { IsPage = false }).ExcludeFromDescription();
+
+    private static async Task<ContentHttpResult> GetAsync(
+        HttpRequest request,
+        MainDbContext db,
+        CurrentShop current,
+        CancellationToken cancellationToken
+    )
+    {
+        var shop = await current.GetIdentityAsync();
+        var products = await db
+            .Products.AsNoTracking()
+            .Where(product => product.DeletedAt == null)
+            .OrderByDescending(product => product.Id)
+            .Take(Size)
+            .ToListAsync(cancellationToken);
+        PageLanguage.ApplyOwn(shop);
+        var channel = new XElement(
+            "channel",
+            Text("title", shop.Name),
+            Text("link", AbsoluteUrl.Create(request, "/")),
+            Text("description", WebUtility.HtmlEncode(shop.Tagline ?? T("Browse the products of {0}.", shop.Name))),
+            Text("language", shop.Language),
+            new XElement(
+                Atom + "link",
+                new XAttribute("href", AbsoluteUrl.Create(request, Path)),
+                new XAttribute("rel", "self"),
+                new XAttribute("type", MediaType)
+            ),
+            products.Select(product => CreateItem(product, shop, request))
+        );
+        var feed = new XElement(
+            "rss",
+            new XAttribute("version", "2.0"),
+            new XAttribute(XNamespace.Xmlns + "media", Media),
+            new XAttribute(XNamespace.Xmlns + "atom", Atom),
+            channel
+        );
+        return TypedResults.Text($"{new XDeclaration("1.0", "utf-8", null)}\n{feed}", MediaType + "; charset=utf-8");
+    }
+
+    private static XElement CreateItem(Product product, ShopIdentity shop, HttpRequest request)
+    {
+        var item = new Item(product.Id, product.Content, product.Likes);
+        var link = AbsoluteUrl.Create(request, item.Address);
+        var picture = FindPicture(item, link);
+        return new XElement(
+            "item",
+            Text("title", item.Content.Title),
+            Text("link", link),
+            // Without the address, so that readers show nothing twice after the shop has moved.
+            new XElement("guid", new XAttribute("isPermaLink", false), $"productplatform:product:{item.Id}"),
+            Text("pubDate", product.PublishedAt?.ToString("r", CultureInfo.InvariantCulture)),
+            Text("category", item.Details.Category),
+            Text("description", Describe(item, shop, picture)),
+            picture is null ? null : CreateMedia(picture)
+        );
+    }
+
+    /// <summary>Mail programs show the JPEG file of an uploaded picture, but not all show WebP.</summary>
+    private static Uri? FindPicture(Item item, string link) =>
+        item.Picture is { } address
+        && Uri.TryCreate(link, UriKind.Absolute, out var page)
+        && Uri.TryCreate(page, new Photo(address).Preview ?? address, out var picture)
+            ? picture
+            : null;
+
+    private static XElement CreateMedia(Uri picture) =>
+        new(
+            Media + "content",
+            new XAttribute("url", Clean(picture.AbsoluteUri)),
+            new XAttribute("medium", "image"),
+            FileTypes.TryGetContentType(picture.AbsolutePath, out var type) && type.StartsWith("image/", StringComparison.Ordinal)
+                ? new XAttribute("type", type)
+                : null
+        );
+
+    /// <summary>Readers take a description for HTML. It repeats the picture for those that ignore Media RSS.</summary>
+    private static string Describe(Item item, ShopIdentity shop, Uri? picture)
+    {
+        var price = item.Details.Price is { } amount ? $"{Currencies.Format(amount, shop.Currency)} {shop.PriceNote}".TrimEnd() : null;
+        var paragraphs = new[] { item.Details.Description, price, item.IsSoldOut ? T("Sold out") : null }
+            .OfType<string>()
+            .DefaultIfEmpty(item.Content.Title)
+            .Select(text => $"<p>{WebUtility.HtmlEncode(text).ReplaceLineEndings("<br>")}</p>");
+        var image = picture is null ? "" : $"""<p><img src="{WebUtility.HtmlEncode(picture.AbsoluteUri)}" alt="" width="400"></p>""";
+        return image + string.Concat(paragraphs);
+    }
+
+    private static XElement? Text(string name, string? text) => text is null ? null : new XElement(name, Clean(text));
+
+    /// <summary>A title can have control characters, which XML can't contain.</summary>
+    private static string Clean(string text) =>
+        string.Concat(text.EnumerateRunes().Where(rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value)));
+}
