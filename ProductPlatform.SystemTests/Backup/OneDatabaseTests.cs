@@ -35,8 +35,13 @@ public sealed class OneDatabaseTests : IAsyncLifetime
     [Fact]
     public async Task An_older_Admin_database_keeps_its_products_and_counts_all_likes()
     {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await receiver.SubscribeAsync(_platform.Scenario);
+
         await RestoreOneAsync("admin", _platform.Scenario.AdminDatabase);
 
+        await using var admin = _platform.Scenario.OpenAdmin();
+        Assert.True((await admin.Webhooks.SingleAsync()).IsHeld);
         await AssertProductsAsync((_edited, "first"), (_deleted, "second"));
         await AssertLikesAsync(_edited, 2);
         await AssertLikesAsync(_deleted, 1);

@@ -21,6 +21,13 @@ internal static class TypeScriptClient
         return output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
+    /// <summary>Returns the command that runs a module with the packages of this folder.</summary>
+    internal static async Task<Command> PrepareModuleAsync(string source)
+    {
+        await InstallAsync();
+        return Cli.Wrap(Requires.Program("node")).WithArguments(["--input-type=module", "--eval", source]).WithWorkingDirectory(Folder);
+    }
+
     /// <summary>Installs the packages once for each lock file, to avoid unnecessary requests to the registry.</summary>
     private static async Task InstallAsync()
     {

@@ -1,6 +1,11 @@
+using System.Threading.Channels;
+using Admin.Data.Webhooks;
+using CliWrap;
+using ProductPlatform.Testing;
+
 namespace ProductPlatform.SystemTests.OpenApi;
 
-/// <summary>Tests that generated TypeScript clients compile and work.</summary>
+/// <summary>Tests that generated TypeScript clients and the webhook receiver of the manual work. They share a folder of packages.</summary>
 public sealed class TypeScriptClientTests(DescriptionFixture apis, VersionedApiFixture emptyShop)
     : IClassFixture<VersionedApiFixture>,
         IClassFixture<DescriptionFixture>
@@ -37,6 +42,32 @@ public sealed class TypeScriptClientTests(DescriptionFixture apis, VersionedApiF
             ],
             output
         );
+    }
+
+    [Fact]
+    public async Task The_receiver_of_the_manual_accepts_the_signature_of_an_event()
+    {
+        var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "integrate", "webhooks.md"));
+        var command = await TypeScriptClient.PrepareModuleAsync(manual.Split("```js")[1].Split("```")[0]);
+        var webhook = new Webhook { Url = "", Events = "product.created" };
+        var lines = Channel.CreateUnbounded<string>();
+        var output = PipeTarget.ToDelegate(line => lines.Writer.TryWrite(line));
+        await using var node = new ChildProcess(
+            command.WithEnvironmentVariables(set => set.Set("SECRET", webhook.Secret).Set("PORT", "0")) | (output, output)
+        );
+        await using var scenario = await Scenario.CreateAsync();
+        await using var db = scenario.OpenAdmin();
+        webhook.Url = $"http://127.0.0.1:{(await ReadLineAsync()).Split(' ')[^1]}";
+        db.Add(webhook);
+        await db.SaveChangesAsync();
+
+        await scenario.AddMugsAsync();
+        await scenario.StartWebhooksAsync();
+
+        Assert.Matches("^product.created .*Mug ☕", await ReadLineAsync());
+        await scenario.WaitForWebhooksAsync();
+
+        Task<string> ReadLineAsync() => lines.Reader.ReadAsync().AsTask().WaitAsync(Eventually.Timeout);
     }
 
     [Fact]

@@ -48,6 +48,12 @@ internal static class DashboardRoutes
         "/admin/sample-data/remove",
         "/admin/likes",
         "/admin/likes/export",
+        "/admin/weekly-mail",
+        "/admin/unsubscribe",
+        "/admin/share",
+        "/admin/webhooks",
+        "/admin/webhooks/add",
+        "/admin/webhooks/{id:int}",
         "/admin/users",
         "/admin/users/add",
         "/admin/users/{id:int}",
@@ -84,6 +90,9 @@ internal static class DashboardRoutes
             "/admin/pages" => ["?handler=Move", "?handler=Restore"],
             "/admin/deadletters" => ["?handler=Replay"],
             "/admin/products/import" => ["", "?handler=Wrong", "?handler=Columns"],
+            "/admin/weekly-mail" => ["", "?handler=Send"],
+            "/admin/webhooks" => ["?handler=Allow"],
+            "/admin/webhooks/{id:int}" => ["", "?handler=State", "?handler=Secret", "?handler=Test", "?handler=Repeat", "?handler=Delete"],
             _ => [""],
         };
 }

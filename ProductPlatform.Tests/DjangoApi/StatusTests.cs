@@ -107,6 +107,7 @@ public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiF
                 "GET /api/products/{id}/visibility",
                 "GET /api/user",
                 "GET /api/v2/changes",
+                "GET /api/v2/insights/campaigns",
                 "GET /api/v2/insights/products",
                 "GET /api/v2/insights/searches",
                 "GET /api/v2/insights/sources",

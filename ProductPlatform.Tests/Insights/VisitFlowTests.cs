@@ -58,20 +58,23 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
     }
 
     [Fact]
-    public async Task Arrivals_reach_Admin_as_host_names()
+    public async Task Arrivals_reach_Admin_as_host_names_with_their_campaigns()
     {
         await using var shop = Start(Slow);
         using var http = shop.NewClient();
-        string[] sources = ["WWW.Instagram.com", "https://instagram.com/p/ann", "instagram.com", "", "", "192.0.2.1", "a.example"];
+        string[] sources = ["WWW.Instagram.com", "https://instagram.com/p/ann", "instagram.com", "192.0.2.1", "a.example"];
         foreach (var source in sources)
             await ReportAsync(http, $$"""{"arrival":"{{source}}"}""");
+        foreach (var campaign in (string[])["Market", " MARKET", "ann@example.org", "+49 171 2345678"])
+            await ReportAsync(http, $$"""{"arrival":"","campaign":"{{campaign}}"}""");
         await ReportAsync(http, """{"arrival":"a.example"}""", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"));
         await shop.DisposeAsync();
 
         await WaitForAsync(
             "sources",
-            """[{"source":"instagram.com","arrivals":3},{"source":"","arrivals":2},{"source":"a.example","arrivals":1}]"""
+            """[{"source":"","arrivals":4},{"source":"instagram.com","arrivals":3},{"source":"a.example","arrivals":1}]"""
         );
+        await WaitForAsync("campaigns", """[{"campaign":"market","arrivals":2}]""");
     }
 
     [Fact]
@@ -92,6 +95,7 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
             """{"search":"a"}""",
             """{"arrival":null}""",
             """{"arrival":1}""",
+            """{"arrival":"","campaign":1}""",
             """{"search":null,"found":true}""",
             """{"search":"a","found":1}""",
             """{"search":"\ud800","found":true}""",

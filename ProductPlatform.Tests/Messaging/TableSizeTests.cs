@@ -29,6 +29,10 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "user_permissions",
                 "user_groups",
                 "user_logins",
+                "weekly_subscriptions",
+                // Twenty endpoints, each with its last attempts.
+                "webhooks",
+                "webhook_attempts",
                 // At most fifty for each user, and at most one for each user and list.
                 "saved_filters",
                 "list_columns",

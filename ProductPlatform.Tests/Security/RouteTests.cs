@@ -17,6 +17,7 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
         "/admin/error/404",
         "/admin/forgotten",
         "/admin/preferences",
+        "/admin/unsubscribe",
         "/admin/welcome",
     ];
     private static readonly string[] PagesWithoutPermission =
@@ -81,7 +82,7 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
     public async Task Forms_without_an_antiforgery_token_are_rejected()
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        foreach (var path in Pages().Except(["/admin/error/404"]))
+        foreach (var path in Pages().Except(["/admin/error/404", "/admin/unsubscribe"]))
         {
             using var answer = await visitor.PostWithoutTokenAsync(path);
             Assert.True(

@@ -199,7 +199,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         await using var tab = await dashboard.OpenAsync(new TabOptions { Person = "vera|products.view" });
         await tab.GoAsync("/admin");
 
-        await Expect(tab.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Insights", "Changes"]);
+        await Expect(tab.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Insights", "Share", "Changes"]);
         await Expect(tab.Page.Locator(".figure .label")).ToHaveTextAsync(["Products", "Likes today"]);
         tab.AssertNoErrors();
     }

@@ -90,7 +90,7 @@ public sealed class ListSettingsTests(AccountsFixture accounts) : IClassFixture<
         foreach (var address in new[] { $"/admin/products?q={_word}&sort=title", "/admin/lists" })
         {
             await tab.GoAsync(address);
-            foreach (var menu in await tab.Page.Locator("main summary").AllAsync())
+            foreach (var menu in await tab.Page.Locator("main summary:visible").AllAsync())
                 await menu.ClickAsync();
             Assert.InRange(await tab.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, 320);
         }

@@ -1,3 +1,5 @@
+using Admin.Data.Products;
+using ProductPlatform.Catalogue;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Dashboard.Browser;
@@ -50,6 +52,10 @@ public sealed class SaveBarTests(BrowserFixture dashboard) : IClassFixture<Brows
     {
         for (var product = 0; product < 12; product++)
             await dashboard.AddAsync(BrowserFixture.Word());
+
+        // A shop without prices has a question above the form of the import.
+        var priced = new ProductContent("Priced", "mug.png") { Details = new() { Price = 5 } };
+        await dashboard.WithAsync((ProductStore store) => store.CreateAsync(priced, 0, "test", CancellationToken.None));
         var last = await dashboard.AddAsync(BrowserFixture.Word());
         var (user, group) = await dashboard.AddUserInGroupAsync();
         return path.Replace("{user}", $"{user}", StringComparison.Ordinal)

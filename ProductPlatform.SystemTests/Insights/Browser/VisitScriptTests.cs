@@ -27,8 +27,8 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
             route => route.FulfillAsync(new() { ContentType = "text/html", Body = "Sold here" })
         );
 
-        await tab.GoAsync("/?q=zzzz");
-        await tab.GoAsync("/?q=mugs");
+        await tab.GoAsync("/?q=zzzz&utm_source=Market+flyer");
+        await tab.GoAsync("/?q=mugs&ref=letter");
         await tab.Page.GotoAsync("/?q=mug", new() { Referer = "http://social.example/posts/1" });
         await tab.Page.Locator(".sort summary").ClickAsync();
         await FollowAsync(tab.Link("Most liked"), "/?q=mug&sort=likes");
@@ -42,9 +42,9 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         Assert.Equal("POST", answer.Method);
         Assert.Equal(
             [
-                """{"arrival":""} omit""",
+                """{"arrival":"","campaign":"Market flyer"} omit""",
                 """{"search":"zzzz","found":false} omit""",
-                """{"arrival":""} omit""",
+                """{"arrival":"","campaign":"letter"} omit""",
                 """{"search":"mugs","found":false,"similar":true} omit""",
                 """{"arrival":"social.example"} omit""",
                 """{"search":"mug","found":true} omit""",

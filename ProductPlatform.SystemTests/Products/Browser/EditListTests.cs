@@ -16,7 +16,7 @@ public sealed class EditListTests(BrowserFixture dashboard) : IClassFixture<Brow
         var (lamp, mug, chair) = (await AddAsync("lamp"), await AddAsync("mug"), await AddAsync("chair"));
         await using var tab = await dashboard.OpenAsync(new TabOptions { Person = $"{_word}|*", Script = script });
         await tab.GoAsync($"/admin/products?q={_word}&sort=title");
-        await tab.Page.Locator(".tools summary").ClickAsync();
+        await tab.Page.Locator(".tools .menu > summary").ClickAsync();
         await tab.Link("Quick edit").ClickAsync();
         await Field(tab, "Title", lamp).FillAsync($"{_word} red lamp");
         await Field(tab, "Price", mug).FillAsync("$1,234");

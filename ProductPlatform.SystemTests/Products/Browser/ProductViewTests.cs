@@ -27,7 +27,7 @@ public sealed class ProductViewTests(BrowserFixture dashboard) : IClassFixture<B
         // The new rows can be selected, and the export has the new filter.
         await tab.Page.CheckAsync("[data-select-page]");
         await Expect(tab.Page.Locator("[data-selected]")).ToHaveTextAsync("1 selected");
-        await tab.Page.Locator(".tools summary").ClickAsync();
+        await tab.Page.Locator(".tools .menu > summary").ClickAsync();
         await Expect(tab.Link("This product as Excel")).ToHaveAttributeAsync("href", new System.Text.RegularExpressions.Regex(_word));
         await tab.AssertAccessibleAsync();
         tab.AssertNoErrors();

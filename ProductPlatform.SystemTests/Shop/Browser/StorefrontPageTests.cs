@@ -74,12 +74,12 @@ public sealed class StorefrontPageTests(StorefrontFixture storefront) : IClassFi
     [Fact]
     public async Task The_shop_works_in_a_browser_of_2022()
     {
-        var id = await storefront.AddAsync(BrowserFixture.Word());
+        var id = await storefront.AddAsync(BrowserFixture.Word(), details: new() { Link = "https://shop.example/mug" });
         await using var tab = await storefront.OpenAsync();
         await tab.UseOldBrowserAsync();
         await tab.GoAsync($"/products/{id}");
 
-        await Expect(tab.Page.Locator("header button")).ToHaveCSSAsync("background-color", "rgb(11, 110, 110)");
+        await Expect(tab.Link("Buy")).ToHaveCSSAsync("background-color", "rgb(11, 110, 110)");
         await Expect(tab.Page.Locator(".product .like button")).ToHaveCSSAsync("border-top-color", "rgb(133, 127, 115)");
         await tab.Page.Locator(".product .like button").ClickAsync();
         await Expect(tab.Page.Locator(".product [data-word]")).ToHaveTextAsync("Liked");

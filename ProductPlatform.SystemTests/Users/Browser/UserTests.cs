@@ -34,7 +34,7 @@ public sealed class UserTests(AccountsFixture accounts) : IClassFixture<Accounts
             script: false
         );
         await theirs.GoAsync("/admin");
-        await Expect(theirs.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Insights", "Changes"]);
+        await Expect(theirs.Page.Locator(".side li > a")).ToHaveTextAsync(["Products", "Insights", "Share", "Changes"]);
     }
 
     [Fact]

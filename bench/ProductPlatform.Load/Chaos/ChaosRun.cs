@@ -23,6 +23,9 @@ internal static class ChaosRun
         await SlowReaders.AddUserAsync(scenario);
         await TestCatalogue.AddAsync(scenario);
         await ReportedVisits.PrepareAsync(scenario);
+        await using var receiver = await WebhookReceiver.StartAsync();
+        var mirror = new WebhookMirror(scenario, options.Seed);
+        await mirror.SubscribeAsync(receiver);
         options.OnProgress?.Invoke($"Starting {options.Replicas} processes of each service");
         var fleetOptions = FleetOptions.ForChaos(options.Replicas) with { Route = routes.For };
         await using var fleet = await Fleet.StartAsync(scenario, fleetOptions, cancellationToken);
@@ -71,6 +74,7 @@ internal static class ChaosRun
             .. foreign.Counts,
             .. slowReaders.Counts,
             .. load.Visitors.Counts,
+            new("failure of the webhook receiver", mirror.Failures),
         ]);
         var never = happened.Count(kind => kind.Value == 0);
         var report = new Report()
@@ -81,8 +85,10 @@ internal static class ChaosRun
             .Line("faults that never happened", never)
             .Lines(faults.Log.Longest);
         verdict.Describe(report, load, tamperer);
+        var wrongCopies = await mirror.CountDifferencesAsync();
+        report.Line("webhooks received", receiver.Attempts.Count).Line("products that differ at the receiver", wrongCopies);
         var hadFaults = options.ExpectsEveryFault ? never == 0 : faults.Log.Counts.Values.Sum() > 0;
-        var good = verdict.Succeeded && load.Visitors.HaveLiked && faults.Log.IsInTime && hadFaults;
+        var good = verdict.Succeeded && wrongCopies == 0 && load.Visitors.HaveLiked && faults.Log.IsInTime && hadFaults;
         if (!good)
             fleet.KeepLogs(report);
         return (good, report.ToString());

@@ -40,6 +40,7 @@ internal sealed record FleetOptions(int Replicas)
                 ["DOTNET_EnableWriteXorExecute"] = "0",
                 ["OTEL_TRACES_SAMPLER"] = "always_off",
                 ["Visits__Interval"] = "00:00:01",
+                ["Webhooks__AllowedHosts"] = WebhookReceiver.Host,
             },
         };
 }

@@ -1,3 +1,5 @@
+using Admin.Data.Webhooks;
+
 namespace ProductPlatform.Fixtures.Browser;
 
 /// <summary>The URLs of the dashboard's pages, with and without data.</summary>
@@ -53,6 +55,10 @@ internal static class DashboardPages
         "/admin/groups/add",
         "/admin/groups/{group}",
         "/admin/groups/{group}/delete",
+        "/admin/share?campaign=market",
+        "/admin/webhooks",
+        "/admin/webhooks/add",
+        "/admin/webhooks/{webhook}",
         "/admin/tokens",
         "/admin/tokens/add",
         "/admin/changes",
@@ -82,6 +88,14 @@ internal static class DashboardPages
         {
             var (user, group) = await dashboard.AddUserInGroupAsync();
             path = path.Replace("{user}", $"{user}", StringComparison.Ordinal).Replace("{group}", $"{group}", StringComparison.Ordinal);
+        }
+
+        if (path.Contains("{webhook}", StringComparison.Ordinal))
+        {
+            var webhook = await dashboard.WithAsync(
+                (WebhookStore store) => store.AddAsync("https://example.org", WebhookTypes.Optional, _ => { }, default)
+            );
+            path = path.Replace("{webhook}", $"{webhook.Id}", StringComparison.Ordinal);
         }
 
         return path.Replace("{product}", $"{product.Id}", StringComparison.Ordinal);

@@ -76,7 +76,10 @@ internal sealed class PlatformHost : IAsyncDisposable
             {
                 AccountSuffix = $"-{++_started}",
                 Program = GetProgram,
-                Environment = (await GetEnvironmentAsync(kind)).Concat(UnitVariables).ToDictionary(),
+                Environment = (await GetEnvironmentAsync(kind))
+                    .Concat(UnitVariables)
+                    .Append(new("Webhooks__AllowedHosts", WebhookReceiver.Host))
+                    .ToDictionary(),
             };
             platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
             _platforms.Add(kind, platform);

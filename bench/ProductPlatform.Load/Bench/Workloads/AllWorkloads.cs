@@ -18,6 +18,7 @@ internal static class AllWorkloads
             .. MessageWorkloads.Likes,
             .. SteadyLikeWorkloads.All,
             .. MemoryWorkload.All,
+            WebhookWorkloads.Likes,
             LikeWorkloads.OfVisitors,
             LikeWorkloads.OfNewVisitors,
             TelemetryWorkloads.OfVisitors,
@@ -38,6 +39,7 @@ internal static class AllWorkloads
             PageWorkloads.Uncached(options),
             .. PopularProductWorkload.For(options),
             .. ImportWorkloads.For(options),
+            WebhookWorkloads.Import(options),
             // This workload starts the whole platform several times, so it isn't quick.
             .. options.Quick && options.Only.Length == 0 ? [] : StartWorkload.All,
         ];

@@ -17,9 +17,11 @@ internal static class ImportWorkloads
     /// <summary>200 MB.</summary>
     private const int MaxAdditionalMiB = 190;
 
+    internal static int CountRows(BenchOptions options) => options.Quick ? MaxProducts / 10 : MaxProducts;
+
     internal static IEnumerable<Workload> For(BenchOptions options)
     {
-        var rows = options.Quick ? MaxProducts / 10 : MaxProducts;
+        var rows = CountRows(options);
         return new[] { ExcelType.XLSX, ExcelType.CSV }.Select(format => new Workload(
             $"Import of {rows:N0} products, {format}",
             Goal.Times(12),
@@ -53,7 +55,7 @@ internal static class ImportWorkloads
         };
     }
 
-    private static async Task<Cost> ImportAsync(Platform platform, Visitor visitor, ExcelType format, int rows)
+    internal static async Task<Cost> ImportAsync(Platform platform, Visitor visitor, ExcelType format, int rows)
     {
         var file = await CreateFileAsync(format, rows);
         return await MeasureAsync(
@@ -120,7 +122,7 @@ internal static class ImportWorkloads
         return file.ToArray();
     }
 
-    private sealed record Cost(double Seconds, double CpuSeconds, double PeakMiB)
+    internal sealed record Cost(double Seconds, double CpuSeconds, double PeakMiB)
     {
         public override string ToString() => $"{Seconds:0.0} s, Admin.Api {CpuSeconds:0.00} s of processor time and {PeakMiB:0} MiB";
     }

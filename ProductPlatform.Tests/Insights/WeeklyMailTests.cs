@@ -1,0 +1,142 @@
+using Admin.Api.Dashboard.WeeklyMail;
+using Admin.Data.Insights;
+using Admin.Data.Products;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Time.Testing;
+using MimeKit;
+using ProductPlatform.Database.Transactions;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Insights;
+
+/// <summary>Each test has a year of its own, in which it lets senders run.</summary>
+public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>, IAsyncLifetime
+{
+    private const string Page = "/admin/weekly-mail";
+
+    private MailServer _server = null!;
+    private AdminApp _app = null!;
+
+    public async Task InitializeAsync()
+    {
+        await dashboard.QueryAsync(db => db.WeeklySubscriptions.ExecuteDeleteAsync());
+        _server = new MailServer();
+        _app = dashboard.Start(_server.Settings);
+        await _app.Services.GetServices<IHostedService>().OfType<WeeklySender>().Single().StopAsync(default);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _app.DisposeAsync();
+        await _server.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_user_gets_one_mail_a_week_in_her_language_despite_replicas_and_an_outage()
+    {
+        var monday = new DateOnly(2091, 3, 5);
+        using var english = await SubscribeAsync();
+        using var german = await SubscribeAsync("de");
+        await CountAsync(monday.AddDays(-30), views: 1);
+        await CountAsync(monday.AddDays(-8), views: 1000);
+        await CountAsync(monday.AddDays(-1), views: 1500);
+
+        _server.Errors["MAIL"] = 421;
+        await SendDueAsync(monday);
+        _server.Errors.Clear();
+        _server.Errors["RCPT"] = 451;
+        await SendDueAsync(monday);
+        Assert.Empty(ListMails(english));
+        _server.Errors.Clear();
+        await Task.WhenAll(Enumerable.Repeat(monday.AddDays(1), 3).Select(SendDueAsync));
+        await SendDueAsync(monday.AddDays(6));
+
+        var mail = Assert.Single(ListMails(english));
+        Assert.Matches(@"(?s)Views: 1,500 \(\+50% on the week before\).*<b>Mug.*Instagram: 7.*<i>market: 2", mail.TextBody);
+        Assert.Matches("(?s)&lt;b&gt;Mug.*&lt;i&gt;market", mail.HtmlBody);
+        Assert.Contains("Aufrufe: 1.500", Assert.Single(ListMails(german)).TextBody, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task No_mail_is_sent_for_a_quiet_week_without_the_permission_or_from_a_restored_copy()
+    {
+        var monday = new DateOnly(2092, 3, 3);
+        using var reader = await SubscribeAsync();
+        using var demoted = await SubscribeAsync();
+        using var held = await SubscribeAsync();
+        await dashboard.QueryAsync(db => db.Database.ExecuteSqlAsync($"DELETE FROM user_permissions WHERE user_id = {demoted.User!.Id}"));
+        await dashboard.QueryAsync(db =>
+            db.Database.ExecuteSqlAsync($"UPDATE weekly_subscriptions SET is_held = (user_id = {held.User!.Id})")
+        );
+        await CountAsync(monday, views: 1);
+
+        await SendDueAsync(monday);
+        await SendDueAsync(monday.AddDays(7));
+
+        Assert.Equal((1, 0, 0), (ListMails(reader).Count, ListMails(demoted).Count, ListMails(held).Count));
+    }
+
+    [Fact]
+    public async Task A_user_previews_and_sends_the_mail_and_her_mail_service_unsubscribes_with_one_request()
+    {
+        using var withoutServer = await dashboard.VisitAsSuperuserAsync();
+        Assert.Contains("Smtp__Host", await withoutServer.ReadAsync("/admin/likes"), StringComparison.Ordinal);
+        using var reader = await SubscribeAsync();
+        Assert.Contains("The week in figures", await reader.ReadAsync(Page), StringComparison.Ordinal);
+        await reader.PostStatusAsync(Page + "?handler=Send");
+        var mail = Assert.Single(ListMails(reader));
+        var link = mail.Headers[HeaderId.ListUnsubscribe]!.Trim('<', '>');
+        Assert.Equal("List-Unsubscribe=One-Click", mail.Headers[HeaderId.ListUnsubscribePost]);
+        await reader.PostStatusAsync(Page + "?handler=Send", ("test", "true"));
+        Assert.Contains(ListMails(reader), other => other.Subject == "Test mail");
+
+        using var service = _app.NewVisitor();
+        await service.ReadAsync(link);
+        using var wrong = await service.PostWithoutTokenAsync(link[..^1]);
+        Assert.True(await dashboard.QueryAsync(db => db.WeeklySubscriptions.AnyAsync()));
+        using var answer = await service.PostWithoutTokenAsync(link, ("List-Unsubscribe", "One-Click"));
+
+        Assert.Equal(200, (int)answer.StatusCode);
+        Assert.False(await dashboard.QueryAsync(db => db.WeeklySubscriptions.AnyAsync()));
+    }
+
+    private List<MimeMessage> ListMails(Visitor reader) => _server.SentTo(reader.User!.Email!);
+
+    private async Task SendDueAsync(DateOnly day)
+    {
+        TimeProvider time = new FakeTimeProvider(new DateTimeOffset(day, new TimeOnly(6, 0), TimeSpan.Zero));
+        using var sender = ActivatorUtilities.CreateInstance<WeeklySender>(_app.Services, time);
+        await sender.SendDueAsync(default);
+    }
+
+    private async Task<Visitor> SubscribeAsync(string language = "en")
+    {
+        var visitor = _app.NewVisitor(await dashboard.AddUserAsync(null, "products.view"));
+        await visitor.SignInAsync(visitor.User!.UserName!, TestPassword.Text);
+        visitor.Http.DefaultRequestHeaders.AcceptLanguage.ParseAdd(language);
+        Assert.Equal(302, await visitor.PostStatusAsync(Page, ("on", "true")));
+        return visitor;
+    }
+
+    private async Task CountAsync(DateOnly day, int views)
+    {
+        await using var db = Scenario.OpenAdmin(dashboard.Database);
+        var mug = await new ProductStore(db, TimeProvider.System).CreateAsync(new("<b>Mug", "mug.png"), 0, "test", default);
+        var arrivals = new ArrivalsCounted(day, [new("l.instagram.com", 4), new("com.instagram.android", 3)])
+        {
+            Campaigns = [new("<i>market", 2)],
+        };
+        await db.InTransactionAsync(
+            async token =>
+            {
+                await new VisitCounter().HandleAsync(db, [new(day, [new(mug.Id, views, 0)], [])], token);
+                await new ArrivalCounter().HandleAsync(db, [arrivals], token);
+                return true;
+            },
+            CancellationToken.None
+        );
+    }
+}

@@ -1,0 +1,196 @@
+using Admin.Data;
+using Admin.Data.Products;
+using Admin.Data.Webhooks;
+using Microsoft.AspNetCore.Http;
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Webhooks;
+
+public sealed class DeliveryTests : IAsyncLifetime
+{
+    private Scenario _scenario = null!;
+    private AdminDbContext _db = null!;
+    private WebhookReceiver _receiver = null!;
+
+    public async Task InitializeAsync()
+    {
+        _scenario = await Scenario.CreateAsync();
+        _db = _scenario.OpenAdmin();
+        _receiver = await WebhookReceiver.StartAsync();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _db.DisposeAsync();
+        await _scenario.DisposeAsync();
+        await _receiver.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Two_replicas_send_the_chosen_events_once_in_order_and_repeat_only_a_failed_one()
+    {
+        var earlier = (await _scenario.AddMugsAsync())[0];
+        var webhook = await _receiver.SubscribeAsync(_scenario, "product.created", "product.deleted");
+        _receiver.Status = _ => _receiver.Attempts.Count == 7 ? 500 : 200;
+        await _scenario.StartWebhooksAsync();
+        await _scenario.StartWebhooksAsync();
+
+        var mugs = await _scenario.AddMugsAsync(600);
+        var store = new ProductStore(_db, TimeProvider.System);
+        await store.UpdateAsync(earlier, new(content => content with { Title = "Cup" }, "test"), null, default);
+        await store.DeleteAsync(earlier, null, "test", default);
+        await _scenario.WaitForWebhooksAsync();
+
+        var attempts = _receiver.Attempts.ToArray();
+        Assert.Equal([.. mugs[..8], .. mugs[7..], earlier], attempts.Select(attempt => (int)attempt.Data["productId"]!));
+        Assert.Equal(attempts[7].Id, attempts[8].Id);
+        Assert.Equal(601, attempts.DistinctBy(attempt => attempt.Id).Count());
+        Assert.Equal(("product.created", "Mug ☕"), (attempts[0].Type, (string)attempts[0].Data["product"]!["title"]!));
+        Assert.Matches(
+            """^{"type":"product.deleted","timestamp":"[-\dT:.]+Z","data":{"productId":\d+,"product":null}}$""",
+            attempts[^1].Body
+        );
+        Assert.All(attempts, attempt => attempt.Verify(webhook.Secret));
+        Assert.Equal(WebhookAttempt.MaxKept, await _db.WebhookAttempts.CountAsync());
+    }
+
+    [Fact]
+    public async Task Likes_arrive_as_one_total_and_so_does_their_removal()
+    {
+        var mugs = await _scenario.AddMugsAsync(3);
+        await _db.Database.ExecuteSqlAsync($"UPDATE product SET likes = 2");
+        await _receiver.SubscribeAsync(_scenario);
+        await _db.Database.ExecuteSqlAsync($"UPDATE product SET likes = IF(id = {mugs[0]}, 40, 0) WHERE id <> {mugs[2]}");
+
+        await _scenario.StartWebhooksAsync();
+        await _receiver.WaitForAsync(2);
+        await _scenario.WaitForWebhooksAsync();
+
+        Assert.Equal(
+            [("product.likes_changed", mugs[0], 40), ("product.likes_changed", mugs[1], 0)],
+            _receiver.Attempts.Select(attempt => (attempt.Type, (int)attempt.Data["productId"]!, (int)attempt.Data["likes"]!)).Order()
+        );
+    }
+
+    [Fact]
+    public async Task The_events_of_a_process_that_has_crashed_are_sent_with_the_same_IDs()
+    {
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync(3);
+        var abandoned = await WebhookRound.TryClaimAsync(_db, TimeProvider.System, webhook.Id, default);
+        var messages = await abandoned!.ReadAsync(default);
+        Assert.Null(await WebhookRound.TryClaimAsync(_db, TimeProvider.System, webhook.Id, default));
+
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET claimed_until = claimed_until - INTERVAL 30 SECOND");
+        await _scenario.StartWebhooksAsync();
+
+        Assert.Equal(
+            messages.Select(message => message.Attempt.MessageId),
+            (await _receiver.WaitForAsync(3)).Select(attempt => attempt.Id)
+        );
+    }
+
+    [Theory]
+    [InlineData(503, 4, false)]
+    [InlineData(503, 6, true)]
+    [InlineData(410, 0, true)]
+    public async Task An_endpoint_is_paused_after_five_days_or_when_it_is_gone_and_loses_nothing(int status, int days, bool isPaused)
+    {
+        await _receiver.SubscribeAsync(_scenario);
+        var mugs = await _scenario.AddMugsAsync(2);
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET failures = 200, failing_since = UTC_TIMESTAMP() - INTERVAL {days} DAY");
+        _receiver.Status = _ => status;
+        await _scenario.StartWebhooksAsync();
+
+        var failed = await Eventually.GetAsync(() => _db.Webhooks.AsNoTracking().SingleAsync(), webhook => webhook.Failures > 200);
+        Assert.Equal(isPaused, failed.IsPaused);
+        Assert.InRange(failed.RetryAt!.Value - DateTime.UtcNow, TimeSpan.FromMinutes(20), TimeSpan.FromMinutes(30));
+
+        _receiver.Status = _ => 200;
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET retry_at = NULL, is_paused = FALSE");
+        await _scenario.WaitForWebhooksAsync();
+        Assert.Equal([mugs[0], .. mugs], _receiver.Attempts.Select(attempt => (int)attempt.Data["productId"]!));
+        Assert.Equal(0, await _db.Webhooks.Select(webhook => webhook.Failures).SingleAsync());
+    }
+
+    [Fact]
+    public async Task An_endpoint_that_has_missed_expired_events_is_told_to_read_everything()
+    {
+        await _receiver.SubscribeAsync(_scenario, "product.created");
+        await _scenario.AddMugsAsync(2);
+        await new ChangeFeed(_db).ExpireAsync([await _db.ProductHistory.MinAsync(entry => entry.Id)], default);
+
+        await _scenario.StartWebhooksAsync();
+        await _receiver.WaitForAsync(1);
+        var next = await _scenario.AddMugsAsync();
+
+        var attempts = await _receiver.WaitForAsync(2);
+        Assert.Equal(("catalogue.reset", "{}"), (attempts[0].Type, attempts[0].Data.ToJsonString()));
+        Assert.Equal(next[0], (int)attempts[1].Data["productId"]!);
+    }
+
+    [Fact]
+    public async Task A_silent_receiver_delays_no_other_and_an_endless_answer_counts_by_its_status()
+    {
+        await using var silent = await WebhookReceiver.StartAsync();
+        silent.Complete = context => Task.Delay(Timeout.Infinite, context.RequestAborted);
+        _receiver.Complete = async context =>
+        {
+            context.Response.StatusCode = 200;
+            while (!context.RequestAborted.IsCancellationRequested)
+                await context.Response.WriteAsync(new string('x', 10_000), context.RequestAborted);
+        };
+        var waiting = await silent.SubscribeAsync(_scenario);
+        await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync(5);
+
+        await _scenario.StartWebhooksAsync();
+
+        await silent.WaitForAsync(1);
+        Assert.Distinct((await _receiver.WaitForAsync(5)).Select(attempt => attempt.Id));
+        Assert.False(await _db.WebhookAttempts.AnyAsync(attempt => attempt.WebhookId == waiting.Id));
+        await _scenario.StopHostsAsync();
+        await _scenario.StartWebhooksAsync(timeout: "00:00:01");
+        Assert.Equal(WebhookFault.TimedOut, (await WaitForAttemptAsync(waiting)).Fault);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1")]
+    [InlineData("localhost")]
+    public async Task An_address_that_is_not_public_is_not_called(string host)
+    {
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET url = REPLACE(url, {WebhookReceiver.Host}, {host})");
+        await _scenario.AddMugsAsync();
+
+        await _scenario.StartWebhooksAsync(allowedHosts: "");
+
+        Assert.Equal(WebhookFault.NotPublic, (await WaitForAttemptAsync(webhook)).Fault);
+        Assert.Empty(_receiver.Attempts);
+    }
+
+    [Fact]
+    public async Task A_redirect_is_a_failure()
+    {
+        await using var target = await WebhookReceiver.StartAsync();
+        _receiver.Complete = context =>
+        {
+            context.Response.Redirect(target.Url, permanent: false, preserveMethod: true);
+            return Task.CompletedTask;
+        };
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync();
+
+        await _scenario.StartWebhooksAsync();
+
+        Assert.True(await WaitForAttemptAsync(webhook) is { Status: 307, IsDelivered: false });
+        Assert.Empty(target.Attempts);
+    }
+
+    private async Task<WebhookAttempt> WaitForAttemptAsync(Webhook webhook)
+    {
+        var attempts = _db.WebhookAttempts.Where(attempt => attempt.WebhookId == webhook.Id);
+        return (await Eventually.GetAsync(() => attempts.ToListAsync(), found => found.Count > 0))[0];
+    }
+}

@@ -1,0 +1,109 @@
+using System.Net;
+using Admin.Data.Webhooks;
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Operations.Backups;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Tests.Webhooks;
+
+public sealed class WebhookPageTests : IAsyncLifetime
+{
+    private readonly DashboardFixture _dashboard = new();
+    private Scenario _scenario = null!;
+    private WebhookReceiver _receiver = null!;
+
+    public async Task InitializeAsync()
+    {
+        _scenario = await Scenario.CreateAsync();
+        _receiver = await WebhookReceiver.StartAsync();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _dashboard.DisposeAsync();
+        await _scenario.DisposeAsync();
+        await _receiver.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task An_administrator_adds_tests_repairs_and_deletes_an_endpoint()
+    {
+        using var owner = await SignInAsync();
+        foreach (var wrong in (string[])["ftp://example.org", "example.org", "https://ann:key@example.org"])
+            Assert.Contains("Enter an address", await AddAsync(owner, wrong), StringComparison.Ordinal);
+        var first = ReadSecret(await AddAsync(owner, _receiver.Url));
+        Assert.Contains("Another webhook", await AddAsync(owner, _receiver.Url), StringComparison.Ordinal);
+        var page = $"/admin/webhooks/{(await ReadWebhookAsync()).Id}";
+        Assert.DoesNotContain(Webhook.SecretPrefix, await owner.ReadAsync(page), StringComparison.Ordinal);
+        await _scenario.StartWebhooksAsync();
+
+        using var replaced = await owner.PostAsync(page + "?handler=Secret");
+        var second = ReadSecret(await replaced.Content.ReadAsStringAsync());
+        await owner.PostStatusAsync(page + "?handler=Test");
+        var test = (await _receiver.WaitForAsync(1))[0];
+        Assert.Equal("test", test.Type);
+        test.Verify(first);
+        test.Verify(second);
+        Assert.Equal([second], (await ReadWebhookAsync()).GetSecrets(DateTime.UtcNow + Webhook.SecretOverlap));
+
+        _receiver.Status = _ => 410;
+        await _scenario.AddMugsAsync();
+        await Eventually.GetAsync(ReadWebhookAsync, webhook => webhook.IsPaused);
+        Assert.Contains("has failed and is paused", await owner.ReadAsync("/admin"), StringComparison.Ordinal);
+        Assert.Matches("(?s)1, the oldest from.*HTTP 410", await owner.ReadAsync(page));
+
+        _receiver.Status = _ => 200;
+        await owner.PostStatusAsync(page + "?handler=State", ("paused", "false"));
+        var delivered = (await _receiver.WaitForAsync(3))[2];
+        await owner.PostStatusAsync(page + "?handler=Repeat", ("message", delivered.Id));
+        var repeated = (await _receiver.WaitForAsync(4))[3];
+        Assert.Equal((delivered.Id, delivered.Body), (repeated.Id, repeated.Body));
+
+        await owner.PostStatusAsync(page + "?handler=Delete");
+        Assert.Equal(404, await owner.StatusAsync(page));
+    }
+
+    [Fact]
+    public async Task A_restored_copy_sends_nothing_until_it_is_turned_on_and_then_begins_with_a_reset()
+    {
+        await using var original = await FullPlatform.StartAsync();
+        var webhook = await _receiver.SubscribeAsync(original.Scenario);
+        await original.CreateProductAsync("Vase");
+        await using var source = new ScenarioPlatform(original.Scenario);
+        var backup = await Operations.Backups.Backup.OpenAsync((await source.BackUpAsync()).Folder, default);
+        await using (var target = new ScenarioPlatform(_scenario))
+            await new Restoration(target, backup, TextWriter.Null).RunAsync(default);
+
+        // The event of a new endpoint shows that the worker has looked at all of them.
+        await using var witness = await WebhookReceiver.StartAsync();
+        await witness.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync();
+        await _scenario.StartWebhooksAsync();
+        await witness.WaitForAsync(1);
+        using var owner = await SignInAsync();
+        Assert.Contains("restored from a backup", await owner.ReadAsync("/admin"), StringComparison.Ordinal);
+        Assert.Empty(_receiver.Attempts);
+
+        await owner.PostStatusAsync("/admin/webhooks?handler=Allow");
+
+        var attempts = await _receiver.WaitForAsync(3);
+        Assert.Equal(["catalogue.reset", "product.created", "product.created"], attempts.Select(attempt => attempt.Type));
+        attempts[0].Verify(webhook.Secret);
+    }
+
+    private static string ReadSecret(string page) => page.Split("<code id=\"secret\">")[1].Split('<')[0];
+
+    private static async Task<string> AddAsync(Visitor owner, string url)
+    {
+        using var response = await owner.PostAsync("/admin/webhooks/add", ("url", url), ("events", "product.created"));
+        return WebUtility.HtmlDecode(await response.Content.ReadAsStringAsync());
+    }
+
+    private Task<Webhook> ReadWebhookAsync() => _dashboard.QueryAsync(db => db.Webhooks.SingleAsync());
+
+    private async Task<Visitor> SignInAsync()
+    {
+        await _dashboard.StartAsync(_scenario.AdminDatabase, _scenario.Broker);
+        return await _dashboard.VisitAsSuperuserAsync();
+    }
+}

@@ -1,0 +1,98 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Admin.Data.Webhooks;
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Testing;
+
+namespace ProductPlatform.Load.Traffic;
+
+/// <summary>Keeps a copy of Admin's products by webhooks alone. It fails at random, before or after it has applied an event.</summary>
+internal sealed class WebhookMirror(Scenario scenario, int seed)
+{
+    private const int EventsPerFailure = 100;
+
+    /// <summary>The receiver can be far behind, because each failure delays all later events.</summary>
+    private static readonly TimeSpan CatchUpTime = TimeSpan.FromMinutes(5);
+
+    private readonly Random _random = new(seed);
+    private readonly HashSet<string> _applied = [];
+    private readonly Lock _lock = new();
+    private ConcurrentDictionary<int, Copy> _products = new();
+    private bool _isFailing = true;
+
+    internal int Failures { get; private set; }
+
+    internal async Task SubscribeAsync(WebhookReceiver receiver)
+    {
+        _products = new(await ReadAdminAsync());
+        var webhook = await receiver.SubscribeAsync(scenario);
+        receiver.Status = received =>
+        {
+            received.Verify(webhook.Secret);
+            lock (_lock)
+                return (int)Receive(received);
+        };
+    }
+
+    /// <summary>Ends the failures, waits for the remaining events, and returns the number of products that differ.</summary>
+    internal async Task<int> CountDifferencesAsync()
+    {
+        lock (_lock)
+            _isFailing = false;
+
+        var differences = 0;
+        var wait = Eventually.IsTrueAsync(
+            async () =>
+            {
+                var admin = await ReadAdminAsync();
+                differences = admin.Keys.Union(_products.Keys).Count(id => admin.GetValueOrDefault(id) != _products.GetValueOrDefault(id));
+                return differences == 0;
+            },
+            "the receiver has Admin's products",
+            CatchUpTime,
+            pause: TimeSpan.FromSeconds(1)
+        );
+        try
+        {
+            await wait;
+            return 0;
+        }
+        catch (TimeoutException) when (differences > 0)
+        {
+            return differences;
+        }
+    }
+
+    private HttpStatusCode Receive(ReceivedWebhook received)
+    {
+        var fails = _isFailing && _random.Next(EventsPerFailure) == 0;
+        if ((!fails || _random.Next(2) == 0) && _applied.Add(received.Id))
+            Apply(received);
+
+        Failures += fails ? 1 : 0;
+        return fails ? HttpStatusCode.InternalServerError : HttpStatusCode.NoContent;
+    }
+
+    /// <summary>A reset has no product. Ignoring it makes the check stricter, because no event expires in a run.</summary>
+    private void Apply(ReceivedWebhook received)
+    {
+        var data = received.Data;
+        if ((int?)data["productId"] is not { } id)
+            return;
+
+        if (data["product"] is { } product)
+            _products[id] = new Copy((string)product["title"]!, (ulong)product["likes"]!);
+        else if (received.Type != WebhookTypes.LikesChanged)
+            _products.TryRemove(id, out _);
+        else if (_products.TryGetValue(id, out var known))
+            _products[id] = known with { Likes = (ulong)data["likes"]! };
+    }
+
+    private async Task<Dictionary<int, Copy>> ReadAdminAsync()
+    {
+        await using var db = scenario.OpenAdmin();
+        return await db.Products.AsNoTracking().ToDictionaryAsync(product => product.Id, product => new Copy(product.Title, product.Likes));
+    }
+
+    private sealed record Copy(string Title, ulong Likes);
+}
