@@ -4,7 +4,7 @@ using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server;
 
-/// <summary>Installs and operates the platform on one server with systemd. See docs/production.md.</summary>
+/// <summary>Installs and operates the platform on one server with systemd. See docs/server/install.md.</summary>
 internal static class ServerProgram
 {
     public static async Task<int> Main(string[] args)

@@ -1,4 +1,4 @@
-# Runs the whole platform on one machine. Run deploy/make-secrets once, then 'docker compose up' in this folder. See docs/compose.md.
+# Runs the whole platform on one machine. Run deploy/make-secrets once, then 'docker compose up' in this folder. See docs/deploy/compose.md.
 # deploy/images/build builds the images. To use published images, set REGISTRY and VERSION. --profile observability adds Prometheus, Alertmanager and Grafana.
 name: productplatform
 

@@ -15,7 +15,7 @@ internal static class ApiDescription
         - **Read lists** page by page: pass `next` of a page as `after`.
         - **Errors** are RFC 9457 problem details, with invalid fields in `errors`.
 
-        `docs/integration.md` in the repository has complete examples, and `docs/messages.md` describes the events in RabbitMQ.
+        `docs/integrate/examples.md` in the repository has complete examples, and `docs/integrate/messages.md` describes the events in RabbitMQ.
         """;
 
     private static readonly string[] MediaTypes = [CompactJson.MediaType, "application/x-www-form-urlencoded", "multipart/form-data"];

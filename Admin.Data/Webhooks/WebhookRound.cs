@@ -11,7 +11,7 @@ public sealed record WebhookMessage(WebhookAttempt Attempt, object? Data = null,
 
 /// <summary>
 /// The claim of one process on an endpoint: it reads the next events, sends them in order, and saves how far it got. After a crash, the
-/// claim expires, and the next round reads the same events (docs/decisions.md#webhooks-follow-the-list-of-changes).
+/// claim expires, and the next round reads the same events (docs/contribute/decisions.md#webhooks-follow-the-list-of-changes).
 /// </summary>
 public sealed class WebhookRound
 {

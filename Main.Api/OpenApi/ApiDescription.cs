@@ -12,7 +12,7 @@ internal static class ApiDescription
         - **Read lists** page by page: pass `next` of a page as `after`.
         - **Errors** are RFC 9457 problem details, with invalid arguments in `errors`.
 
-        `docs/integration.md` in the repository has complete examples, and `docs/messages.md` describes the events in RabbitMQ.
+        `docs/integrate/examples.md` in the repository has complete examples, and `docs/integrate/messages.md` describes the events in RabbitMQ.
         """;
 
     internal static void AddApiDescription(this WebApplicationBuilder builder) =>

@@ -1,6 +1,6 @@
 namespace ProductPlatform.Server.Platform;
 
-/// <summary>The variables that the units set for .NET (docs/decisions.md#settings-save-the-idle-memory). The benchmarks use this file too.</summary>
+/// <summary>The variables that the units set for .NET (docs/contribute/decisions.md#settings-save-the-idle-memory). The benchmarks use this file too.</summary>
 internal static class RuntimeSettings
 {
     public const string Heap = "DOTNET_GCgen0size=0x400000 DOTNET_GCConserveMemory=5 MALLOC_ARENA_MAX=2";

@@ -11,7 +11,7 @@ internal static class InitialSettings
     private const string WrongRestartCommand = "sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'";
 
     private const string Template = $"""
-        # The settings of ProductPlatform. See docs/settings.md and docs/production.md.
+        # The settings of ProductPlatform. See docs/reference/settings.md and docs/server/install.md.
         # Write Name=value, with __ where a name in the manual has a colon.
         # After a change, run: {RestartCommand}
 

@@ -4,7 +4,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.Containers;
 
-/// <summary>Follows the steps of docs/manifest.md.</summary>
+/// <summary>Follows the steps of docs/deploy/manifest.md.</summary>
 [Trait("Category", "Containers")]
 [Collection("Containers")]
 public sealed class ManifestDeploymentTests

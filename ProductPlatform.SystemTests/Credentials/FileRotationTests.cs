@@ -6,7 +6,7 @@ namespace ProductPlatform.SystemTests.Credentials;
 
 /// <summary>
 /// Tests the rotation of passwords in files, as in Compose and Kubernetes. A second account replaces the first one while all services are
-/// running. No request may fail, and no event may be lost (docs/rotation.md).
+/// running. No request may fail, and no event may be lost (docs/deploy/rotation.md).
 /// </summary>
 public sealed class FileRotationTests : IAsyncLifetime
 {

@@ -26,7 +26,7 @@ public sealed class MutationsTests : IDisposable
             Directory.CreateDirectory(Path.Combine(_directory, folder));
         File.Copy(Path.Combine(Repository.Root, "eng/mutations"), Path.Combine(_directory, "eng/mutations"));
         await File.WriteAllTextAsync(
-            Path.Combine(_directory, "docs/architecture.md"),
+            Path.Combine(_directory, "docs/contribute/architecture.md"),
             """
             ## What can go wrong, and what happens
             | what | then |

@@ -2,7 +2,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.Fixtures;
 
-/// <summary>Checks the number of likes on a product's page, which is shared and can lack the latest ones (docs/shop.md#freshness).</summary>
+/// <summary>Checks the number of likes on a product's page, which is shared and can lack the latest ones (docs/reference/shop.md#freshness).</summary>
 internal static class ShownLikes
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);

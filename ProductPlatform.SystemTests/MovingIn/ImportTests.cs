@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace ProductPlatform.SystemTests.MovingIn;
 
-/// <summary>Tests the import of data from the Python services with the commands of docs/moving-in.md.</summary>
+/// <summary>Tests the import of data from the Python services with the commands of docs/integrate/moving-in.md.</summary>
 public sealed class ImportTests : IAsyncLifetime
 {
     private FullPlatform _platform = null!;

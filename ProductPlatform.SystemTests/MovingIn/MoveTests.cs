@@ -10,7 +10,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.MovingIn;
 
-/// <summary>Tests the steps of docs/moving-in.md. Scripts with pika replace Flask's consumer and producer.</summary>
+/// <summary>Tests the steps of docs/integrate/moving-in.md. Scripts with pika replace Flask's consumer and producer.</summary>
 public sealed class MoveTests : IAsyncLifetime
 {
     private const int Mug = 8;

@@ -53,7 +53,7 @@ public sealed class AlertmanagerTests : IDisposable
         var alert = new
         {
             labels = new { alertname = "PlatformErrors" },
-            annotations = new { summary = "6 % of the requests fail", runbook_url = "docs/monitoring.md#platformerrors" },
+            annotations = new { summary = "6 % of the requests fail", runbook_url = "docs/deploy/monitoring.md#platformerrors" },
         };
         await Eventually.IsTrueAsync(
             async () =>

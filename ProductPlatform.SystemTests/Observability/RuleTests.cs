@@ -32,7 +32,7 @@ public sealed partial class RuleTests
         var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "monitoring.md"));
         var alerts = await AlertsAsync();
 
-        Assert.All(alerts, alert => Assert.Equal($"docs/monitoring.md#{alert.Name.ToLowerInvariant()}", alert.Runbook));
+        Assert.All(alerts, alert => Assert.Equal($"docs/deploy/monitoring.md#{alert.Name.ToLowerInvariant()}", alert.Runbook));
         Assert.Equal(alerts.Select(alert => alert.Name), Section().Matches(page).Select(section => section.Groups[1].Value));
     }
 

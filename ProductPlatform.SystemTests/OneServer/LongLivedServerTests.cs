@@ -177,7 +177,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         Assert.Equal("203.0.113.7", await FindRecordedAddressAsync(host, shop));
     }
 
-    /// <summary>Follows "Upgrade the system" in docs/upgrade.md.</summary>
+    /// <summary>Follows "Upgrade the system" in docs/server/upgrade.md.</summary>
     private static async Task UpgradeSystemAsync(TestHost host, PublicShop shop)
     {
         // A host with the newest system has no upgrade.

@@ -5,7 +5,7 @@ using ProductPlatform.Testing;
 
 namespace ProductPlatform.SystemTests.VersionedApis;
 
-/// <summary>Runs the commands of docs/integration.md in an empty shop, through the nginx of the manual.</summary>
+/// <summary>Runs the commands of docs/integrate/examples.md in an empty shop, through the nginx of the manual.</summary>
 public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>, IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("integration-");

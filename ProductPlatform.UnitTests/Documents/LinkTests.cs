@@ -51,7 +51,7 @@ public sealed partial class LinkTests
     [Theory]
     [InlineData("README.md#start-it", true)]
     [InlineData("README.md#stop-it", false)]
-    [InlineData("docs/architecture.md", true)]
+    [InlineData("docs/contribute/architecture.md", true)]
     [InlineData("docs/architektur.md", false)]
     [InlineData("deploy", true)]
     public void Broken_links_are_found(string link, bool isThere) => Assert.Equal(isThere, IsThere(Readme, link));

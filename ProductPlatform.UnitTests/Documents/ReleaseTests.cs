@@ -17,7 +17,7 @@ public sealed class ReleaseTests
     {
         var released = Versions.Skip(1).Reverse().ToList();
 
-        Assert.Equal(released, ReadAfter("### From ", "docs/upgrade.md"));
+        Assert.Equal(released, ReadAfter("### From ", "docs/server/upgrade.md"));
         Assert.Equal(released.Count, ReadAfter("", "eng/releases.txt").Count(line => line is [not '#', ..]));
     }
 

@@ -1,4 +1,4 @@
-# Runs the four processes on AWS ECS (Fargate) behind a load balancer. deploy/ci/deploy-ecs deploys it; docs/ecs.md has all steps. MySQL (RDS) and
+# Runs the four processes on AWS ECS (Fargate) behind a load balancer. deploy/ci/deploy-ecs deploys it; docs/deploy/ecs.md has all steps. MySQL (RDS) and
 # RabbitMQ (Amazon MQ) must exist.
 AWSTemplateFormatVersion: "2010-09-09"
 # Required for Fn::ForEach, which creates the resources of all four processes.
@@ -261,7 +261,7 @@ Resources:
           ${Side}${Kind}Missing:
             Type: AWS::CloudWatch::Alarm
             Properties:
-              AlarmDescription: !Sub "${Side}-${Kind} has no running task. See docs/monitoring.md#platformservicemissing"
+              AlarmDescription: !Sub "${Side}-${Kind} has no running task. See docs/deploy/monitoring.md#platformservicemissing"
               Namespace: ECS/ContainerInsights
               MetricName: RunningTaskCount
               Dimensions: [{ Name: ClusterName, Value: !Ref Cluster }, { Name: ServiceName, Value: !Sub "${Side}-${Kind}" }]
@@ -314,7 +314,7 @@ Resources:
       ${Side}Errors:
         Type: AWS::CloudWatch::Alarm
         Properties:
-          AlarmDescription: !Sub "More than 5 % of the requests to ${Side}-api fail. See docs/monitoring.md#platformerrors"
+          AlarmDescription: !Sub "More than 5 % of the requests to ${Side}-api fail. See docs/deploy/monitoring.md#platformerrors"
           AlarmActions: [!Ref Alarms]
           EvaluationPeriods: 5
           ComparisonOperator: GreaterThanThreshold
@@ -348,7 +348,7 @@ Resources:
       ${Side}Unreachable:
         Type: AWS::CloudWatch::Alarm
         Properties:
-          AlarmDescription: !Sub "The load balancer has no healthy task of ${Side}-api. See docs/monitoring.md#platformservicedown"
+          AlarmDescription: !Sub "The load balancer has no healthy task of ${Side}-api. See docs/deploy/monitoring.md#platformservicedown"
           ActionsEnabled: !If [IsRunning, true, false]
           AlarmActions: [!Ref Alarms]
           Namespace: AWS/ApplicationELB
@@ -367,7 +367,7 @@ Resources:
         Type: AWS::CloudWatch::Alarm
         DependsOn: [QueueLengths, mainworkerService, adminworkerService]
         Properties:
-          AlarmDescription: !Sub "${Side}.dead has messages, or its length is unknown. See docs/monitoring.md#platformdeadletters"
+          AlarmDescription: !Sub "${Side}.dead has messages, or its length is unknown. See docs/deploy/monitoring.md#platformdeadletters"
           ActionsEnabled: !If [IsRunning, true, false]
           AlarmActions: [!Ref Alarms]
           Namespace: !Sub "ProductPlatform/${AWS::StackName}"
@@ -383,7 +383,7 @@ Resources:
         Type: AWS::CloudWatch::Alarm
         DependsOn: [QueueLengths, mainworkerService, adminworkerService]
         Properties:
-          AlarmDescription: !Sub "More than 1,000 messages have waited in ${Side} for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog"
+          AlarmDescription: !Sub "More than 1,000 messages have waited in ${Side} for ten minutes, or its length is unknown. See docs/deploy/monitoring.md#platformbacklog"
           ActionsEnabled: !If [IsRunning, true, false]
           AlarmActions: [!Ref Alarms]
           Namespace: !Sub "ProductPlatform/${AWS::StackName}"
@@ -399,7 +399,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     DependsOn: [QueueLengths, mainworkerService, adminworkerService]
     Properties:
-      AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog
+      AlarmDescription: More than 1,000 messages have waited in admin.unlikes for ten minutes, or its length is unknown. See docs/deploy/monitoring.md#platformbacklog
       ActionsEnabled: !If [IsRunning, true, false]
       AlarmActions: [!Ref Alarms]
       Namespace: !Sub "ProductPlatform/${AWS::StackName}"
@@ -415,7 +415,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     DependsOn: [QueueLengths, mainworkerService, adminworkerService]
     Properties:
-      AlarmDescription: More than 1,000 messages have waited in admin.visits for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog
+      AlarmDescription: More than 1,000 messages have waited in admin.visits for ten minutes, or its length is unknown. See docs/deploy/monitoring.md#platformbacklog
       ActionsEnabled: !If [IsRunning, true, false]
       AlarmActions: [!Ref Alarms]
       Namespace: !Sub "ProductPlatform/${AWS::StackName}"
@@ -431,7 +431,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     DependsOn: [QueueLengths, mainworkerService, adminworkerService]
     Properties:
-      AlarmDescription: More than 1,000 messages have waited in admin.arrivals for ten minutes, or its length is unknown. See docs/monitoring.md#platformbacklog
+      AlarmDescription: More than 1,000 messages have waited in admin.arrivals for ten minutes, or its length is unknown. See docs/deploy/monitoring.md#platformbacklog
       ActionsEnabled: !If [IsRunning, true, false]
       AlarmActions: [!Ref Alarms]
       Namespace: !Sub "ProductPlatform/${AWS::StackName}"
@@ -447,7 +447,7 @@ Resources:
     Condition: HasBrokerName
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmDescription: The broker has no consumers, or sends no metrics. See docs/monitoring.md#platformnoconsumers
+      AlarmDescription: The broker has no consumers, or sends no metrics. See docs/deploy/monitoring.md#platformnoconsumers
       ActionsEnabled: !If [IsRunning, true, false]
       AlarmActions: [!Ref Alarms]
       Namespace: AWS/AmazonMQ

@@ -26,7 +26,7 @@ internal sealed record CatalogueState(
     LikeCursor Likes
 );
 
-/// <summary>Keeps the catalogue in memory current (docs/decisions.md#the-shop-is-read-from-memory).</summary>
+/// <summary>Keeps the catalogue in memory current (docs/contribute/decisions.md#the-shop-is-read-from-memory).</summary>
 internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<CatalogueOptions> options)
     : LiveCopy<MainDbContext, CatalogueState>(source)
 {

@@ -1,4 +1,4 @@
-// Does the three jobs of docs/integration.md in an empty shop, with generated clients.
+// Does the three jobs of docs/integrate/examples.md in an empty shop, with generated clients.
 import { setTimeout } from 'node:timers/promises';
 import createClient from 'openapi-fetch';
 import type { paths as AdminPaths, components } from './admin.js';

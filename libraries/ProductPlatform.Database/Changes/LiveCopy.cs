@@ -2,7 +2,7 @@ namespace ProductPlatform.Database.Changes;
 
 /// <summary>
 /// Keeps an immutable value in memory that is made from the products. Callers share the reads, and each gets all counted changes that were
-/// committed before its call. Other changes are read in the background (docs/decisions.md#copies-that-follow-the-database).
+/// committed before its call. Other changes are read in the background (docs/contribute/decisions.md#copies-that-follow-the-database).
 /// </summary>
 public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
     where TContext : DbContext

@@ -3,7 +3,7 @@ namespace ProductPlatform.Database.Schema;
 /// <summary>
 /// Defines the collations, so that searches and unique columns work the same on every server, whatever its default collation is. MySQL and
 /// MariaDB use different names for the same rules. ASCII columns, which contain IDs and keys, have a binary collation. See
-/// docs/decisions.md#one-sql-dialect-named-collations.
+/// docs/contribute/decisions.md#one-sql-dialect-named-collations.
 /// </summary>
 public static class DatabaseCollation
 {

@@ -4,7 +4,7 @@ namespace ProductPlatform.Database.Searching;
 
 /// <summary>
 /// Searches titles in memory, at every size of the catalogue, so that no database decides what matches. Every search first reads the
-/// changes that were committed before it (docs/decisions.md#search-in-memory).
+/// changes that were committed before it (docs/contribute/decisions.md#search-in-memory).
 /// </summary>
 public abstract class TitleIndex<TContext>(CopySource<TContext> source) : LiveCopy<TContext, TitleList>(source)
     where TContext : DbContext

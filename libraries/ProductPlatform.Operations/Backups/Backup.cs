@@ -4,7 +4,7 @@ using System.Text;
 
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See docs/backup.md#the-files-of-a-backup.</summary>
+/// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See docs/server/backup.md#the-files-of-a-backup.</summary>
 public sealed record Backup(string Folder)
 {
     internal const string ChecksumFile = "SHA256SUMS";

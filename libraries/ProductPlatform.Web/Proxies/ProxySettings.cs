@@ -2,7 +2,7 @@ using System.Net;
 
 namespace ProductPlatform.Web.Proxies;
 
-/// <summary>The proxies in front of the APIs (section <c>Proxy</c>). See docs/proxy.md.</summary>
+/// <summary>The proxies in front of the APIs (section <c>Proxy</c>). See docs/deploy/proxy.md.</summary>
 /// <param name="Known">The networks from <c>Proxy:KnownProxies</c> and <c>Proxy:KnownNetworks</c>, whose X-Forwarded-For and
 /// X-Forwarded-Proto headers are trusted.</param>
 /// <param name="Hops">The maximum number of proxies that a request passes (<c>Proxy:Hops</c>).</param>

@@ -26,7 +26,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.instance }} is not reachable"
-          runbook_url: docs/monitoring.md#platformservicedown
+          runbook_url: docs/deploy/monitoring.md#platformservicedown
       - alert: PlatformServiceMissing
         expr: >-
           absent(up{job="main-api"}) or absent(up{job="main-worker"}) or absent(up{job="admin-api"}) or absent(up{job="admin-worker"})
@@ -35,7 +35,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "no instance of {{ $labels.job }} is running"
-          runbook_url: docs/monitoring.md#platformservicemissing
+          runbook_url: docs/deploy/monitoring.md#platformservicemissing
       # Without their metrics, the alerts for queues, outboxes and likes would stay silent.
       - alert: PlatformMetricsMissing
         expr: >-
@@ -51,56 +51,56 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "metrics of {{ or $labels.queue $labels.job }} are missing, so their alerts can't fire"
-          runbook_url: docs/monitoring.md#platformmetricsmissing
+          runbook_url: docs/deploy/monitoring.md#platformmetricsmissing
       - alert: PlatformErrors
         expr: job:http_errors:ratio5m > 0.05
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} fail"
-          runbook_url: docs/monitoring.md#platformerrors
+          runbook_url: docs/deploy/monitoring.md#platformerrors
       - alert: PlatformSlow
         expr: job:http_duration_seconds:p99_5m > 1
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "one of 100 requests to {{ $labels.job }} takes longer than {{ $value | humanizeDuration }}"
-          runbook_url: docs/monitoring.md#platformslow
+          runbook_url: docs/deploy/monitoring.md#platformslow
       - alert: PlatformDeadLetters
         expr: queue:messages:sum{queue=~".+dead"} > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} dead letters in {{ $labels.queue }}"
-          runbook_url: docs/monitoring.md#platformdeadletters
+          runbook_url: docs/deploy/monitoring.md#platformdeadletters
       - alert: PlatformOutboxOld
         expr: max by (job) (messaging_outbox_oldest_age_seconds) > 60
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "the oldest event of {{ $labels.job }} has been waiting for publication for {{ $value | humanizeDuration }}"
-          runbook_url: docs/monitoring.md#platformoutboxold
+          runbook_url: docs/deploy/monitoring.md#platformoutboxold
       - alert: PlatformNoConsumers
         expr: sum by (queue) (rabbitmq_detailed_queue_consumers{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop|main.pages"}) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "no process consumes the queue {{ $labels.queue }}"
-          runbook_url: docs/monitoring.md#platformnoconsumers
+          runbook_url: docs/deploy/monitoring.md#platformnoconsumers
       - alert: PlatformBacklog
         expr: queue:messages:sum{queue=~"main|admin|admin.unlikes|admin.visits|admin.arrivals|main.shop|main.pages"} > 1000
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} messages are waiting in {{ $labels.queue }}"
-          runbook_url: docs/monitoring.md#platformbacklog
+          runbook_url: docs/deploy/monitoring.md#platformbacklog
       - alert: PlatformWebhookFailing
         expr: max(webhooks_endpoints{state="failing"}) > 0
         for: 30m
         labels: { severity: warning }
         annotations:
           summary: "failing endpoints of webhooks: {{ $value }}"
-          runbook_url: docs/monitoring.md#platformwebhookfailing
+          runbook_url: docs/deploy/monitoring.md#platformwebhookfailing
       # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
       - alert: PlatformLikeDrift
         expr: >-
@@ -110,17 +110,17 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Admin's counts differ from Main's likes by {{ $value }}"
-          runbook_url: docs/monitoring.md#platformlikedrift
+          runbook_url: docs/deploy/monitoring.md#platformlikedrift
       - alert: PlatformSignInFailures
         expr: sum(increase(signin_refused_total[15m])) > 50
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize }} sign-in attempts were refused in 15 minutes"
-          runbook_url: docs/monitoring.md#platformsigninfailures
+          runbook_url: docs/deploy/monitoring.md#platformsigninfailures
       - alert: PlatformCertificateExpires
         expr: min by (job, setting) (certificate_not_after_seconds) - time() < 21 * 86400
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "the certificate of {{ $labels.setting }} in {{ $labels.job }} expires in {{ $value | humanizeDuration }}"
-          runbook_url: docs/monitoring.md#platformcertificateexpires
+          runbook_url: docs/deploy/monitoring.md#platformcertificateexpires

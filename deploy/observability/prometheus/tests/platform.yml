@@ -18,14 +18,14 @@ tests:
         alertname: PlatformServiceDown
         exp_alerts:
           - exp_labels: { severity: critical, job: main-api, instance: a }
-            exp_annotations: { summary: "main-api on a is not reachable", runbook_url: "docs/monitoring.md#platformservicedown" }
+            exp_annotations: { summary: "main-api on a is not reachable", runbook_url: "docs/deploy/monitoring.md#platformservicedown" }
           - exp_labels: { severity: critical, job: mysql, instance: e }
-            exp_annotations: { summary: "mysql on e is not reachable", runbook_url: "docs/monitoring.md#platformservicedown" }
+            exp_annotations: { summary: "mysql on e is not reachable", runbook_url: "docs/deploy/monitoring.md#platformservicedown" }
       - eval_time: 6m
         alertname: PlatformServiceMissing
         exp_alerts:
           - exp_labels: { severity: critical, job: admin-worker }
-            exp_annotations: { summary: "no instance of admin-worker is running", runbook_url: "docs/monitoring.md#platformservicemissing" }
+            exp_annotations: { summary: "no instance of admin-worker is running", runbook_url: "docs/deploy/monitoring.md#platformservicemissing" }
 
   - name: a metric that other alerts need causes an alert when it disappears
     interval: 1m
@@ -50,9 +50,9 @@ tests:
         alertname: PlatformMetricsMissing
         exp_alerts:
           - exp_labels: { severity: warning, queue: main.dead }
-            exp_annotations: { summary: "metrics of main.dead are missing, so their alerts can't fire", runbook_url: "docs/monitoring.md#platformmetricsmissing" }
+            exp_annotations: { summary: "metrics of main.dead are missing, so their alerts can't fire", runbook_url: "docs/deploy/monitoring.md#platformmetricsmissing" }
           - exp_labels: { severity: warning, job: admin-worker }
-            exp_annotations: { summary: "metrics of admin-worker are missing, so their alerts can't fire", runbook_url: "docs/monitoring.md#platformmetricsmissing" }
+            exp_annotations: { summary: "metrics of admin-worker are missing, so their alerts can't fire", runbook_url: "docs/deploy/monitoring.md#platformmetricsmissing" }
 
   - name: an alert fires if 6 % of the requests fail
     interval: 1m
@@ -71,7 +71,7 @@ tests:
         alertname: PlatformErrors
         exp_alerts:
           - exp_labels: { severity: critical, job: main-api }
-            exp_annotations: { summary: "6% of the requests to main-api fail", runbook_url: "docs/monitoring.md#platformerrors" }
+            exp_annotations: { summary: "6% of the requests to main-api fail", runbook_url: "docs/deploy/monitoring.md#platformerrors" }
 
   - name: an alert fires if 2 % of the requests take longer than a second
     interval: 1m
@@ -87,7 +87,7 @@ tests:
         alertname: PlatformSlow
         exp_alerts:
           - exp_labels: { severity: warning, job: main-api }
-            exp_annotations: { summary: "one of 100 requests to main-api takes longer than 2s", runbook_url: "docs/monitoring.md#platformslow" }
+            exp_annotations: { summary: "one of 100 requests to main-api takes longer than 2s", runbook_url: "docs/deploy/monitoring.md#platformslow" }
 
   - name: alerts fire for dead letters, missing consumers and long queues
     interval: 1m
@@ -106,19 +106,19 @@ tests:
         alertname: PlatformDeadLetters
         exp_alerts:
           - exp_labels: { severity: warning, queue: main.dead }
-            exp_annotations: { summary: "3 dead letters in main.dead", runbook_url: "docs/monitoring.md#platformdeadletters" }
+            exp_annotations: { summary: "3 dead letters in main.dead", runbook_url: "docs/deploy/monitoring.md#platformdeadletters" }
       - { eval_time: 3m, alertname: PlatformNoConsumers, exp_alerts: [] }
       - eval_time: 5m
         alertname: PlatformNoConsumers
         exp_alerts:
           - exp_labels: { severity: critical, queue: admin }
-            exp_annotations: { summary: "no process consumes the queue admin", runbook_url: "docs/monitoring.md#platformnoconsumers" }
+            exp_annotations: { summary: "no process consumes the queue admin", runbook_url: "docs/deploy/monitoring.md#platformnoconsumers" }
       - { eval_time: 9m, alertname: PlatformBacklog, exp_alerts: [] }
       - eval_time: 12m
         alertname: PlatformBacklog
         exp_alerts:
           - exp_labels: { severity: warning, queue: main }
-            exp_annotations: { summary: "1001 messages are waiting in main", runbook_url: "docs/monitoring.md#platformbacklog" }
+            exp_annotations: { summary: "1001 messages are waiting in main", runbook_url: "docs/deploy/monitoring.md#platformbacklog" }
 
   - name: an event that waits for more than a minute causes one alert for all replicas
     interval: 1m
@@ -132,7 +132,7 @@ tests:
         alertname: PlatformOutboxOld
         exp_alerts:
           - exp_labels: { severity: critical, job: main-api }
-            exp_annotations: { summary: "the oldest event of main-api has been waiting for publication for 5m 0s", runbook_url: "docs/monitoring.md#platformoutboxold" }
+            exp_annotations: { summary: "the oldest event of main-api has been waiting for publication for 5m 0s", runbook_url: "docs/deploy/monitoring.md#platformoutboxold" }
 
   - name: a lost like causes an alert
     interval: 1m
@@ -145,7 +145,7 @@ tests:
         alertname: PlatformLikeDrift
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: "Admin's counts differ from Main's likes by 1", runbook_url: "docs/monitoring.md#platformlikedrift" }
+            exp_annotations: { summary: "Admin's counts differ from Main's likes by 1", runbook_url: "docs/deploy/monitoring.md#platformlikedrift" }
 
   - name: likes that are still in transit cause no alert
     interval: 1m
@@ -167,7 +167,7 @@ tests:
         alertname: PlatformSignInFailures
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: "60 sign-in attempts were refused in 15 minutes", runbook_url: "docs/monitoring.md#platformsigninfailures" }
+            exp_annotations: { summary: "60 sign-in attempts were refused in 15 minutes", runbook_url: "docs/deploy/monitoring.md#platformsigninfailures" }
 
   - name: an alert fires if a certificate expires in 20 days
     interval: 1m
@@ -180,7 +180,7 @@ tests:
         alertname: PlatformCertificateExpires
         exp_alerts:
           - exp_labels: { severity: warning, job: main-api, setting: SQL_SSL_CA }
-            exp_annotations: { summary: "the certificate of SQL_SSL_CA in main-api expires in 20d 0h 0m 0s", runbook_url: "docs/monitoring.md#platformcertificateexpires" }
+            exp_annotations: { summary: "the certificate of SQL_SSL_CA in main-api expires in 20d 0h 0m 0s", runbook_url: "docs/deploy/monitoring.md#platformcertificateexpires" }
 
   - name: an alert fires if a webhook fails for half an hour
     interval: 1m
@@ -193,4 +193,4 @@ tests:
         alertname: PlatformWebhookFailing
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: "failing endpoints of webhooks: 1", runbook_url: "docs/monitoring.md#platformwebhookfailing" }
+            exp_annotations: { summary: "failing endpoints of webhooks: 1", runbook_url: "docs/deploy/monitoring.md#platformwebhookfailing" }
