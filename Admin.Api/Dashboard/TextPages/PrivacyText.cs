@@ -1,6 +1,9 @@
 namespace Admin.Api.Dashboard.TextPages;
 
-/// <summary>The starting text of a privacy page. Keep it in line with "What is stored about a visitor" in docs/reference/shop.md, and with docs/reference/insights.md.</summary>
+/// <summary>
+/// The starting text of a privacy page. Keep it in line with docs/reference/shop.md#what-is-stored-about-a-visitor and
+/// docs/reference/insights.md#what-is-stored.
+/// </summary>
 internal static class PrivacyText
 {
     internal static string Create(bool countsVisits) => string.Join("\n\n", CreateParagraphs(countsVisits));

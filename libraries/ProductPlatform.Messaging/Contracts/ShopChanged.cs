@@ -96,7 +96,7 @@ public sealed record ShopChanged(JsonElement Members, long Version) : IIncomingE
     private static void Require(string member, bool isValid)
     {
         if (!isValid)
-            throw new InvalidMessageException($"'{member}' is empty, too long or has the wrong form. See docs/reference/shop.md#identity.");
+            throw new InvalidMessageException($"'{member}' is empty, too long or has the wrong form. See docs/reference/limits.md#shop.");
     }
 
     private sealed record Parts(
