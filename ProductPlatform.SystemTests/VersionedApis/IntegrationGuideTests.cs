@@ -18,7 +18,7 @@ public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IC
     {
         Requires.Program("curl");
         Requires.Program("jq");
-        var examples = Example.Matches(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "integration.md")));
+        var examples = Example.Matches(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/integrate/examples.md")));
         await using var nginx = await FrontServer.StartAsync(FrontServer.BothHosts, apis.Shop.BaseAddress, apis.Admin.BaseAddress);
         var variables = apis.Variables;
         variables["ADMIN"] = $"https://{FrontServer.AdminHost}";

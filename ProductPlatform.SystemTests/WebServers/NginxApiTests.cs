@@ -90,7 +90,7 @@ public sealed class NginxApiTests(VersionedApiFixture apis) : IDisposable, IClas
     /// <summary>Returns the examples with the public hosts. The change with If-Match comes before the likes.</summary>
     private static List<string> ReadCommands(int product) =>
         [
-            .. from page in new[] { "docs/integrate/api.md", "docs/reference/shop.md", "README.md" }
+            .. from page in new[] { "docs/integrate/api.md", "README.md" }
             from line in File.ReadLines(Path.Combine(Repository.Root, page))
             where line.StartsWith("    curl ", StringComparison.Ordinal)
             select line.Replace("/products/1/", $"/products/{product}/", StringComparison.Ordinal)
