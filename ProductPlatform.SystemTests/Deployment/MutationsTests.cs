@@ -22,7 +22,7 @@ public sealed class MutationsTests : IDisposable
     [Fact]
     public async Task Missing_and_outdated_mutations_are_reported()
     {
-        foreach (var folder in (string[])["docs", "eng/mutations.d"])
+        foreach (var folder in (string[])["docs/contribute", "eng/mutations.d"])
             Directory.CreateDirectory(Path.Combine(_directory, folder));
         File.Copy(Path.Combine(Repository.Root, "eng/mutations"), Path.Combine(_directory, "eng/mutations"));
         await File.WriteAllTextAsync(
