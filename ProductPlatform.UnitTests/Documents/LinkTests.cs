@@ -36,6 +36,20 @@ public sealed partial class LinkTests
     }
 
     [Fact]
+    public void Pages_that_messages_alerts_scripts_and_settings_name_exist_with_their_headings()
+    {
+        var links = (
+            from file in Repository.Files("*").Select(Repository.GetRelativePath)
+            where SourceFile().IsMatch(file) && Path.GetFileName(file) != $"{nameof(LinkTests)}.cs"
+            from match in ManualPath().Matches(File.ReadAllText(Path.Combine(Repository.Root, file)))
+            select (File: file, Link: match.Value)
+        ).ToList();
+
+        Assert.InRange(links.Count, 50, int.MaxValue);
+        Assert.Empty(links.Where(link => !IsThere(Readme, link.Link)).Select(link => $"{link.File}: {link.Link}"));
+    }
+
+    [Fact]
     public void Every_picture_is_used_in_a_document()
     {
         var shown = Documents.Keys.SelectMany(document => Targets(document).Select(link => Resolve(document, link).File)).ToHashSet();
@@ -89,4 +103,11 @@ public sealed partial class LinkTests
 
     [GeneratedRegex("src=\"([^\"]+)\"")]
     private static partial Regex Source();
+
+    /// <summary>Scripts have no extension. Neither have the secrets of Compose, which the test must not read.</summary>
+    [GeneratedRegex(@"^(?!deploy/secrets/)(.*/)?([\w-]+|[^/]+\.(cs|cshtml|conf|js|json|props|py|sh|targets|ts|txt|yaml|yml))$")]
+    private static partial Regex SourceFile();
+
+    [GeneratedRegex(@"(?<![\w/])docs/[\w/-]+\.md(#[\w-]+)?")]
+    private static partial Regex ManualPath();
 }
