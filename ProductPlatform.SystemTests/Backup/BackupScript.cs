@@ -6,7 +6,7 @@ using ProductPlatform.Testing.Servers;
 
 namespace ProductPlatform.SystemTests.Backup;
 
-/// <summary>Runs <c>deploy/backup</c> and the following steps of docs/server/backup.md.</summary>
+/// <summary>Runs <c>deploy/backup</c> and the following steps of docs/deploy/maintain.md.</summary>
 internal static class BackupScript
 {
     private static readonly string Script = Path.Combine(Repository.Root, "deploy", "backup");

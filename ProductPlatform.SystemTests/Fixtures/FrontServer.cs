@@ -110,7 +110,7 @@ internal sealed partial class FrontServer : IAsyncDisposable
 
     private ChildProcess StartVarnish(string program, Uri shop)
     {
-        var arguments = File.ReadLines(Path.Combine(Repository.Root, "docs", "proxy.md"))
+        var arguments = File.ReadLines(Path.Combine(Repository.Root, "docs", "deploy", "proxy.md"))
             .Single(line => line.StartsWith($"    {Varnish} ", StringComparison.Ordinal))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..]
             .Select(argument =>

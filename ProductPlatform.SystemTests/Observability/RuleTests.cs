@@ -29,7 +29,7 @@ public sealed partial class RuleTests
     [Fact]
     public async Task Each_alert_links_to_its_section_in_the_documentation()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "monitoring.md"));
+        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "deploy", "monitoring.md"));
         var alerts = await AlertsAsync();
 
         Assert.All(alerts, alert => Assert.Equal($"docs/deploy/monitoring.md#{alert.Name.ToLowerInvariant()}", alert.Runbook));

@@ -115,7 +115,7 @@ internal static class DamageSteps
         await host.RunAsync("rm -r /var/lib/rabbitmq/mnesia-*");
     }
 
-    /// <summary>Follows docs/server/upgrade.md for a release whose commands can't recover the server.</summary>
+    /// <summary>Follows CHANGELOG.md for a release whose commands can't recover the server.</summary>
     public static async Task RecoverWithArchiveAsync(TestHost host, PublicShop shop)
     {
         await host.RunAsync($"productplatform backup && systemctl stop mariadb.socket mariadb && {Zero} {Data}/ibdata1 {Data}/ib_logfile0");

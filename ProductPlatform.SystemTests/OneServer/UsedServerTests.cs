@@ -185,7 +185,7 @@ public sealed class UsedServerTests
         await PublicShop.AssertRedirectAsync($"http://www.{NewHost}/", $"{shop.Address}");
     }
 
-    /// <summary>Follows "The archive" in docs/server/install.md. The APIs are public for the test, which has no proxy yet.</summary>
+    /// <summary>Follows "Install only the systemd units" in docs/server/install.md. The APIs are public, without a proxy.</summary>
     private static async Task InstallUnitsAsync(TestHost host)
     {
         await host.RunAsync(

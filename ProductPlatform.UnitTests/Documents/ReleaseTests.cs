@@ -15,9 +15,9 @@ public sealed class ReleaseTests
     [Fact]
     public void Each_release_has_upgrade_steps_and_is_tested()
     {
-        var released = Versions.Skip(1).Reverse().ToList();
+        var released = Versions.Skip(1).ToList();
 
-        Assert.Equal(released, ReadAfter("### From ", "docs/server/upgrade.md"));
+        Assert.Equal(released, ReadAfter("### Upgrade from ", "CHANGELOG.md"));
         Assert.Equal(released.Count, ReadAfter("", "eng/releases.txt").Count(line => line is [not '#', ..]));
     }
 

@@ -11,12 +11,14 @@ public sealed partial class PrintedCommandTests
 {
     [Theory]
     [InlineData("docs", "*.md")]
+    [InlineData("", "CHANGELOG.md")]
     [InlineData("ProductPlatform.Server", "*.cs")]
     public void Each_printed_command_exists_with_its_options(string folder, string pattern)
     {
         var commands = ServerCommands.Create().Subcommands.ToDictionary(command => command.Name);
+        var depth = folder.Length == 0 ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories;
         var printed = Directory
-            .GetFiles(Path.Combine(Repository.Root, folder), pattern, SearchOption.AllDirectories)
+            .GetFiles(Path.Combine(Repository.Root, folder), pattern, depth)
             .SelectMany(file => Command().Matches(File.ReadAllText(file)))
             .Select(match => (Name: match.Groups["name"].Value, Words: match.Groups["rest"].Value.Split(' ')))
             .Where(command => !command.Name.EndsWith("-worker", StringComparison.Ordinal))

@@ -58,7 +58,7 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         Assert.Equal(Docker.Image("admin-api"), await platform.InspectAsync("admin-api", "{{.Config.Image}}"));
     }
 
-    /// <summary>The steps of "Disaster drill" and "Restore containers" in docs/server/backup.md.</summary>
+    /// <summary>The steps of "Disaster drill" and "Restore containers" in docs/deploy/maintain.md.</summary>
     [Fact]
     public async Task A_platform_that_lost_its_data_is_restored_from_a_backup()
     {
