@@ -23,8 +23,13 @@ internal static class ServerCommands
             return OperatorCommand.RunAsync(InstalledPlatform.Open(), named, arguments);
         }
 
+        var parsed = Create().Parse(args);
+        // In the description of the command, the path would be wrapped.
+        if (parsed.Action is HelpAction)
+            Console.WriteLine($"Manual (start with docs/README.md):\n  {Release.Own.Folder}/{Paths.Manual}\n");
+
         var configuration = new InvocationConfiguration { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false };
-        return Create().Parse(args).InvokeAsync(configuration, cancellationToken);
+        return parsed.InvokeAsync(configuration, cancellationToken);
     }
 
     internal static Command Create()

@@ -27,7 +27,8 @@ internal static class SystemCheck
         return hasInstallation || (versions is [var oldest, ..] && version > oldest)
             ? $"This version of ProductPlatform is made for {Supported}. It hasn't been tried on {name}."
             : throw new OperationException(
-                $"Nothing was changed. This is {name} on {architecture}. Use {Supported} on X64 or Arm64, or the containers of docs/deploy/images.md."
+                $"Nothing was changed. This is {name} on {architecture}. Use {Supported} on X64 or Arm64. "
+                    + "For containers, see docs/deploy/images.md in the manual."
             );
     }
 }

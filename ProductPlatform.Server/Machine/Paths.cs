@@ -15,6 +15,9 @@ internal static class Paths
     /// <summary>A link to the version that has last passed its check. The platform is installed if it exists.</summary>
     public const string Current = $"{Programs}/current";
 
+    /// <summary>The folder of the manual, relative to a release. Earlier versions copy only the folders of the programs.</summary>
+    public const string Manual = "programs/ProductPlatform.Server/manual";
+
     public const string Command = "/usr/local/bin/productplatform";
 
     /// <summary>The only folder to which the services can write.</summary>

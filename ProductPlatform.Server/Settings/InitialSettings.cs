@@ -10,8 +10,13 @@ internal static class InitialSettings
     /// <summary>Existing files name this command, whose patterns match no unit.</summary>
     private const string WrongRestartCommand = "sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'";
 
+    private const string Pages = $"See docs/reference/settings.md and docs/server/operate.md in {Paths.Current}/{Paths.Manual}";
+
+    /// <summary>Existing files name these pages, which have moved.</summary>
+    private const string FormerPages = "See docs/settings.md and docs/production.md.";
+
     private const string Template = $"""
-        # The settings of ProductPlatform. See docs/reference/settings.md and docs/server/install.md.
+        # The settings of ProductPlatform. {Pages}
         # Write Name=value, with __ where a name in the manual has a colon.
         # After a change, run: {RestartCommand}
 
@@ -60,8 +65,11 @@ internal static class InitialSettings
     /// <summary>Whether an installation has written the file.</summary>
     public static bool IsInUse(SettingsFile settings) => settings["Internal__Secret"] is not null;
 
-    public static SettingsFile CorrectComments(SettingsFile settings) =>
-        new(settings.Text.Replace(WrongRestartCommand, RestartCommand, StringComparison.Ordinal));
+    public static SettingsFile CorrectComments(SettingsFile settings)
+    {
+        var text = settings.Text.Replace(WrongRestartCommand, RestartCommand, StringComparison.Ordinal);
+        return new(text.Replace(FormerPages, Pages, StringComparison.Ordinal));
+    }
 
     /// <summary>
     /// Returns a secret without characters that connection strings, URLs or SQL would have to escape. Its beginning has the kinds of

@@ -31,8 +31,13 @@ internal sealed class ArchiveCheckout : IDisposable
 
     private static readonly string[] CopiedFiles =
     [
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
         "LICENSE",
+        "README.md",
+        "SECURITY.md",
         "THIRD-PARTY-NOTICES.md",
+        "bench/README.md",
         "deploy/archive/build",
         "deploy/archive/productplatform",
         "deploy/archive/publish",
@@ -40,6 +45,9 @@ internal sealed class ArchiveCheckout : IDisposable
         "deploy/install",
         "eng/dotnet",
         "eng/version",
+        .. ListFiles("bench/results"),
+        .. ListFiles("deploy/nginx"),
+        .. ListFiles("docs"),
     ];
 
     internal ArchiveCheckout()
@@ -101,4 +109,7 @@ internal sealed class ArchiveCheckout : IDisposable
             .ExecuteBufferedAsync();
 
     public void Dispose() => Directory.Delete(Root, recursive: true);
+
+    private static IEnumerable<string> ListFiles(string folder) =>
+        Directory.GetFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories).Select(Repository.GetRelativePath);
 }

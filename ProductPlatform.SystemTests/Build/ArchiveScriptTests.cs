@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace ProductPlatform.SystemTests.Build;
 
 /// <summary>Tests the scripts in <c>deploy/archive</c>. <c>./test archive</c> tests them with the real programs.</summary>
-public sealed class ArchiveScriptTests : IDisposable
+public sealed partial class ArchiveScriptTests : IDisposable
 {
     private const string Program = "deploy/archive/programs/ProductPlatform.Server/ProductPlatform.Server";
 
@@ -37,8 +39,26 @@ public sealed class ArchiveScriptTests : IDisposable
             "programs/Main.Api/",
             "programs/Main.Worker/",
             "programs/ProductPlatform.Server/",
+            "programs/ProductPlatform.Server/manual/docs/README.md",
         ];
         Assert.All(parts, part => Assert.Matches($"(?m)^.rw.r-.r-. 0/0 .* {name}/{part}$", content.StandardOutput));
+    }
+
+    [Fact]
+    public async Task The_manual_in_the_archive_has_each_page_and_picture_that_it_links()
+    {
+        await _checkout.RunAsync("VERSION=7 deploy/archive/build --server-only && tar --extract --file artifacts/*.tar.gz");
+
+        var manual = _checkout.GetPath("productplatform-7-server-linux-x64/manual");
+        List<string> targets = [];
+        foreach (var page in Directory.GetFiles(manual, "*.md", SearchOption.AllDirectories))
+        {
+            var links = PageOrPicture().Matches(await File.ReadAllTextAsync(page));
+            targets.AddRange(links.Select(link => Path.Combine(Path.GetDirectoryName(page)!, link.Groups["file"].Value)));
+        }
+
+        Assert.NotEmpty(targets);
+        Assert.All(targets, target => Assert.True(File.Exists(target), target));
     }
 
     [Theory]
@@ -96,4 +116,7 @@ public sealed class ArchiveScriptTests : IDisposable
         Assert.Equal(2, result.ExitCode);
         Assert.StartsWith("This archive has only the programs of a server.", result.StandardError, StringComparison.Ordinal);
     }
+
+    [GeneratedRegex(@"\]\((?!/)(?<file>[^:)#]+\.(?:md|webp|png))[#)]")]
+    private static partial Regex PageOrPicture();
 }

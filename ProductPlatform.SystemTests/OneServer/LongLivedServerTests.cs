@@ -92,6 +92,8 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         await host.RunAsync($"rm {DropIn} && systemctl daemon-reload");
         await host.RunAsync("productplatform status | grep 'Version *second'");
         Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{7}", await host.RunAsync("productplatform --version"));
+        await host.RunAsync("ls $(productplatform --help | grep --only-matching '/.*/manual$')/docs/README.md");
+        await host.RunAsync($"ls $(grep --only-matching '/usr/.*/manual$' {Settings})/docs/reference/settings.md");
         Assert.Equal(308, await stranger.StatusAsync("/"));
         await PublicShop.AssertRedirectAsync($"{shop.Address}admin/products", $"{shop.Dashboard}admin/products");
         await PublicShop.AssertPrivateRoutesAreClosedAsync();

@@ -2,6 +2,7 @@ using CsCheck;
 using ProductPlatform.Operations;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Settings;
+using ProductPlatform.Testing;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
@@ -82,6 +83,19 @@ public sealed class SettingsFileTests
         var settings = InitialSettings.Apply(new SettingsFile($"{line}Internal__Secret=mine"), Site);
 
         Assert.StartsWith("# After a change, run: sudo productplatform restart\n", settings.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("# The settings of ProductPlatform. See docs/settings.md and docs/production.md.\nInternal__Secret=mine")]
+    public void The_first_line_names_existing_pages_and_the_folder_of_the_manual(string existing)
+    {
+        var words = InitialSettings.Apply(new SettingsFile(existing), Site).Text.Split('\n')[0].Split(' ');
+        var pages = Array.FindAll(words, word => word.StartsWith("docs/", StringComparison.Ordinal));
+
+        Assert.Equal("/usr/local/lib/productplatform/current/programs/ProductPlatform.Server/manual", words[^1]);
+        Assert.NotEmpty(pages);
+        Assert.All(pages, page => Assert.True(File.Exists(Path.Combine(Repository.Root, page)), page));
     }
 
     [Fact]
