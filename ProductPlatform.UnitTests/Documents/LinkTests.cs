@@ -11,6 +11,9 @@ namespace ProductPlatform.UnitTests.Documents;
 /// <summary>Tests that links in the documentation lead to existing files and headings, and that every picture is used.</summary>
 public sealed partial class LinkTests
 {
+    /// <summary>The server command replaces this sentence in existing settings files, so its code must contain it.</summary>
+    private const string FormerPages = "See docs/settings.md and docs/production.md.";
+
     private static readonly string Readme = Path.Combine(Repository.Root, "README.md");
 
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
@@ -41,7 +44,9 @@ public sealed partial class LinkTests
         var links = (
             from file in Repository.Files("*").Select(Repository.GetRelativePath)
             where SourceFile().IsMatch(file) && Path.GetFileName(file) != $"{nameof(LinkTests)}.cs"
-            from match in ManualPath().Matches(File.ReadAllText(Path.Combine(Repository.Root, file)))
+            from line in File.ReadLines(Path.Combine(Repository.Root, file))
+            where !line.Contains(FormerPages, StringComparison.Ordinal)
+            from match in ManualPath().Matches(line)
             select (File: file, Link: match.Value)
         ).ToList();
 
