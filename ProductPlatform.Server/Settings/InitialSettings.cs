@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Server.Settings;
 
 /// <summary>The settings that <c>install</c> writes, apart from those of the database and the broker.</summary>
-internal static class InitialSettings
+internal static partial class InitialSettings
 {
     private const string RestartCommand = "sudo productplatform restart";
 
@@ -11,9 +12,6 @@ internal static class InitialSettings
     private const string WrongRestartCommand = "sudo systemctl restart 'productplatform-*-api' 'productplatform-*-worker'";
 
     private const string Pages = $"See docs/reference/settings.md and docs/server/operate.md in {Paths.Current}/{Paths.Manual}";
-
-    /// <summary>Existing files name these pages, which have moved.</summary>
-    private const string FormerPages = "See docs/settings.md and docs/production.md.";
 
     private const string Template = $"""
         # The settings of ProductPlatform. {Pages}
@@ -68,7 +66,7 @@ internal static class InitialSettings
     public static SettingsFile CorrectComments(SettingsFile settings)
     {
         var text = settings.Text.Replace(WrongRestartCommand, RestartCommand, StringComparison.Ordinal);
-        return new(text.Replace(FormerPages, Pages, StringComparison.Ordinal));
+        return new(NamedPages().Replace(text, Pages));
     }
 
     /// <summary>
@@ -88,4 +86,8 @@ internal static class InitialSettings
 
         string[] ReadList(string name) => settings[name]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
     }
+
+    /// <summary>Finds the pages in the first line of an existing file. They can have moved since it was written.</summary>
+    [GeneratedRegex(@"(?<=^# The settings of ProductPlatform\. )See docs/[^\r\n]*")]
+    private static partial Regex NamedPages();
 }

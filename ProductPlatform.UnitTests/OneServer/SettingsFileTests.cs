@@ -87,7 +87,7 @@ public sealed class SettingsFileTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("# The settings of ProductPlatform. See docs/settings.md and docs/production.md.\nInternal__Secret=mine")]
+    [InlineData("# The settings of ProductPlatform. See docs/moved and docs/removed.\nInternal__Secret=mine")]
     public void The_first_line_names_existing_pages_and_the_folder_of_the_manual(string existing)
     {
         var words = InitialSettings.Apply(new SettingsFile(existing), Site).Text.Split('\n')[0].Split(' ');
