@@ -42,8 +42,14 @@ public sealed class WebhookPageTests : IAsyncLifetime
         await owner.PostStatusAsync(page + "?handler=Test");
         var test = (await _receiver.WaitForAsync(1))[0];
         Assert.Equal("test", test.Type);
-        test.Verify(first);
-        test.Verify(second);
+        // StandardWebhooks 1.1.2 skips the last of several signatures, so it gets them one at a time.
+        var signatures = test.Headers["webhook-signature"].ToString().Split(' ');
+        foreach (var (index, secret) in new[] { second, first }.Index())
+        {
+            test.Headers["webhook-signature"] = signatures[index];
+            test.Verify(secret);
+        }
+
         Assert.Equal([second], (await ReadWebhookAsync()).GetSecrets(DateTime.UtcNow + Webhook.SecretOverlap));
 
         _receiver.Status = _ => 410;
