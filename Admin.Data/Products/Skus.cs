@@ -1,6 +1,6 @@
 using System.Text;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Admin.Data.Products;
 

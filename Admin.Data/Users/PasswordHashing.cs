@@ -1,5 +1,5 @@
 using System.Threading.RateLimiting;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Admin.Data.Users;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Caching.Memory;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Admin.Data.Users;
 

@@ -1,5 +1,5 @@
 using Main.Api.Catalogue.Memory;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 using static Main.Api.Catalogue.CataloguePage;
 
 namespace Main.Api.Catalogue;

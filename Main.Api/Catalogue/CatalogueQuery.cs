@@ -1,6 +1,6 @@
 using Main.Api.Catalogue.Memory;
 using Microsoft.AspNetCore.Http.Extensions;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Catalogue;
 

@@ -1,6 +1,6 @@
 using Main.Api.Catalogue;
 using Main.Api.Storefront.Caching;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Storefront;
 

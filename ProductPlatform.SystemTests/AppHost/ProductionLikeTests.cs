@@ -7,7 +7,7 @@ using Aspire.Hosting.Testing;
 using CliWrap;
 using CliWrap.Buffered;
 using MySqlConnector;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.AppHost;
 

@@ -2,7 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
 using ProductPlatform.SystemTests.OneServer;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.AppHost;
 

@@ -1,6 +1,6 @@
 using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Audit;
 

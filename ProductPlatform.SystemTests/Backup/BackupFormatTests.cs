@@ -4,7 +4,7 @@ using MySqlConnector;
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
 using ProductPlatform.Operations.Machine;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using MySqlConnector;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 

@@ -1,8 +1,8 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Backup;
 

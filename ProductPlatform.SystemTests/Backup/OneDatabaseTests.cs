@@ -1,5 +1,5 @@
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 

@@ -1,7 +1,7 @@
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Backup;
 

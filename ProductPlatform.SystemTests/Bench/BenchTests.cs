@@ -1,7 +1,7 @@
 using System.Text.Json;
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using Xunit.Abstractions;
 
 namespace ProductPlatform.SystemTests.Bench;

@@ -1,7 +1,7 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.SystemTests.Backup;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;
 

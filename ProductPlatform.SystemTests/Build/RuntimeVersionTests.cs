@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;
 

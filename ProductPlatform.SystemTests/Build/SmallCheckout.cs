@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Xml.Linq;
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;
 

@@ -4,7 +4,7 @@ using ProductPlatform.Operations;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Settings;
 using ProductPlatform.SystemTests.Releases;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Configuration;
 

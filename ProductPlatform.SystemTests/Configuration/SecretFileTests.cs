@@ -2,7 +2,7 @@ using CliWrap;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Configuration;
 

@@ -1,7 +1,7 @@
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Containers;
 

@@ -6,7 +6,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Containers;
 

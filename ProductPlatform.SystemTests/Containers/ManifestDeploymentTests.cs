@@ -1,6 +1,6 @@
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.SystemTests.Pictures;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Containers;
 

@@ -1,5 +1,5 @@
 using MySqlConnector;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Credentials;
 

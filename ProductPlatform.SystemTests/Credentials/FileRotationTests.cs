@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using MySqlConnector;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Credentials;
 

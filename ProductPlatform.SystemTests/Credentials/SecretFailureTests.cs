@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Credentials;
 

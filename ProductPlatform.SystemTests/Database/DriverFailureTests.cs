@@ -5,8 +5,8 @@ using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Schema;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Database;
 

@@ -6,8 +6,8 @@ using MySqlConnector;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Hosting;
 using ProductPlatform.SystemTests.Backup;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Database;
 

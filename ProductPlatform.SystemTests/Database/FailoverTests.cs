@@ -8,8 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using Product = Main.Data.Products.Product;
 
 namespace ProductPlatform.SystemTests.Database;

@@ -11,8 +11,8 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 using MySqlConnector;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Database;
 

@@ -2,7 +2,7 @@ using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Operations;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Database;
 

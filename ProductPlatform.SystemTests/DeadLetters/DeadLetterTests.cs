@@ -2,7 +2,7 @@ using System.Text;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.DeadLetters;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using YamlDotNet.RepresentationModel;
 
 namespace ProductPlatform.SystemTests.Deployment;

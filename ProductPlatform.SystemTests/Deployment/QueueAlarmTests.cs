@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.SystemTests.Deployment;

@@ -1,7 +1,7 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Deployment;
 

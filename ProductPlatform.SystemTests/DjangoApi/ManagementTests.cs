@@ -1,7 +1,7 @@
 using System.Net;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.DjangoApi;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Fixtures;
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.SystemTests.Fixtures;

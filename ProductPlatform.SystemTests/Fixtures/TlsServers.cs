@@ -1,6 +1,6 @@
 using Aspire.Hosting;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Fixtures;
 

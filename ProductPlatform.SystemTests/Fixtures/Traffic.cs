@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Fixtures;
 

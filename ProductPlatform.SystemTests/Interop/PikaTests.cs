@@ -3,7 +3,7 @@ using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.SystemTests.Interop.PythonProcess;
 
 namespace ProductPlatform.SystemTests.Interop;

@@ -3,7 +3,7 @@ using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Likes;
 

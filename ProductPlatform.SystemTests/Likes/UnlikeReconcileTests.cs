@@ -1,7 +1,7 @@
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Likes;
 

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 using Admin.Data.Users;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Logs;
 

@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Messaging;
 

@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

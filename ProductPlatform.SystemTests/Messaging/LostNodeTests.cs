@@ -11,7 +11,7 @@ using ProductPlatform.Hosting;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 using RabbitMQ.Client.Exceptions;

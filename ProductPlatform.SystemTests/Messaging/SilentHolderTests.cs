@@ -12,7 +12,7 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Messaging;
 

@@ -1,7 +1,7 @@
 using CliWrap;
 using Npgsql;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.MovingIn;
 

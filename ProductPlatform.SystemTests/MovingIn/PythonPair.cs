@@ -2,7 +2,7 @@ using System.Data.Common;
 using Dapper;
 using MySqlConnector;
 using Npgsql;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.MovingIn;
 

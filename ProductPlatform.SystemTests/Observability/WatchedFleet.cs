@@ -9,8 +9,8 @@ using Aspire.Hosting;
 using CliWrap;
 using MySqlConnector;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.SystemTests.Observability;

@@ -1,5 +1,5 @@
 using System.Net;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.OneServer;
 

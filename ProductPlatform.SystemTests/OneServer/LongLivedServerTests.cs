@@ -1,4 +1,4 @@
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using Xunit.Abstractions;
 using static ProductPlatform.SystemTests.OneServer.Advice;
 

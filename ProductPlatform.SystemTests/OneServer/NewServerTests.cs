@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using Xunit.Abstractions;
 
 namespace ProductPlatform.SystemTests.OneServer;

@@ -1,5 +1,5 @@
 using System.Net;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.SystemTests.OneServer.Advice;
 
 namespace ProductPlatform.SystemTests.OneServer;

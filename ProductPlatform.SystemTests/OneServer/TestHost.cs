@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using CliWrap;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.OneServer;
 

@@ -1,5 +1,5 @@
 using ProductPlatform.SystemTests.Backup;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.OneServer;
 

@@ -1,7 +1,7 @@
 using System.Threading.Channels;
 using Admin.Data.Webhooks;
 using CliWrap;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.OpenApi;
 

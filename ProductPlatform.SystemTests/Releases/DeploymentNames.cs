@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ProductPlatform.SystemTests.Deployment;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Releases;
 

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Releases;
 

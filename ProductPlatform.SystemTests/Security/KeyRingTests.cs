@@ -4,8 +4,8 @@ using CliWrap;
 using CliWrap.Buffered;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Keys;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Security;
 

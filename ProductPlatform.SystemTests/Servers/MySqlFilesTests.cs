@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using ProductPlatform.Hosting.MySql;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Servers;
 

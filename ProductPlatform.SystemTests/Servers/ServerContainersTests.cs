@@ -1,7 +1,7 @@
 using Aspire.Hosting.ApplicationModel;
 using CliWrap.Buffered;
 using ProductPlatform.SystemTests.Backup;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Servers;
 

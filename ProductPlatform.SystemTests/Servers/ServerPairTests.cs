@@ -1,6 +1,6 @@
 using System.Globalization;
 using MySqlConnector;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Web;
 using Admin.Api.Dashboard.SignIn;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.SystemTests.SignIn;

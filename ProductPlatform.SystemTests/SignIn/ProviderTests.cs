@@ -2,7 +2,7 @@ using System.Web;
 using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 
 namespace ProductPlatform.SystemTests.SignIn;

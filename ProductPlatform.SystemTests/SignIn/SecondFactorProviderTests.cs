@@ -1,4 +1,4 @@
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.WebServers;
 

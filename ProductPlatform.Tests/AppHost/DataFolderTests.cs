@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Aspire.Hosting;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -3,7 +3,7 @@ using Aspire.Hosting.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.DeadLetters;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.AppHost;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.AppHost;
 

@@ -1,6 +1,6 @@
 using Aspire.Hosting;
 using ProductPlatform.AppHost.Storage;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.AppHost;
 

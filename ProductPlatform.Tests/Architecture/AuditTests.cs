@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Architecture;
 

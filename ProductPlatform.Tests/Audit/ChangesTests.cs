@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Admin.Data.Products;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Audit;
 

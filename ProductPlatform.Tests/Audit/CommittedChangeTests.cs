@@ -2,7 +2,7 @@ using System.Net;
 using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Audit;

@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Operations.Backups;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Backup;
 

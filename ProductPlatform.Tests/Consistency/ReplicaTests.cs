@@ -5,7 +5,7 @@ using System.Text.Json;
 using Main.Data.Products;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Consistency;
 

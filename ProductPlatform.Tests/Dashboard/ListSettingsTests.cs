@@ -1,7 +1,7 @@
 using System.Net;
 using Admin.Data.Lists;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Dashboard;
 

@@ -2,7 +2,7 @@ using Admin.Data.Seeding;
 using AngleSharp.Html.Parser;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Dashboard;
 

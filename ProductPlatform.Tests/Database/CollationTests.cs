@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using MySqlConnector;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Schema;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

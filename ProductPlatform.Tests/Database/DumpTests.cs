@@ -2,8 +2,8 @@ using Dapper;
 using MySqlConnector;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Database.Schema;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

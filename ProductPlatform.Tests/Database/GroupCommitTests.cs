@@ -2,7 +2,7 @@ using Dapper;
 using Microsoft.Extensions.Time.Testing;
 using MySqlConnector;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -2,8 +2,8 @@ using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

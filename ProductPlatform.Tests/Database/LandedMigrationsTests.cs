@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Database;
 

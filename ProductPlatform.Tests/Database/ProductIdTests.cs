@@ -1,7 +1,7 @@
 using Admin.Data.Import;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Database;
 

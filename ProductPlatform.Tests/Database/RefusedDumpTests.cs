@@ -1,7 +1,7 @@
 using Dapper;
 using MySqlConnector;
 using ProductPlatform.Database.Dumps;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

@@ -1,6 +1,6 @@
 using MySqlConnector;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Database;
 

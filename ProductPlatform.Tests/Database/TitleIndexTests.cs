@@ -4,8 +4,8 @@ using CsCheck;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Searching;
-using ProductPlatform.Testing;
+using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Database;
 

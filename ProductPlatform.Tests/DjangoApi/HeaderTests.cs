@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.DjangoApi;
 

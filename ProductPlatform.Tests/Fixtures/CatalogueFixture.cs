@@ -1,7 +1,7 @@
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Fixtures;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.FlaskApi;
 

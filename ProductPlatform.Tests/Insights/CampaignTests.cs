@@ -2,7 +2,7 @@ using System.Net;
 using Admin.Data.Insights;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Insights;
 

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 using MimeKit;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Insights;
 

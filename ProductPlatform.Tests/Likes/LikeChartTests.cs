@@ -6,7 +6,7 @@ using Admin.Data.Products;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Likes;
 

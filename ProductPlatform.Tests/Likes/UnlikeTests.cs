@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Likes;
 

@@ -3,8 +3,8 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -1,5 +1,5 @@
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -1,7 +1,7 @@
 using System.Net;
 using Main.Worker;
 using Microsoft.AspNetCore.Builder;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using ProductPlatform.Workers;
 
 namespace ProductPlatform.Tests.Messaging;

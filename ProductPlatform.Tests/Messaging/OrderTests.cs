@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging.Testing;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 

@@ -10,7 +10,7 @@ using ProductPlatform.Database;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Publishing;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Tests.Messaging;

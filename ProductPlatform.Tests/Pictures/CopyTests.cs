@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Pictures;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Pictures;
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Products;
 

@@ -2,7 +2,7 @@ using Admin.Data;
 using AngleSharp.Html.Parser;
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Releases;
 

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Database.Searching;
-using ProductPlatform.Testing;
+using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Shop;
 

@@ -1,7 +1,7 @@
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Shop;
 

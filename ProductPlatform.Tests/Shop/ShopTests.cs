@@ -49,7 +49,7 @@ public sealed partial class ShopTests(MainApiFixture main) : IClassFixture<MainA
         );
         var id = await main.AddProductAsync("Black vase", $"/pictures/{name}.webp");
 
-        var page = await Testing.Eventually.GetAsync(
+        var page = await TestEnvironment.Eventually.GetAsync(
             () => main.Http.GetStringAsync(path + id),
             text => Property(text, "og:image:width") != ""
         );

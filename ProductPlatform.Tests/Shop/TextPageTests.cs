@@ -159,7 +159,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
 
     /// <summary>Waits for a text, because answers are cached for a second.</summary>
     private Task<string> ReadAsync(string path, string expected) =>
-        Testing.Eventually.GetAsync(
+        TestEnvironment.Eventually.GetAsync(
             async () =>
             {
                 using var answer = await main.Http.GetAsync(path);

@@ -1,6 +1,6 @@
 using System.Net;
 using Admin.Data.Users;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.SignIn;
 

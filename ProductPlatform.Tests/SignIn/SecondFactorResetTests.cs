@@ -1,5 +1,5 @@
 using Admin.Api.Access;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;

@@ -1,6 +1,6 @@
 using Admin.Api.Access;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;

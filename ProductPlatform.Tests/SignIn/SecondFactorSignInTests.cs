@@ -2,7 +2,7 @@ using System.Net;
 using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 
 namespace ProductPlatform.Tests.SignIn;

@@ -5,7 +5,7 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Products.ImportSteps;
 
 namespace ProductPlatform.Tests.Spreadsheets;

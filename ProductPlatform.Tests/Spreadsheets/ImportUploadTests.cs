@@ -7,7 +7,7 @@ using Admin.Data.Uploads;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using ProductPlatform.UnitTests.Spreadsheets;
 using static ProductPlatform.Fixtures.Products.ImportSteps;
 

@@ -1,5 +1,5 @@
 using Admin.Data.Products;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Tokens;
 

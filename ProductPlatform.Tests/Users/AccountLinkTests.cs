@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Admin.Data.Auth;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Users;
 

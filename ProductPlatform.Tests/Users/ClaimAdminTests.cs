@@ -1,6 +1,6 @@
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Users;
 

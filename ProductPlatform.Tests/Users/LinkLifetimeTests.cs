@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Users;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Users;
 

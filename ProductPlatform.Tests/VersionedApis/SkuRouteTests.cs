@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.VersionedApis;
 

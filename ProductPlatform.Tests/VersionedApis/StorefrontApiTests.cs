@@ -1,6 +1,6 @@
 using System.Text.Json;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.VersionedApis;
 

@@ -3,7 +3,7 @@ using Admin.Data.Products;
 using Admin.Data.Webhooks;
 using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Webhooks;
 

@@ -2,7 +2,7 @@ using System.Net;
 using Admin.Data.Webhooks;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Operations.Backups;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Webhooks;
 

@@ -4,7 +4,7 @@ using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.UnitTests.Documents;
 

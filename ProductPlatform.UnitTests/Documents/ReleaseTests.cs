@@ -1,5 +1,5 @@
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.UnitTests.Documents;
 

@@ -2,7 +2,7 @@ using CsCheck;
 using ProductPlatform.Operations;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Settings;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.UnitTests.OneServer;
 

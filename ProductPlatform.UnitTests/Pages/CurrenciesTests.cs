@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
 

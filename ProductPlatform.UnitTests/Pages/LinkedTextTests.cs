@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using Main.Api.Storefront;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;
 

@@ -2,7 +2,7 @@ using Admin.Api.Dashboard.TextPages;
 using AngleSharp.Html.Parser;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;
 

@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.TextPages;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;
 

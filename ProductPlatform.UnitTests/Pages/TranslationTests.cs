@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Admin.Data.Users;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
 

@@ -3,7 +3,7 @@ using AngleSharp.Html.Parser;
 using CsCheck;
 using Main.Api.Storefront;
 using ProductPlatform.Fixtures.Typing;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;
 

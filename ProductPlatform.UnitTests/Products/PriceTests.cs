@@ -3,7 +3,7 @@ using Admin.Api.Fields;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.UnitTests.Spreadsheets;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Languages;
 
 namespace ProductPlatform.UnitTests.Products;
 

@@ -1,5 +1,5 @@
 using CsCheck;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace ProductPlatform.UnitTests.Searching;
 

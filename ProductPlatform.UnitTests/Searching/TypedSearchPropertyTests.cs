@@ -1,5 +1,5 @@
 using CsCheck;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Fixtures.Typing;
 
 namespace ProductPlatform.UnitTests.Searching;

@@ -1,5 +1,5 @@
 using Main.Data.Browsing;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Catalogue.Memory;
 

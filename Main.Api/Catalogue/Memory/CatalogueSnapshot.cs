@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Catalogue.Memory;
 
@@ -12,7 +12,7 @@ internal sealed class CatalogueSnapshot
 
     internal static readonly CatalogueSnapshot Empty = new();
 
-    private static readonly ProductList NoProducts = new();
+    private static readonly SortedProducts NoProducts = new();
 
     private CatalogueSnapshot() { }
 
@@ -29,10 +29,10 @@ internal sealed class CatalogueSnapshot
 
     private SortedBlocks<Listing> Products { get; init; } = SortedBlocks<Listing>.Empty;
 
-    private ProductList All { get; init; } = new();
+    private SortedProducts All { get; init; } = new();
 
     /// <summary>By <see cref="Category.GetKey"/>.</summary>
-    private ImmutableDictionary<string, ProductList> ByCategory { get; init; } = [];
+    private ImmutableDictionary<string, SortedProducts> ByCategory { get; init; } = [];
 
     private int PricedCount { get; init; }
 
@@ -87,14 +87,14 @@ internal sealed class CatalogueSnapshot
         long SumChange(Func<Listing, long> value) => stored.Sum(value) - old.Sum(value);
     }
 
-    private ImmutableDictionary<string, ProductList> ChangeCategoryLists(IEnumerable<Listing> removed, IEnumerable<Listing> added)
+    private ImmutableDictionary<string, SortedProducts> ChangeCategoryLists(IEnumerable<Listing> removed, IEnumerable<Listing> added)
     {
         var leaving = GroupByCategory(removed);
         var entering = GroupByCategory(added);
         var lists = ByCategory.ToBuilder();
         foreach (var key in leaving.Concat(entering).Select(group => group.Key).Distinct())
         {
-            var list = ByCategory.GetValueOrDefault(key) ?? new ProductList();
+            var list = ByCategory.GetValueOrDefault(key) ?? new SortedProducts();
             lists[key] = list.With(leaving[key], entering[key]);
             if (lists[key].Count == 0)
                 lists.Remove(key);

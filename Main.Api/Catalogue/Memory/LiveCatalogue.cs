@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Catalogue.Memory;
 

@@ -1,4 +1,4 @@
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 
 namespace Main.Api.Catalogue.Memory;
 

@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.AppHost.Browser;
 

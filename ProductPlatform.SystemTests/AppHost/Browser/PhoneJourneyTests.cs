@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ProductPlatform.Hosting;
 using ProductPlatform.SystemTests.Pictures.Browser;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.AppHost.Browser;

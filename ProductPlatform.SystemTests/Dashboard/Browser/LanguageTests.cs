@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using ProductPlatform.UnitTests.Pages;
-using ProductPlatform.Web.Pages;
+using ProductPlatform.Web.Languages;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Dashboard.Browser;

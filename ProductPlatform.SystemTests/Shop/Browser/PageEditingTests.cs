@@ -71,7 +71,7 @@ public sealed class PageEditingTests(BrowserFixture dashboard) : IClassFixture<B
     {
         await using var tab = await dashboard.OpenAsync();
         Task WaitForEntriesAsync(int count) =>
-            Testing.Eventually.IsTrueAsync(
+            TestEnvironment.Eventually.IsTrueAsync(
                 async () =>
                 {
                     await tab.GoAsync("/admin");

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Microsoft.Playwright;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;

@@ -1,5 +1,5 @@
 using Microsoft.Playwright;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;

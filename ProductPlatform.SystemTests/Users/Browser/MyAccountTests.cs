@@ -134,7 +134,7 @@ public sealed class MyAccountTests(AccountsFixture accounts) : IClassFixture<Acc
         await Expect(tab.Message).ToHaveTextAsync("The user can sign in again.");
         await Expect(tab.Page.Locator("aside")).ToContainTextAsync("No failed sign-ins");
 
-        await locked.SignInAsync(user.UserName!, ProductPlatform.Testing.TestPassword.Text);
+        await locked.SignInAsync(user.UserName!, ProductPlatform.TestEnvironment.TestPassword.Text);
         await Expect(locked.Heading).ToHaveTextAsync("Overview");
     }
 

@@ -1,4 +1,4 @@
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Users.Browser;

@@ -1,6 +1,6 @@
 using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Users.Browser;

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Searching;
+using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Messaging.Contracts;
 
 namespace ProductPlatform.Tests.Shop.Memory;

@@ -9,8 +9,8 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.Shop.Memory;
 

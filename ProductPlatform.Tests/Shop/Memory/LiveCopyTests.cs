@@ -1,7 +1,7 @@
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Shop.Memory;
 

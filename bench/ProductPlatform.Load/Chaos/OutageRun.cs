@@ -3,8 +3,8 @@ using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Chaos;
 

@@ -1,7 +1,7 @@
 using CliWrap.Exceptions;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client.Exceptions;
 
 namespace ProductPlatform.Load.Checking;

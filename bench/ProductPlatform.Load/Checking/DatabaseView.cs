@@ -1,6 +1,6 @@
 using System.Text.Json;
 using MySqlConnector;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Checking;
 

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Checking;
 

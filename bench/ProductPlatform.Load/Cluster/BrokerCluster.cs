@@ -1,7 +1,7 @@
 using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Configuration;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 

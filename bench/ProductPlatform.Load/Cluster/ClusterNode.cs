@@ -1,7 +1,7 @@
 using System.Globalization;
 using CliWrap;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Cluster;
 

@@ -5,7 +5,7 @@ using ProductPlatform.Load.Injection;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
 using ProductPlatform.Load.Upgrade;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Cluster;
 

@@ -4,7 +4,7 @@ using CliWrap.Buffered;
 using MySqlConnector;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Cluster;
 

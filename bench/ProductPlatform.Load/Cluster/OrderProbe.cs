@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Load.Cluster;

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Cluster;
 

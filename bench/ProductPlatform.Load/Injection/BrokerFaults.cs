@@ -1,6 +1,6 @@
 using CliWrap.Exceptions;
 using ProductPlatform.Load.Processes;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Load.Injection.FaultSchedule;
 
 namespace ProductPlatform.Load.Injection;

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using static ProductPlatform.Load.Injection.FaultSchedule;
 
 namespace ProductPlatform.Load.Injection;

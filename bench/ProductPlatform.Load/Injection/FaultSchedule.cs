@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Injection;
 

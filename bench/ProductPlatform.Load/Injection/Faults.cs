@@ -1,7 +1,7 @@
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Injection;
 

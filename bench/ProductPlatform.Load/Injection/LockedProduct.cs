@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using MySqlConnector;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Injection;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using MySqlConnector;
 using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Processes;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Load.Injection.FaultSchedule;
 
 namespace ProductPlatform.Load.Injection;

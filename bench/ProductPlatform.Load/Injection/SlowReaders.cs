@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Injection;
 

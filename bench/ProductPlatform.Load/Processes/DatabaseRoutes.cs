@@ -1,5 +1,5 @@
 using MySqlConnector;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Processes;
 

@@ -1,6 +1,6 @@
 using MySqlConnector;
 using ProductPlatform.Load.Checking;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Processes;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Processes;
 

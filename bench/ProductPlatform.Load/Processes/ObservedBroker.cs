@@ -1,4 +1,4 @@
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Processes;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using ProductPlatform.Hosting;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Processes;
 

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Messaging.Receiving;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 

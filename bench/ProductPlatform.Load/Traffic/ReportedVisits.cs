@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Load.Processes;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Traffic;
 

@@ -1,5 +1,5 @@
 using Admin.Data.Users;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Traffic;
 

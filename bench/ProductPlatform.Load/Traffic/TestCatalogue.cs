@@ -1,4 +1,4 @@
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 using AdminProduct = Admin.Data.Products.Product;
 using MainProduct = Main.Data.Products.Product;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using Admin.Data.Webhooks;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Traffic;
 

@@ -4,7 +4,7 @@ using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Upgrade;
 

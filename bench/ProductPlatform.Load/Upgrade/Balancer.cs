@@ -1,7 +1,7 @@
 using System.Globalization;
 using ProductPlatform.Hosting;
 using ProductPlatform.Load.Processes;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Upgrade;
 

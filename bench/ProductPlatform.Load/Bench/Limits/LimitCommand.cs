@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Bench.Limits;
 

@@ -4,7 +4,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using ProductPlatform.Hosting;
 using ProductPlatform.Load.Bench.Measuring;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Limits;
 

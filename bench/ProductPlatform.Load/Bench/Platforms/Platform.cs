@@ -3,7 +3,7 @@ using MySqlConnector;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Platforms;
 

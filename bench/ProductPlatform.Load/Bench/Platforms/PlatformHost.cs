@@ -3,8 +3,8 @@ using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Processes;
 using ProductPlatform.Server.Platform;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Load.Bench.Platforms;
 

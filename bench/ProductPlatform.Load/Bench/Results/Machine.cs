@@ -3,8 +3,8 @@ using System.Text;
 using CliWrap;
 using CliWrap.Buffered;
 using MySqlConnector;
-using ProductPlatform.Testing;
-using ProductPlatform.Testing.Servers;
+using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.Load.Bench.Results;

@@ -3,7 +3,7 @@ using ProductPlatform.Load.Bench.Clients;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 

@@ -4,7 +4,7 @@ using MiniExcelLibs;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 

@@ -7,7 +7,7 @@ using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Load.Traffic;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 

@@ -5,7 +5,7 @@ using ProductPlatform.Hosting;
 using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 

@@ -1,0 +1,69 @@
+using System.Text.RegularExpressions;
+using PhoneNumbers;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.Web.Texts;
+
+/// <summary>Makes links from the phone numbers that people type.</summary>
+public static partial class PhoneLinks
+{
+    private const string Scheme = "tel:";
+    private const int MinLength = 7;
+
+    /// <summary>Returns whether a text looks like a phone number that lacks its country code.</summary>
+    public static bool IsLocalNumber(string text) =>
+        LabeledNumber.Match(PastedText.Clean(text)).Groups["number"].Value is [not '+', ..] and { Length: >= MinLength };
+
+    /// <param name="text">A text without invisible marks.</param>
+    /// <param name="country">The ISO code of the country to which local numbers belong, or null.</param>
+    /// <returns>Null unless the text is a phone number of that country, with a country code or with the scheme.</returns>
+    internal static string? Create(string text, string? country)
+    {
+        if (LabeledNumber.Match(text).Groups["number"] is not { Success: true, Value: var number })
+            return null;
+        if (country is not null && FindValid(number, country) is { } completed)
+            return Scheme + completed;
+        if (text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+            return Scheme + JoinDigits(number);
+        if (FindInternational(number) is { } international)
+            return Scheme + international;
+
+        // A number can be newer than the numbering plans of the library.
+        return number is ['+', ..] and { Length: > MinLength } ? Scheme + JoinDigits(number) : null;
+    }
+
+    /// <summary>The numbering plan decides whether callers dial the zero in "+44 020" or "+39 02", and tells "0049…" from a barcode.</summary>
+    private static string? FindInternational(string number)
+    {
+        var withPlus = number is ['0', '0', .. var rest] ? "+" + rest : number;
+        return withPlus.Contains('+') ? FindValid(withPlus, country: null) : null;
+    }
+
+    private static string? FindValid(string number, string? country)
+    {
+        var plans = PhoneNumberUtil.GetInstance();
+        try
+        {
+            var parsed = plans.Parse(number, country);
+            return plans.IsValidNumber(parsed) ? plans.Format(parsed, PhoneNumberFormat.E164) : null;
+        }
+        catch (NumberParseException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Callers from abroad don't dial the zero in "+49 (0)30".</summary>
+    private static string JoinDigits(string number)
+    {
+        var dialed = number[0] == '+' ? number.Replace("(0)", "", StringComparison.Ordinal) : number;
+        return string.Concat(dialed.Where(character => char.IsAsciiDigit(character) || character is '+' or '-' or '.' or '(' or ')'));
+    }
+
+    [GeneratedRegex(
+        @"^((t[eé]l\p{L}{0,6}|phone|mobile?)\.?\s?:?(?>\s*))?(?<number>(\(?\+\s?)?[0-9(][0-9\s()./\p{Pd}]*)$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        5000
+    )]
+    private static partial Regex LabeledNumber { get; }
+}
