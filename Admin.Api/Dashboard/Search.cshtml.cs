@@ -33,6 +33,7 @@ internal sealed class SearchModel(AdminDbContext db, ProductTitles titles) : Pag
             .. Site.For(User)
                 .SelectMany(application => application.Models)
                 .Append(new SiteModel(Translatable("My account"), "account", "/admin/account", ""))
+                .Append(new SiteModel(Translatable("Help"), "help", HelpLinks.Root, ""))
                 .Where(page => words.All(word => T(page.Name).Contains(word, StringComparison.OrdinalIgnoreCase))),
         ];
         if (Search.Length == 0)

@@ -25,6 +25,7 @@ internal static class DashboardRoutes
         "/admin/products/featured",
         "/admin/products/sold-out",
         "/admin/products/category",
+        "/admin/help",
         "/admin/lists",
         "/admin/preferences",
         "/admin/error/404",

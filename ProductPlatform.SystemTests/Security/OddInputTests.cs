@@ -216,6 +216,7 @@ public sealed class OddInputTests(DashboardFixture dashboard) : IClassFixture<Da
                 + endpoint
                     .RoutePattern.RawText!.Trim('/')
                     .Replace("/Index", "", StringComparison.Ordinal)
+                    .Replace("/{topic?}", "", StringComparison.Ordinal)
                     .Replace("{status:int}", "404", StringComparison.Ordinal)
                     .ToLowerInvariant()
             );

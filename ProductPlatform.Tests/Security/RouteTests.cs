@@ -27,6 +27,7 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
         "/admin/account/second-factor",
         "/admin/account/second-factor/recovery-codes",
         "/admin/account/second-factor/turn-off",
+        "/admin/help",
         "/admin/lists",
         "/admin/logout",
         "/admin/password",
@@ -130,6 +131,7 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
             .RoutePattern.RawText!.Trim('/')
             .Replace("{status:int}", "404", StringComparison.Ordinal)
             .Replace("{id:int}", "1", StringComparison.Ordinal)
+            .Replace("/{topic?}", "", StringComparison.Ordinal)
             .Replace("/Index", "", StringComparison.Ordinal)
             .ToLowerInvariant();
 }

@@ -72,10 +72,10 @@ public sealed partial class LanguageTests(BrowserFixture dashboard) : IClassFixt
         tab.AssertNoErrors();
     }
 
-    /// <summary>Returns the texts and labels of a page, without names (<c>bdi</c>), countries and code.</summary>
+    /// <summary>Returns the texts and labels of a page, without names (<c>bdi</c>), countries, code and the English guide.</summary>
     private static HashSet<string> Read(IDocument page) =>
         page
-            .All.Where(element => element.Closest("bdi, code, pre, script, style, #id_country") is null)
+            .All.Where(element => element.Closest("bdi, code, pre, script, style, #id_country, main [lang=en]") is null)
             .SelectMany(element =>
                 element
                     .ChildNodes.OfType<IText>()

@@ -70,6 +70,8 @@ internal static class DashboardPages
         "/admin/deadletters/letter?queue=main&id={letter}",
         "/admin/password",
         "/admin/account",
+        "/admin/help",
+        "/admin/help/colleagues",
         "/admin/lists",
         "/admin/search?q=a",
         "/admin/search?q=nothing-has-this",
