@@ -45,7 +45,9 @@ internal static class KnownSites
                 NameByHost.TryGetValue(string.Join('.', labels), out var name)
                 || (hasUsualEnding && NameByHost.TryGetValue(labels[0] + ".*", out name))
             )
+            {
                 return name;
+            }
         }
 
         return null;

@@ -80,6 +80,7 @@ public sealed class ScriptTests : IDisposable
     [InlineData("Admin.Data", "admin-api admin-worker")]
     [InlineData("libraries/ProductPlatform.Web", "admin-api main-api")]
     [InlineData("docs", "")]
+    [InlineData("docs/guide", "admin-api")]
     [InlineData("ProductPlatform.UnitTests", "")]
     [InlineData("deploy/images", "admin-api admin-worker main-api main-worker")]
     public async Task A_change_affects_the_images_that_contain_its_folder(string folder, string images)

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.Testing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Dashboard;
 

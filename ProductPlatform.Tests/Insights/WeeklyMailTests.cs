@@ -17,21 +17,21 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
 {
     private const string Page = "/admin/weekly-mail";
 
-    private MailServer _server = null!;
     private AdminApp _app = null!;
+
+    private MailServer Server { get; } = new();
 
     public async Task InitializeAsync()
     {
         await dashboard.QueryAsync(db => db.WeeklySubscriptions.ExecuteDeleteAsync());
-        _server = new MailServer();
-        _app = dashboard.Start(_server.Settings);
+        _app = dashboard.Start(Server.Settings);
         await _app.Services.GetServices<IHostedService>().OfType<WeeklySender>().Single().StopAsync(default);
     }
 
     public async Task DisposeAsync()
     {
         await _app.DisposeAsync();
-        await _server.DisposeAsync();
+        await Server.DisposeAsync();
     }
 
     [Fact]
@@ -44,13 +44,13 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         await CountAsync(monday.AddDays(-8), views: 1000);
         await CountAsync(monday.AddDays(-1), views: 1500);
 
-        _server.Errors["MAIL"] = 421;
+        Server.Errors["MAIL"] = 421;
         await SendDueAsync(monday);
-        _server.Errors.Clear();
-        _server.Errors["RCPT"] = 451;
+        Server.Errors.Clear();
+        Server.Errors["RCPT"] = 451;
         await SendDueAsync(monday);
         Assert.Empty(ListMails(english));
-        _server.Errors.Clear();
+        Server.Errors.Clear();
         await Task.WhenAll(Enumerable.Repeat(monday.AddDays(1), 3).Select(SendDueAsync));
         await SendDueAsync(monday.AddDays(6));
 
@@ -103,7 +103,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         Assert.False(await dashboard.QueryAsync(db => db.WeeklySubscriptions.AnyAsync()));
     }
 
-    private List<MimeMessage> ListMails(Visitor reader) => _server.SentTo(reader.User!.Email!);
+    private List<MimeMessage> ListMails(Visitor reader) => Server.SentTo(reader.User!.Email!);
 
     private async Task SendDueAsync(DateOnly day)
     {

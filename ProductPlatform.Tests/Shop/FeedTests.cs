@@ -14,6 +14,7 @@ public sealed class FeedTests(VersionedApiFixture apis) : IClassFixture<Versione
     {
         var titles = Words.Any.Joined(" <&> ", 1, 3).Draw(52);
         foreach (var title in titles)
+        {
             await apis.CreateAsync(
                 new
                 {
@@ -22,6 +23,7 @@ public sealed class FeedTests(VersionedApiFixture apis) : IClassFixture<Versione
                     image = "/pictures/a b.jpg",
                 }
             );
+        }
         await apis.CreateAsync(new { title = "Hidden", visible = false });
         await apis.WaitForShopAsync();
 

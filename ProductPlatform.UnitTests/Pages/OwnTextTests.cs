@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.TextPages;
 using AngleSharp.Html.Parser;
-using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Web.Texts;
 

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Microsoft.Playwright;
 using ProductPlatform.Hosting;
 using ProductPlatform.SystemTests.Pictures.Browser;
-using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.AppHost.Browser;

@@ -45,9 +45,11 @@ public sealed record ArrivalsCounted(DateOnly Day, IReadOnlyList<CountedSource> 
         {
             var arrivals = message.ReadObject().Deserialize<ArrivalsCounted>(Json)!;
             if (arrivals.Campaigns?.All(IsValid) == false)
+            {
                 throw new InvalidMessageException(
                     "Each of 'campaigns' needs a positive number, and null or a text of up to 100 characters."
                 );
+            }
 
             return arrivals.Sources.All(sum => sum is { Arrivals: > 0 } && IsSource(sum.Source ?? ""))
                 ? arrivals
