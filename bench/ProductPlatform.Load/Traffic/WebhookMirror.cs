@@ -9,22 +9,23 @@ namespace ProductPlatform.Load.Traffic;
 /// <summary>Keeps a copy of Admin's products by webhooks alone. It fails at random, before or after it has applied an event.</summary>
 internal sealed class WebhookMirror(Scenario scenario, int seed)
 {
-    private const int EventsPerFailure = 100;
+    private const int EventsPerFailure = 50;
 
     /// <summary>The receiver can be far behind, because each failure delays all later events.</summary>
     private static readonly TimeSpan CatchUpTime = TimeSpan.FromMinutes(5);
 
+    private static readonly Copy Unknown = new(Title: null, Likes: 0);
+
     private readonly Random _random = new(seed);
     private readonly HashSet<string> _applied = [];
     private readonly Lock _lock = new();
-    private ConcurrentDictionary<int, Copy> _products = new();
+    private readonly ConcurrentDictionary<int, Copy> _products = new();
     private bool _isFailing = true;
 
     internal int Failures { get; private set; }
 
     internal async Task SubscribeAsync(WebhookReceiver receiver)
     {
-        _products = new(await ReadAdminAsync());
         var webhook = await receiver.SubscribeAsync(scenario);
         receiver.Status = received =>
         {
@@ -45,7 +46,9 @@ internal sealed class WebhookMirror(Scenario scenario, int seed)
             async () =>
             {
                 var admin = await ReadAdminAsync();
-                differences = admin.Keys.Union(_products.Keys).Count(id => admin.GetValueOrDefault(id) != _products.GetValueOrDefault(id));
+                differences = admin
+                    .Keys.Union(_products.Keys)
+                    .Count(id => admin.GetValueOrDefault(id, Unknown) != _products.GetValueOrDefault(id, Unknown));
                 return differences == 0;
             },
             "the receiver has Admin's products",
@@ -84,15 +87,22 @@ internal sealed class WebhookMirror(Scenario scenario, int seed)
             _products[id] = new Copy((string)product["title"]!, (ulong)product["likes"]!);
         else if (received.Type != WebhookTypes.LikesChanged)
             _products.TryRemove(id, out _);
-        else if (_products.TryGetValue(id, out var known))
-            _products[id] = known with { Likes = (ulong)data["likes"]! };
+        else
+            _products[id] = _products.GetValueOrDefault(id, Unknown) with { Likes = (ulong)data["likes"]! };
     }
 
     private async Task<Dictionary<int, Copy>> ReadAdminAsync()
     {
         await using var db = scenario.OpenAdmin();
-        return await db.Products.AsNoTracking().ToDictionaryAsync(product => product.Id, product => new Copy(product.Title, product.Likes));
+        var announced = await db.ProductHistory.Select(entry => entry.ProductId).ToHashSetAsync();
+        return await db
+            .Products.AsNoTracking()
+            .ToDictionaryAsync(
+                product => product.Id,
+                product => new Copy(announced.Contains(product.Id) ? product.Title : null, product.Likes)
+            );
     }
 
-    private sealed record Copy(string Title, ulong Likes);
+    /// <param name="Title">Null for the products that <see cref="ForeignProducer"/> writes with SQL. Only their likes have events.</param>
+    private sealed record Copy(string? Title, ulong Likes);
 }
