@@ -32,7 +32,7 @@ internal static class Site
             [
                 new(Translatable("Products"), "products", "/admin/products", Permissions.ViewProducts, Permissions.AddProducts),
                 new(Translatable("Insights"), "insights", "/admin/likes", Permissions.ViewProducts),
-                new(Translatable("Share"), "export", "/admin/share", Permissions.ViewProducts),
+                new(Translatable("Share"), "share", "/admin/share", Permissions.ViewProducts),
                 new(Translatable("Home page"), "photos", "/admin/front", Permissions.ChangeShop),
                 new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
                 new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
