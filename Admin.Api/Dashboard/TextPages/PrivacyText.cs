@@ -46,6 +46,7 @@ internal static class PrivacyText
             T(
                 "Your browser tells us from which site you come, which product you open, whether you select its button, and what you search for. We keep only sums for each day, without a cookie, your IP address or the time. Searches that look like an email address or a phone number are dropped."
             ),
+            T("If your link or QR code has the name of a campaign, such as that of a flyer, we count this name too."),
             T("To limit abuse, the server counts these reports by a hash of the IP address in its memory for one hour."),
         ];
 }
