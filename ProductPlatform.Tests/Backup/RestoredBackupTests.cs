@@ -8,13 +8,15 @@ namespace ProductPlatform.Tests.Backup;
 public sealed class RestoredBackupTests
 {
     [Fact]
-    public async Task Another_installation_gets_the_products_likes_and_pictures_of_a_backup()
+    public async Task Another_installation_gets_the_products_likes_and_pictures_of_a_backup_and_holds_its_webhooks()
     {
         await using var original = await FullPlatform.StartAsync();
         var vase = await original.CreateProductAsync("It's a \"vase\" 🏺");
         await original.WaitUntilProductsMatchAsync();
         await original.LikeAsync(vase, user: 1);
         await original.LikeAsync(vase, user: 2);
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await receiver.SubscribeAsync(original.Scenario);
         await using var source = new ScenarioPlatform(original.Scenario);
         source.Files.Add("pictures/a.webp", "picture");
         var folder = (await source.BackUpAsync()).Folder;
@@ -31,6 +33,7 @@ public sealed class RestoredBackupTests
         Assert.Equal(product.Content, (await main.Products.SingleAsync()).Content);
         Assert.Equal(2, await main.Database.SqlQuery<int>($"SELECT COUNT(*) AS Value FROM product_user").SingleAsync());
         Assert.Equal("picture", await File.ReadAllTextAsync(Path.Combine(target.PictureFolder, "a.webp")));
+        Assert.True((await admin.Webhooks.SingleAsync()).IsHeld);
         Assert.False(File.Exists(target.RestoreMarker));
     }
 }

@@ -1,7 +1,8 @@
 using System.Net;
+using Admin.Data.Sending;
 using Admin.Data.Webhooks;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Operations.Backups;
+using MySqlConnector;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Webhooks;
@@ -72,13 +73,11 @@ public sealed class WebhookPageTests : IAsyncLifetime
     [Fact]
     public async Task A_restored_copy_sends_nothing_until_it_is_turned_on_and_then_begins_with_a_reset()
     {
-        await using var original = await FullPlatform.StartAsync();
-        var webhook = await _receiver.SubscribeAsync(original.Scenario);
-        await original.CreateProductAsync("Vase");
-        await using var source = new ScenarioPlatform(original.Scenario);
-        var backup = await Operations.Backups.Backup.OpenAsync((await source.BackUpAsync()).Folder, default);
-        await using (var target = new ScenarioPlatform(_scenario))
-            await new Restoration(target, backup, TextWriter.Null).RunAsync(default);
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync();
+        await using var connection = new MySqlConnection(_scenario.AdminDatabase);
+        await connection.OpenAsync();
+        await SendingHold.BeginAsync(connection, default);
 
         // The event of a new endpoint shows that the worker has looked at all of them.
         await using var witness = await WebhookReceiver.StartAsync();
