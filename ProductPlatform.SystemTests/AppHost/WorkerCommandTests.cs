@@ -41,6 +41,7 @@ public sealed class WorkerCommandTests : IDisposable
         await AssertRefusedAsync("admin-worker demo-data", "Development");
         await AssertRefusedAsync("admin-worker resink", "Unrecognized command or argument 'resink'");
         await AssertRefusedAsync("admin-worker", "A command must follow");
+        await AssertRefusedAsync("--no-build restore missing-backup", "missing-backup");
 
         await platform.KillHostAsync();
         await AssertRefusedAsync("admin-worker resync", "No platform is running");
