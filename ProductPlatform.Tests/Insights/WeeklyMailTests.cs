@@ -103,6 +103,15 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         Assert.False(await dashboard.QueryAsync(db => db.WeeklySubscriptions.AnyAsync()));
     }
 
+    [Fact]
+    public async Task The_first_account_is_asked_for_a_real_address()
+    {
+        using var first = _app.NewVisitor(await dashboard.AddUserAsync(user => user.Email = "admin@localhost", "products.view"));
+        await first.SignInAsync(first.User!.UserName!, TestPassword.Text);
+
+        Assert.Contains("admin@localhost is only a placeholder", await first.ReadAsync("/admin/likes"), StringComparison.Ordinal);
+    }
+
     private List<MimeMessage> ListMails(Visitor reader) => Server.SentTo(reader.User!.Email!);
 
     private async Task SendDueAsync(DateOnly day)
