@@ -28,8 +28,8 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         Version = version ?? Version;
         Shop = new ShopForm(Request.Form, ModelState).ApplyTo(Shop) with
         {
-            Logo = await ReadPictureAsync("logo", "file", Shop.Logo, cancellationToken),
-            OpeningPicture = await ReadPictureAsync("openingPicture", "openingFile", Shop.OpeningPicture, cancellationToken),
+            Logo = await ReadPictureAsync(PictureFields.Logo, Shop.Logo, cancellationToken),
+            OpeningPicture = await ReadPictureAsync(PictureFields.Opening, Shop.OpeningPicture, cancellationToken),
         };
         if (!ModelState.IsValid)
             return Page();
@@ -45,24 +45,18 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
     }
 
-    /// <param name="field">The hidden field with the name of the picture. It keeps an upload while the user corrects other fields.</param>
-    private async Task<ShopPicture?> ReadPictureAsync(
-        string field,
-        string fileField,
-        ShopPicture? stored,
-        CancellationToken cancellationToken
-    )
+    private async Task<ShopPicture?> ReadPictureAsync(PictureFields fields, ShopPicture? stored, CancellationToken cancellationToken)
     {
-        if (await uploads.TakeShopPictureAsync(this, fileField) is { } uploaded)
+        if (await uploads.TakeShopPictureAsync(this, fields.File) is { } uploaded)
             return uploaded;
-        if (ShopForm.IsTrue(Request.Form["remove" + field].FirstOrDefault()))
+        if (ShopForm.IsTrue(Request.Form[fields.Remove].FirstOrDefault()))
             return null;
-        if (Request.Form[field] is not [{ } name, ..] || name == stored?.Picture)
+        if (Request.Form[fields.Name] is not [{ } name, ..] || name == stored?.Picture)
             return stored;
 
         var picture = await db.FindShopPictureAsync(name, cancellationToken);
         if (picture is null && name != "")
-            ModelState.AddModelError(fileField, T("This picture no longer exists. Upload it again."));
+            ModelState.AddModelError(fields.File, T("This picture no longer exists. Upload it again."));
         return picture;
     }
 
