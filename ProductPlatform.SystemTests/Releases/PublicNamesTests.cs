@@ -21,6 +21,7 @@ public sealed class PublicNamesTests
             .. await RouteNames.ReadAsync("admin-api", admin),
             .. await RouteNames.ReadAsync("main-api", main),
             .. RouteNames.ReadFilters(),
+            .. RouteNames.ReadFields(),
             .. await ProgramNames.ReadCommandsAsync("Admin.Worker"),
             .. await ProgramNames.ReadCommandsAsync("Main.Worker"),
             .. ProgramNames.ReadServerCommands(),

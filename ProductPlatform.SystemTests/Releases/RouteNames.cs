@@ -2,6 +2,8 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Products;
+using Admin.Api.Dashboard.Shared;
+using Admin.Api.Dashboard.Shop;
 using Admin.Api.Dashboard.Users;
 using Main.Api.Likes;
 using Microsoft.AspNetCore.Http;
@@ -14,6 +16,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.StaticAssets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Primitives;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.SystemTests.Releases;
 
@@ -57,6 +60,21 @@ internal static class RouteNames
         return names.Select(name => $"filter {name}");
     }
 
+    /// <summary>The form of the settings and the buttons that move an item also read their arguments themselves.</summary>
+    internal static IEnumerable<string> ReadFields()
+    {
+        var fields = new[] { PictureFields.Logo, PictureFields.Opening }
+            .SelectMany(picture => new[] { picture.Name, picture.File, picture.Remove })
+            .ToList();
+        new ShopForm(new ObservedForm(name => fields.Add(name.Split('[')[0])), new()).ApplyTo(ShopIdentity.Default);
+        var names = fields.ConvertAll(field => $"/admin/shop POST {field.ToLowerInvariant()}");
+
+        var request = new DefaultHttpContext().Request;
+        request.Query = new ObservedQuery(name => names.Add($"/admin/products/featured GET {name}"));
+        _ = new Moving(Id: null!, "", 0, 1).HasFocus(request, up: true);
+        return names.Distinct().Select(name => $"route admin-api {name}");
+    }
+
     private static IEnumerable<string> ReadPage(CompiledPageActionDescriptor page) =>
         from handler in page.HandlerMethods
         let method = handler.HttpMethod.ToUpperInvariant()
@@ -97,6 +115,19 @@ internal static class RouteNames
             .Where(source => source is FromQueryAttribute or FromRouteAttribute)
             .Cast<IModelNameProvider>()
             .Select(source => source.Name ?? parameter.Name);
+    }
+
+    /// <summary>A form with an empty footer link that reports the fields that are read from it.</summary>
+    private sealed class ObservedForm(Action<string> onRead) : FormCollection(new() { ["links[0].text"] = "" }), IFormCollection
+    {
+        StringValues IFormCollection.this[string key]
+        {
+            get
+            {
+                onRead(key);
+                return StringValues.Empty;
+            }
+        }
     }
 
     /// <summary>An empty query that reports the arguments that are read from it.</summary>
