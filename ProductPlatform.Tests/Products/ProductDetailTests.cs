@@ -134,8 +134,8 @@ public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixtu
         );
 
         var list = await catalogue.Staff.ReadAsync($"/admin/products?category={_word}&sort=price");
-        Assert.Matches($"(?s)>#{cheap.Id}<.*9.00.*>#{dear.Id}<.*10.00", list);
-        Assert.DoesNotContain($">#{other.Id}<", list, StringComparison.Ordinal);
+        Assert.Matches($"(?s)/products/{cheap.Id}\\b.*9.00.*/products/{dear.Id}\\b.*10.00", list);
+        Assert.DoesNotMatch($"/products/{other.Id}\\b", list);
     }
 
     [Fact]

@@ -99,7 +99,10 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard) : ICla
 
     /// <summary>Returns the texts of the values for likes, then for times.</summary>
     private static IEnumerable<string> Choices(string page) =>
-        Options().Matches(page).Select(match => WebUtility.HtmlDecode(match.Groups[1].Value));
+        Options()
+            .Matches(page)
+            .Select(match => WebUtility.HtmlDecode(match.Groups[1].Value))
+            .OrderBy(text => text.StartsWith("Updated", StringComparison.Ordinal));
 
     [GeneratedRegex("<option value=\"(?:0|1-9|10-99|100-|today|7|30|365)\"[^>]*>([^<]*)</option>")]
     private static partial Regex Options();

@@ -28,7 +28,8 @@ internal static class QueueArguments
 
     /// <summary>The warning for a queue that an earlier version declared without the limit argument, on RabbitMQ 4 or later.</summary>
     internal const string DropsAfterDeliveries =
-        "; this broker drops a message of a quorum queue after 20 deliveries " + "unless a policy sets delivery-limit (docs/deploy/servers.md)";
+        "; this broker drops a message of a quorum queue after 20 deliveries "
+        + "unless a policy sets delivery-limit (docs/deploy/servers.md)";
 
     internal static bool HasDeliveryLimit(Version? broker) => broker is { Major: >= 4 };
 

@@ -77,7 +77,9 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
     }
 
     private static InvalidMessageException Invalid() =>
-        new("A member of the page is missing, too long or has the wrong form. See docs/integrate/messages.md#text-pages-and-renamed-categories.");
+        new(
+            "A member of the page is missing, too long or has the wrong form. See docs/integrate/messages.md#text-pages-and-renamed-categories."
+        );
 
     private static byte[] Compress(string text)
     {

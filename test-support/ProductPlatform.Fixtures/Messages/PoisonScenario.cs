@@ -9,7 +9,7 @@ public abstract class PoisonScenario : IAsyncLifetime
 {
     protected const int AdminQueues = 4;
     private const int Seed = 20261125;
-    private const int MainQueues = 2;
+    private const int MainQueues = 3;
 
     internal Scenario Scenario { get; private set; } = null!;
 
