@@ -88,6 +88,6 @@ internal static partial class InitialSettings
     }
 
     /// <summary>Finds the pages in the first line of an existing file. They can have moved since it was written.</summary>
-    [GeneratedRegex(@"(?<=^# The settings of ProductPlatform\. )See docs/[^\r\n]*")]
+    [GeneratedRegex(@"(?<=^# The settings of ProductPlatform\. )See docs/[^\r\n]*", RegexOptions.None, 5000)]
     private static partial Regex NamedPages();
 }
