@@ -62,6 +62,9 @@ public sealed class HeaderTests(DashboardFixture dashboard) : IClassFixture<Dash
         {
             using var response = await visitor.Http.GetAsync(path, HttpCompletionOption.ResponseHeadersRead);
             var expected = path.StartsWith("/admin", StringComparison.Ordinal) ? Page : Data;
+            // The preview shows a mail, which can only have inline styles.
+            if (path == "/admin/weekly-mail")
+                expected = Page.Replace("'none'\n", "'none'; style-src-attr 'unsafe-inline'\n", StringComparison.Ordinal);
             Assert.True(expected == Snapshot(response), $"{path}:\n{Snapshot(response)}");
         }
     }
