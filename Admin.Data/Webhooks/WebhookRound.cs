@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Admin.Data.Webhooks;
 
 /// <summary>An event to send.</summary>
@@ -7,6 +9,9 @@ public sealed record WebhookMessage(WebhookAttempt Attempt, object? Data = null,
 {
     /// <summary>Whether an administrator has asked for it. It is then sent once, and delays no other event.</summary>
     public bool IsRequested => Attempt.Id != 0;
+
+    /// <summary>Returns what a round keeps of a sent event. That excludes the product, which can be large.</summary>
+    public WebhookMessage WithOutcome(WebhookAttempt attempt) => new(attempt, Data as LikesEventData, Bookmark);
 }
 
 /// <summary>
@@ -21,6 +26,9 @@ public sealed class WebhookRound
     private const int ClaimSeconds = 30;
     private const int PageSize = 500;
 
+    /// <summary>Limits the events that a crash repeats.</summary>
+    private const int MaxPages = 10;
+
     /// <summary>A request that starts within this time ends before the claim does.</summary>
     private static readonly TimeSpan SendingTime = TimeSpan.FromSeconds(10);
 
@@ -28,7 +36,9 @@ public sealed class WebhookRound
     private readonly TimeProvider _time;
     private readonly long _started;
     private readonly WebhookTotals _totals;
-    private readonly List<WebhookMessage> _messages = [];
+    private int _changesRead;
+    private bool _hasMessages;
+    private bool _hasNextPage;
     private FeedBookmark? _pageEnd;
     private FeedBookmark? _restart;
 
@@ -69,30 +79,27 @@ public sealed class WebhookRound
     /// <summary>Reads the likes of all products. Call it before <see cref="ReadAsync"/>, so that no total precedes its product.</summary>
     public Task CompareLikesAsync(CancellationToken cancellationToken) => _totals.CompareAllAsync(Now, announces: true, cancellationToken);
 
-    public async Task<IReadOnlyList<WebhookMessage>> ReadAsync(CancellationToken cancellationToken)
+    /// <summary>Reads each page of events while the caller sends the one before. End the enumeration before any other call.</summary>
+    public async IAsyncEnumerable<WebhookMessage> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await AddRequestsAsync(cancellationToken);
-        if (!Webhook.IsDue(Now))
-            return _messages;
+        var messages = await ReadRequestsAsync(cancellationToken);
+        if (Webhook.IsDue(Now))
+            messages.AddRange(await ReadPageAsync(cancellationToken));
 
-        var feed = new ChangeFeed(_db);
-        if (await feed.ReadAsync(Webhook.Bookmark, PageSize, cancellationToken) is not { } page)
+        for (var pages = 1; messages.Count > 0; pages++)
         {
-            // The reset is stored first, so that each of its attempts has the same ID.
-            _restart = await feed.FindEndAsync(cancellationToken);
-            return _messages;
+            _hasMessages = true;
+            var next = _hasNextPage && pages < MaxPages ? ReadPageAsync(cancellationToken) : Task.FromResult<List<WebhookMessage>>([]);
+            try
+            {
+                foreach (var message in messages)
+                    yield return message;
+            }
+            finally
+            {
+                messages = await next;
+            }
         }
-
-        if (Webhook.ResetAt is { } reset)
-            _messages.Add(new WebhookMessage(WebhookAttempt.Create(Webhook, WebhookTypes.Reset, "reset", reset)));
-
-        var wanted = page.Entries.Where(entry => Webhook.Wants(WebhookTypes.ByKind[entry.Kind])).ToList();
-        _messages.AddRange(wanted.Select(CreateMessage));
-        _pageEnd = page.Next;
-        IsLast = page.Entries.Count < PageSize;
-        if (Webhook.Wants(WebhookTypes.LikesChanged))
-            await AddTotalsAsync([.. wanted.Select(entry => entry.Product).OfType<Product>()], cancellationToken);
-        return _messages;
     }
 
     /// <summary>Saves the outcome and ends the claim. If another process has taken over, it saves nothing.</summary>
@@ -121,6 +128,35 @@ public sealed class WebhookRound
             cancellationToken
         );
 
+    private async Task<List<WebhookMessage>> ReadPageAsync(CancellationToken cancellationToken)
+    {
+        var feed = new ChangeFeed(_db);
+        var isFirst = _pageEnd is null;
+        if (await feed.ReadAsync(_pageEnd ?? Webhook.Bookmark, PageSize, cancellationToken) is not { } page)
+        {
+            // The reset is stored first, so that each of its attempts has the same ID.
+            _restart = await feed.FindEndAsync(cancellationToken);
+            return [];
+        }
+
+        List<WebhookMessage> messages = [];
+        if (isFirst && Webhook.ResetAt is { } reset)
+            messages.Add(new WebhookMessage(WebhookAttempt.Create(Webhook, WebhookTypes.Reset, "reset", reset)));
+
+        var wanted = page.Entries.Where(entry => Webhook.Wants(WebhookTypes.ByKind[entry.Kind])).ToList();
+        messages.AddRange(wanted.Select(CreateMessage));
+        _changesRead += wanted.Count;
+        _pageEnd = page.Next;
+        _hasNextPage = page.Entries.Count == PageSize;
+        var wantsLikes = Webhook.Wants(WebhookTypes.LikesChanged);
+        if (wantsLikes)
+            await _totals.CompareAsync([.. wanted.Select(entry => entry.Product).OfType<Product>()], Now, cancellationToken);
+
+        var totals = wantsLikes && !_hasNextPage ? await ReadTotalsAsync(cancellationToken) : [];
+        IsLast = !_hasNextPage && totals.Count < PageSize;
+        return [.. messages, .. totals];
+    }
+
     private WebhookMessage CreateMessage(FeedEntry entry) =>
         new(
             WebhookAttempt.Create(Webhook, WebhookTypes.ByKind[entry.Kind], $"{entry.Position}", entry.ChangedAt, entry.ProductId),
@@ -132,8 +168,9 @@ public sealed class WebhookRound
             }
         );
 
-    private async Task AddRequestsAsync(CancellationToken cancellationToken)
+    private async Task<List<WebhookMessage>> ReadRequestsAsync(CancellationToken cancellationToken)
     {
+        List<WebhookMessage> messages = [];
         var requests = _db
             .WebhookAttempts.AsNoTracking()
             .Where(row => row.WebhookId == Webhook.Id && row.SentAt == null)
@@ -147,30 +184,27 @@ public sealed class WebhookRound
                 { ProductId: { } id } => ProductEventData.From(id, product),
                 _ => null,
             };
-            _messages.Add(new WebhookMessage(request, data));
+            messages.Add(new WebhookMessage(request, data));
         }
+
+        return messages;
     }
 
-    private async Task AddTotalsAsync(List<Product> products, CancellationToken cancellationToken)
+    private async Task<List<WebhookMessage>> ReadTotalsAsync(CancellationToken cancellationToken)
     {
-        await _totals.CompareAsync(products, Now, cancellationToken);
-        if (!IsLast)
-            return;
-
         var totals = await _totals.Waiting.OrderBy(total => total.WaitingSince).Take(PageSize).ToListAsync(cancellationToken);
-        IsLast = totals.Count < PageSize;
-        foreach (var total in totals)
+        return totals.ConvertAll(total =>
         {
             var key = $"likes_{total.ProductId}_{total.Likes}";
             var attempt = WebhookAttempt.Create(Webhook, WebhookTypes.LikesChanged, key, total.ChangedAt, total.ProductId);
-            _messages.Add(new WebhookMessage(attempt, new LikesEventData(total.ProductId, total.Likes)));
-        }
+            return new WebhookMessage(attempt, new LikesEventData(total.ProductId, total.Likes));
+        });
     }
 
     private void Advance(Webhook stored, List<WebhookMessage> delivered)
     {
         var bookmarks = delivered.Select(message => message.Bookmark).OfType<FeedBookmark>().ToList();
-        var isPageDone = bookmarks.Count == _messages.Count(message => message.Bookmark is not null);
+        var isPageDone = bookmarks.Count == _changesRead;
         stored.Bookmark = _restart ?? (isPageDone ? _pageEnd : bookmarks.LastOrDefault()) ?? stored.Bookmark;
         if (_restart is not null)
             stored.ResetAt = Now;
@@ -181,7 +215,7 @@ public sealed class WebhookRound
     private void RecordOutcome(Webhook stored, IReadOnlyList<WebhookMessage> sent)
     {
         // The event that has failed can be gone, because its product was deleted or its type is no longer wanted.
-        if (IsLast && _messages.Count == 0)
+        if (IsLast && !_hasMessages)
             stored.ForgetFailures();
 
         foreach (var message in sent.Where(message => !message.IsRequested || message.Attempt.IsGone))

@@ -72,13 +72,13 @@ internal sealed partial class WebhookDelivery(
             if (AreLikesDue(round.Webhook, version))
                 await CompareLikesAsync(round, version, stopping);
 
-            foreach (var message in await round.ReadAsync(stopping))
+            await foreach (var message in round.ReadAsync(stopping))
             {
                 if (!round.HasTime)
                     return true;
 
                 var attempt = await sender.SendAsync(round.Webhook, message, stopping);
-                sent.Add(message with { Attempt = attempt });
+                sent.Add(message.WithOutcome(attempt));
                 if (!attempt.IsDelivered)
                     return false;
             }

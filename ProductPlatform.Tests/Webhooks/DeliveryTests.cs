@@ -56,6 +56,34 @@ public sealed class DeliveryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_round_that_ends_at_any_event_is_continued_with_the_next_one()
+    {
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        var mugs = await _scenario.AddMugsAsync(2_200);
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET reset_at = UTC_TIMESTAMP(6)");
+        await _db.Database.ExecuteSqlAsync($"UPDATE product SET likes = 3 WHERE id = {mugs[0]}");
+        var random = new Random(7);
+        // The first rounds end after, at and before the end of a page.
+        int[] lengths = [502, 500, 499, .. Enumerable.Range(0, 3).Select(_ => random.Next(1, 60)), mugs.Length];
+        List<WebhookAttempt> delivered = [];
+
+        foreach (var length in lengths)
+        {
+            await using var db = _scenario.OpenAdmin();
+            var round = await WebhookRound.TryClaimAsync(db, TimeProvider.System, webhook.Id, default);
+            var messages = await round!.ReadAsync(default).Take(length).ToListAsync();
+            var sent = messages.ConvertAll(message => message.WithOutcome(message.Attempt with { Status = 200, SentAt = DateTime.UtcNow }));
+            await round.FinishAsync(sent, default);
+            delivered.AddRange(sent.Select(message => message.Attempt));
+        }
+
+        Assert.Equal(
+            [("catalogue.reset", 0), .. mugs.Select(id => ("product.created", id)), ("product.likes_changed", mugs[0])],
+            delivered.Select(attempt => (attempt.Type, attempt.ProductId ?? 0))
+        );
+    }
+
+    [Fact]
     public async Task Likes_arrive_as_one_total_and_so_does_their_removal()
     {
         var mugs = await _scenario.AddMugsAsync(3);
@@ -79,7 +107,7 @@ public sealed class DeliveryTests : IAsyncLifetime
         var webhook = await _receiver.SubscribeAsync(_scenario);
         await _scenario.AddMugsAsync(3);
         var abandoned = await WebhookRound.TryClaimAsync(_db, TimeProvider.System, webhook.Id, default);
-        var messages = await abandoned!.ReadAsync(default);
+        var messages = await abandoned!.ReadAsync(default).ToListAsync();
         Assert.Null(await WebhookRound.TryClaimAsync(_db, TimeProvider.System, webhook.Id, default));
 
         await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET claimed_until = claimed_until - INTERVAL 30 SECOND");
