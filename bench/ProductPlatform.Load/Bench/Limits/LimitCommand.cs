@@ -49,6 +49,10 @@ internal static class LimitCommand
         var queue = new Command("queue", "L3: publishes and consumes.") { messages };
         queue.SetAction(async parse => Print(await QueueLimit.RunAsync(Server, parse.GetRequiredValue(messages))));
 
+        var bodies = new Option<string>("--bodies-file") { Required = true };
+        var post = new Command("post", "L5: posts the same bodies.") { bodies };
+        post.SetAction(async parse => Print(await PostLimit.RunAsync(new Uri(Server), parse.GetRequiredValue(bodies))));
+
         var directory = new Option<string>("--directory") { Required = true };
         var servers = new Command("servers", "Starts only the servers, with an existing data directory, and stops them.") { directory };
         servers.SetAction(async parse =>
@@ -60,7 +64,7 @@ internal static class LimitCommand
         return new Command(Name, "Runs the programs that the platform is compared with.")
         {
             Hidden = true,
-            Subcommands = { http, page, rows, queue, servers },
+            Subcommands = { http, page, rows, queue, post, servers },
         };
     }
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using System.Text;
 using Microsoft.EntityFrameworkCore;
 using MiniExcelLibs;
+using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Load.Traffic;
@@ -19,7 +19,7 @@ internal static class WebhookWorkloads
         return new(
             $"Webhooks of {rows:N0} imported products",
             Goal.Share(0.5),
-            "bare HttpClient, one after another",
+            "L5: bare HttpClient, one after another",
             host => ImportAsync(host, rows)
         );
     }
@@ -73,11 +73,7 @@ internal static class WebhookWorkloads
                     () => db.Webhooks.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, false))
                 );
             },
-            _ =>
-            {
-                var bodies = receiver.Attempts.Select(attempt => Encoding.UTF8.GetBytes(attempt.Body)).ToList();
-                return TimeAsync(receiver, rows, () => PostAsync(receiver.Url, bodies));
-            }
+            _ => RepeatWithLimitAsync(receiver)
         );
         await db.Webhooks.ExecuteDeleteAsync();
         return measured;
@@ -100,14 +96,17 @@ internal static class WebhookWorkloads
         return new Sample(requests, await end.Task.WaitAsync(TimeSpan.FromMinutes(5)));
     }
 
-    private static async Task PostAsync(string url, List<byte[]> bodies)
+    private static async Task<Sample> RepeatWithLimitAsync(WebhookReceiver receiver)
     {
-        using var http = new HttpClient();
-        foreach (var body in bodies)
+        var file = Path.GetTempFileName();
+        try
         {
-            using var content = new ByteArrayContent(body);
-            using var response = await http.PostAsync(url, content);
-            response.EnsureSuccessStatusCode();
+            await File.WriteAllLinesAsync(file, receiver.Attempts.Select(attempt => attempt.Body));
+            return await LimitProgram.RunAsync<Sample>(receiver.Url, "post", "--bodies-file", file);
+        }
+        finally
+        {
+            File.Delete(file);
         }
     }
 }
