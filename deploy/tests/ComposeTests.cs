@@ -156,6 +156,22 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         Assert.Equal(["admin-api", "main-api"], published.Order());
     }
 
+    /// <summary>Admin.Worker sends webhooks, and Admin.Api sends mail.</summary>
+    [Theory]
+    [InlineData("admin-worker", true)]
+    [InlineData("admin-api", true)]
+    [InlineData("main-worker", false)]
+    [InlineData("mysql", false)]
+    [InlineData("messaging", false)]
+    public async Task Only_services_that_call_other_hosts_have_a_network_with_a_route_to_them(string service, bool callsOtherHosts)
+    {
+        var networks = await platform.InspectAsync(service, "{{range .NetworkSettings.Networks}}{{.NetworkID}} {{end}}");
+
+        var areInternal = await Docker.RunAsync(["network", "inspect", "--format={{.Internal}}", .. networks.Trim().Split(' ')]);
+
+        Assert.Equal(callsOtherHosts, areInternal.Contains("false", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Monitoring_starts_only_with_its_profile()
     {
