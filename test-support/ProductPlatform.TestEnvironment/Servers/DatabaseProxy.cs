@@ -22,6 +22,7 @@ internal sealed class DatabaseProxy : IAsyncDisposable
     private volatile int _serverPort;
     private int _commitsUntilLoss;
     private int _lostCommits;
+    private int _generation;
 
     internal DatabaseProxy(int serverPort)
     {
@@ -70,9 +71,10 @@ internal sealed class DatabaseProxy : IAsyncDisposable
     /// <summary>Forwards the responses to all commits again.</summary>
     internal void StopLosingCommits() => Volatile.Write(ref _commitsUntilLoss, 0);
 
-    /// <summary>Closes all open connections.</summary>
+    /// <summary>Ends all connections at once: a client that has lost one can't use another, nor one that was still being opened.</summary>
     internal void CloseConnections()
     {
+        Interlocked.Increment(ref _generation);
         foreach (var (client, server) in _connections)
         {
             client.Close();
@@ -98,12 +100,13 @@ internal sealed class DatabaseProxy : IAsyncDisposable
     {
         using var client = accepted;
         using var server = new TcpClient();
+        var generation = Volatile.Read(ref _generation);
         try
         {
             await server.ConnectAsync(IPAddress.Loopback, ServerPort, _stopping.Token);
             client.NoDelay = server.NoDelay = true;
             _connections[client] = server;
-            var connection = new Connection(this, client.GetStream(), server.GetStream());
+            var connection = new Connection(this, generation, client.GetStream(), server.GetStream());
             await await Task.WhenAny(connection.SendAsync(_stopping.Token), connection.ReceiveAsync(_stopping.Token));
         }
         catch (Exception exception)
@@ -139,7 +142,7 @@ internal sealed class DatabaseProxy : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private sealed class Connection(DatabaseProxy proxy, NetworkStream client, NetworkStream server)
+    private sealed class Connection(DatabaseProxy proxy, int generation, NetworkStream client, NetworkStream server)
     {
         private volatile bool _losesResponse;
 
@@ -148,6 +151,8 @@ internal sealed class DatabaseProxy : IAsyncDisposable
             var buffer = new byte[65536];
             while (await client.ReadAsync(buffer, cancellationToken) is > 0 and var length)
             {
+                if (generation != Volatile.Read(ref proxy._generation))
+                    return;
                 if (IsCommit(buffer.AsSpan(0, length)))
                     await proxy.CommitGate.WaitAsync(cancellationToken);
                 _losesResponse = proxy.IsCommitToLose(buffer.AsSpan(0, length));
