@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
@@ -13,16 +14,47 @@ internal static class LoopbackPort
     // Linux assigns ports from 32768 to outgoing connections, which could conflict with a server that starts later.
     private const int MaxPort = 32700;
 
+    // The garbage collector would close a socket without a reference.
+    private static readonly ConcurrentBag<Socket> Reservations = [];
+
     private static int _last = RandomNumberGenerator.GetInt32(MinPort, MaxPort);
 
     /// <summary>Returns a port that no program uses. It returns each port only once, because the server starts later.</summary>
+    /// <exception cref="DistributedApplicationException">No port is left.</exception>
     internal static int Find()
     {
-        while (true)
+        for (var attempt = 0; attempt < MaxPort - MinPort; attempt++)
         {
             var port = MinPort + (Interlocked.Increment(ref _last) % (MaxPort - MinPort));
-            if (IsFree(port))
+            // The check listens for a moment, so it must not touch a port on which another process is about to listen.
+            if (TryReserve(port) && IsFree(port))
                 return port;
+        }
+
+        throw new DistributedApplicationException($"No port from {MinPort} to {MaxPort - 1} is free. Stop the programs that use them.");
+    }
+
+    /// <summary>
+    /// Keeps <see cref="Find"/> in all processes from returning a port, until this process ends. The reservation is an abstract Unix socket,
+    /// which needs no file and no cleanup. Only Linux has these sockets; on other systems, the method always succeeds.
+    /// </summary>
+    internal static bool TryReserve(int port)
+    {
+        if (!OperatingSystem.IsLinux())
+            return true;
+
+        var reservation = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            reservation.Bind(new UnixDomainSocketEndPoint($"\0productplatform-port-{port}"));
+            Reservations.Add(reservation);
+            return true;
+        }
+        catch (SocketException exception)
+        {
+            reservation.Dispose();
+            // A security policy that forbids these sockets must not prevent the start.
+            return exception.SocketErrorCode != SocketError.AddressAlreadyInUse;
         }
     }
 
