@@ -6,7 +6,9 @@ namespace ProductPlatform.AppHost.Lifecycle;
 internal static partial class ErrorLine
 {
     private const int TimeoutMilliseconds = 1000;
-    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(15);
+
+    // If the orchestrator misses an event of the program, the log arrives only after its next refresh, which runs every 30 seconds.
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(45);
 
     /// <summary>Returns the line; null if the log has none.</summary>
     public static async Task<string?> ReadAsync(ResourceLoggerService logs, IResource resource, CancellationToken cancellationToken)
