@@ -49,10 +49,10 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
         );
         await second.WaitUntilReadyAsync();
 
-        Assert.Contains($"{_shop.Port}, published as https://shop.example\n", second.Output, StringComparison.Ordinal);
+        second.AssertShown($"{_shop.Port}, published as https://shop.example\n");
 
         using var returning = new Visitor(_admin);
-        Assert.Contains("dotnet user-secrets list", second.Output, StringComparison.Ordinal);
+        second.AssertShown("dotnet user-secrets list");
         Assert.Equal("/admin", await returning.SignInAsync("admin", password));
         Assert.Contains("Kettle", await returning.ReadAsync("/admin/products"), StringComparison.Ordinal);
         Assert.Equal(401, await returning.PostStatusAsync("/api/products"));
@@ -70,7 +70,7 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
 
         await platform.WaitForOutputAsync("Ctrl-C stops");
 
-        Assert.Matches($"The platform is not ready: {expected}", platform.Output);
+        platform.AssertShownPattern($"The platform is not ready: {expected}");
     }
 
     private PlatformProcess Start(Dictionary<string, string?> environment, params string[] arguments)

@@ -43,7 +43,7 @@ public sealed class RunTests
         await using (var platform = PlatformProcess.Start([.. Ports, $"--DataDirectory={data}"]))
         {
             await platform.WaitForOutputAsync("The platform is not ready");
-            Assert.Contains("The platform is not ready: messaging has ended", platform.Output, StringComparison.Ordinal);
+            platform.AssertShown("The platform is not ready: messaging has ended");
 
             Assert.NotEqual(0, await platform.KillHostAsync());
             Assert.Empty(platform.RemainingProcesses);
@@ -65,11 +65,7 @@ public sealed class RunTests
 
         Assert.Equal(1, await platform.WaitForExitAsync());
 
-        Assert.Contains(
-            $"Port {port} is in use. Stop the program that listens there, or set {option} to another port.",
-            platform.Output,
-            StringComparison.Ordinal
-        );
+        platform.AssertShown($"Port {port} is in use. Stop the program that listens there, or set {option} to another port.");
         Assert.Empty(platform.RemainingProcesses);
     }
 

@@ -65,7 +65,7 @@ public sealed class RunBackupTests : IAsyncLifetime, IDisposable
         await using var platform = _first.Start();
 
         Assert.Equal(1, await platform.WaitForExitAsync());
-        Assert.Contains("was interrupted. Repeat it before you start.", platform.Output, StringComparison.Ordinal);
+        platform.AssertShown("was interrupted. Repeat it before you start.");
     }
 
     private static async Task AssertRefusedAsync(Laptop laptop, string expected, params string[] command)

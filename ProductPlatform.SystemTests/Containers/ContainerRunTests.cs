@@ -45,7 +45,7 @@ public sealed class ContainerRunTests : IAsyncLifetime, IDisposable
 
             await using var second = Start(Data, [FirstCheckout, .. OtherPorts]);
             await second.WaitUntilReadyAsync();
-            Assert.Contains("this one has separate data", second.Output, StringComparison.Ordinal);
+            second.AssertShown("this one has separate data");
             Assert.NotEqual(Installation.Read(Data).Volumes, Installation.Read(Path.Combine(Data, "2")).Volumes);
 
             _temporary.Add($"other/{Installation.FileName}", await File.ReadAllTextAsync(Path.Combine(Data, Installation.FileName)));
@@ -123,7 +123,7 @@ public sealed class ContainerRunTests : IAsyncLifetime, IDisposable
         await using (platform)
         {
             Assert.Equal(1, await platform.WaitForExitAsync());
-            Assert.Contains(expected, platform.Output, StringComparison.Ordinal);
+            platform.AssertShown(expected);
         }
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 
@@ -100,6 +101,13 @@ internal sealed class PlatformProcess : IAsyncDisposable
         Eventually
             .IsTrueAsync(() => Task.FromResult(Output.Contains(text, StringComparison.Ordinal)), $"the console shows '{text}'", Timeout)
             .WithOutputOnTimeoutAsync(() => Output);
+
+    /// <summary>Asserts that the console has shown a text. A failure has the whole output, of which xunit would show only the start.</summary>
+    public void AssertShown(string text) => AssertShownPattern(Regex.Escape(text));
+
+    /// <inheritdoc cref="AssertShown"/>
+    public void AssertShownPattern(string pattern) =>
+        Assert.True(Regex.IsMatch(Output, pattern, RegexOptions.None, Timeout), $"The console doesn't show '{pattern}':\n{Output}");
 
     /// <summary>Sends a signal to <c>./run</c> and returns its exit code.</summary>
     public async Task<int> StopAsync(ProcessSignal signal)
