@@ -10,7 +10,7 @@ patches:
   - target: { kind: Deployment, name: admin-api }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1536Mi }
-  # Searching 1,000,000 products needs about 520 MiB, and a reload holds a second index.
+  # With 1,000,000 products, the peak is about 860 MiB. .NET limits its heap to three quarters of this value.
   - target: { kind: Deployment, name: main-api }
     patch: |
-      - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1024Mi }
+      - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1280Mi }
