@@ -21,6 +21,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ProductStore>();
         builder.Services.AddSingleton<ProductCreator>();
         builder.Services.AddScoped<ProductBatches>();
+        builder.Services.AddScoped<ProductUndo>();
         builder.Services.AddScoped<ProductImporter>();
         builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddScoped<ShopStore>();

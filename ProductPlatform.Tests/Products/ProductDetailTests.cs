@@ -81,7 +81,7 @@ public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixtu
         var undone = await catalogue.UndoAsync(product.Id);
         var reverted = await catalogue.SubmitAsync($"/admin/products/{product.Id}/history", ("to", "1"), ("version", "2"));
 
-        Assert.Contains($"another product now has its SKU “{_word}”", undone, StringComparison.Ordinal);
+        Assert.Contains($"earlier SKU, because another product now has “{_word}”", undone, StringComparison.Ordinal);
         Assert.Contains("another product now has the SKU", reverted, StringComparison.Ordinal);
         Assert.Equal(2, (await catalogue.ReadAsync(product.Id)).Version);
     }

@@ -28,7 +28,7 @@ public sealed class UndoAfterMaintenanceTests
         Assert.Equal("Right", (await db.ProductHistory.SingleAsync()).Title);
         if (hasLostHistory)
             await db.ProductHistory.ExecuteDeleteAsync();
-        var batches = new ProductBatches(db, TimeProvider.System);
+        var undo = new ProductUndo(db, TimeProvider.System);
         var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(
             [new ProductDraft(product.Id, new("Mistake", "i"), 0)],
             "ann",
@@ -36,7 +36,7 @@ public sealed class UndoAfterMaintenanceTests
         );
         await retention.DeleteExpiredAsync(CancellationToken.None);
 
-        await batches.RevertAsync(import!.At, "ann", mayDelete: true, CancellationToken.None);
+        await undo.UndoAsync(import!.At, "ann", mayDelete: true, CancellationToken.None);
 
         Assert.Equal("Right", (await db.Products.AsNoTracking().SingleAsync()).Title);
     }
@@ -69,14 +69,14 @@ public sealed class UndoAfterMaintenanceTests
         await using var scenario = await Scenario.CreateAsync();
         await using var db = scenario.OpenAdmin();
         var product = await new ProductStore(db, TimeProvider.System).CreateAsync(new("Mug", "i"), 0, "ann", CancellationToken.None);
-        var batches = new ProductBatches(db, TimeProvider.System);
+        var undo = new ProductUndo(db, TimeProvider.System);
         ProductDraft[] drafts = [new(product.Id, new("Mug", "i"), 0) { IsHidden = true }, new(null, new("Added", "i"), 0)];
         var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(drafts, "ann", CancellationToken.None);
 
         await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), CancellationToken.None);
 
-        Assert.True(await batches.CanUndoAsync(import!.At, "ann", RevisionKind.Updated, CancellationToken.None));
-        var reversion = await batches.RevertAsync(import.At, "ann", mayDelete: true, CancellationToken.None);
+        Assert.True(await undo.CanUndoAsync(import!.At, "ann", RevisionKind.Updated, CancellationToken.None));
+        var reversion = await undo.UndoAsync(import.At, "ann", mayDelete: true, CancellationToken.None);
         Assert.Equal((1, 1, 0), (reversion.Changed, reversion.Deleted, reversion.Skipped));
         Assert.False((await db.Products.AsNoTracking().SingleAsync()).IsHidden);
     }

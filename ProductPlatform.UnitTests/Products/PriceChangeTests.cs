@@ -26,7 +26,40 @@ public sealed class PriceChangeTests
                 Assert.Equal(expected / 100m, Read($"{sign}{tenths / 10}{mark}{tenths % 10}{unit}")!.Apply(cents / 100m));
             });
 
+    [Fact]
+    public void Rounding_gives_the_nearest_even_price_unless_that_crosses_the_old_one() =>
+        Gen.Select(
+                Gen.OneOf(Gen.Long[1, 1500], Gen.Long[1, 500_000]),
+                Gen.Int[1, 99],
+                Gen.Bool,
+                Gen.OneOf<(string Key, long Step, long Ending)>(
+                    ("0.05-0", 5, 0),
+                    ("0.5-0", 50, 0),
+                    ("1-0", 100, 0),
+                    ("10-0", 1000, 0),
+                    ("1-0.1", 100, 90),
+                    ("1-0.01", 100, 99)
+                )
+            )
+            .ForAll(sample =>
+            {
+                var (cents, percent, lowers, rounding) = sample;
+                var exact = cents * (100m + (lowers ? -percent : percent)) / 100;
+                var below = (long)exact / rounding.Step * rounding.Step + rounding.Ending;
+                long[] even = [below + rounding.Step, below, below - rounding.Step];
+                var nearest = even.Where(price => price > 0).MinBy(price => Math.Abs(price - exact));
+                var stays = lowers ? nearest >= cents : nearest <= cents;
+
+                var change = Read($"{percent}", lowers ? "lower" : "raise", rounding.Key)!;
+
+                Assert.Equal((stays ? cents : nearest) / 100m, change.Apply(cents / 100m));
+                Assert.Equal(stays, change.IsHeldByRounding(cents / 100m));
+            });
+
     [Theory]
+    [InlineData("", "raise", "5-0", "30")]
+    [InlineData("", "raise", "1-0.1", "27.90")]
+    [InlineData("5", "lower", "10-0", "28")]
     [InlineData("2,50 €", "raise", "", "30.50")]
     [InlineData("10", "lower", "0.5-0", "25")]
     [InlineData("-10", "lower", "1-0.1", "24.90")]

@@ -2,7 +2,7 @@ namespace Admin.Api.Dashboard.Audit;
 
 /// <summary>The products of a bulk change, which its author can undo.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class BatchModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class BatchModel(AdminDbContext db, ProductUndo undo) : PageModel
 {
     private const int PageSize = 100;
 
@@ -23,14 +23,21 @@ internal sealed class BatchModel(AdminDbContext db, ProductBatches batches) : Pa
     [FromQuery(Name = "after")]
     public long After { get; set; }
 
+    /// <summary>Whether the page lists only the products of which an undo leaves a part of the change.</summary>
+    [FromQuery(Name = "kept")]
+    public bool OnlyKept { get; set; }
+
     internal Change Change { get; private set; } = null!;
     internal IReadOnlyList<ChangedRevision> Rows { get; private set; } = [];
     internal bool HasMore { get; private set; }
 
+    /// <summary>With <see cref="OnlyKept"/>, the current state of each row's product, by its ID.</summary>
+    internal Dictionary<int, UndoStep> Kept { get; private set; } = [];
+
     /// <summary>Whether the viewer has the permission to undo at least a part of the change, regardless of later changes.</summary>
     internal bool HasPermission { get; private set; }
 
-    /// <summary>The changes that the viewer is allowed to undo, and whose products have not changed since.</summary>
+    /// <summary>The changes that the viewer is allowed to undo, and of which something is left to undo.</summary>
     internal List<RevisionKind> Undoable { get; } = [];
 
     /// <summary>Whether the viewer can undo the whole change. Only its author can.</summary>
@@ -58,17 +65,26 @@ internal sealed class BatchModel(AdminDbContext db, ProductBatches batches) : Pa
                 continue;
 
             HasPermission = true;
-            if (await batches.CanUndoAsync(at, Who, kind, cancellationToken))
+            if (await undo.CanUndoAsync(at, Who, kind, cancellationToken))
                 Undoable.Add(kind);
         }
 
-        var rows = await revisions
-            .Where(entry => entry.Id > After)
-            .OrderBy(entry => entry.Id)
-            .Take(PageSize + 1)
-            .ReadWithPreviousAsync(db, cancellationToken);
+        var rows = OnlyKept
+            ? await ReadKeptAsync(at, Who, cancellationToken)
+            : await revisions
+                .Where(entry => entry.Id > After)
+                .OrderBy(entry => entry.Id)
+                .Take(PageSize + 1)
+                .ReadWithPreviousAsync(db, cancellationToken);
         HasMore = rows.Count > PageSize;
         Rows = rows[..Math.Min(rows.Count, PageSize)];
         return Page();
+    }
+
+    private async Task<List<ChangedRevision>> ReadKeptAsync(DateTime at, string actor, CancellationToken cancellationToken)
+    {
+        var steps = await undo.FindIncompleteAsync(at, actor, After, PageSize + 1, cancellationToken);
+        Kept = steps.ToDictionary(step => step.Change.Revision.ProductId);
+        return steps.ConvertAll(step => step.Change);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
     {
         var order = await ReadAsync(cancellationToken);
         var selected = await selection.FindAsync(db, HttpContext, cancellationToken);
-        var ids = selected.Except(order.Select(product => product.Id)).ToList();
+        var ids = selected.Except(order).ToList();
         if (selected.Count == 0 || order.Count + ids.Count > MaxCount)
         {
             TempData.Add(
@@ -41,8 +41,8 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
         }
 
         var added = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
-        order.AddRange(ids.Where(added.ContainsKey).Select(id => added[id]));
-        await SaveAsync(Number(order), cancellationToken);
+        order.AddRange(ids.Where(added.ContainsKey));
+        await NumberAsync(order, cancellationToken);
         return RedirectToPage();
     }
 
@@ -50,13 +50,12 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
     public async Task<IActionResult> OnPostMoveAsync(int id, int to, CancellationToken cancellationToken)
     {
         var order = await ReadAsync(cancellationToken);
-        var from = order.FindIndex(product => product.Id == id);
+        var from = order.IndexOf(id);
         if (from >= 0)
         {
-            var moved = order[from];
             order.RemoveAt(from);
-            order.Insert(Math.Clamp(to, 0, order.Count), moved);
-            await SaveAsync(Number(order), cancellationToken);
+            order.Insert(Math.Clamp(to, 0, order.Count), id);
+            await NumberAsync(order, cancellationToken);
         }
 
         return Moving.Return(this, id, up: to < from);
@@ -64,18 +63,9 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
 
     public async Task<IActionResult> OnPostRemoveAsync(int id, CancellationToken cancellationToken)
     {
-        var order = await ReadAsync(cancellationToken);
-        var removed = order.Where(product => product.Id == id).Select(product => WithPlace(product, place: null));
-        await SaveAsync(removed, cancellationToken);
+        await batches.ApplyAsync([id], product => WithPlace(product, place: null), User.Name(), cancellationToken);
         return RedirectToPage();
     }
-
-    /// <summary>Returns the edits that give the products the places from 1.</summary>
-    private static IEnumerable<ProductEdit> Number(List<ProductEdit> order) =>
-        order
-            .Index()
-            .Where(entry => entry.Item.Content.Display.Featured != entry.Index + 1)
-            .Select(entry => WithPlace(entry.Item, entry.Index + 1));
 
     private static ProductEdit WithPlace(ProductEdit product, int? place) =>
         product with
@@ -83,13 +73,13 @@ internal sealed class FeaturedModel(AdminDbContext db, ProductBatches batches) :
             Content = FeaturedField.Write(product.Content, place),
         };
 
-    private async Task<List<ProductEdit>> ReadAsync(CancellationToken cancellationToken) =>
-        (await Featured.ToListAsync(cancellationToken)).ConvertAll(ProductEdit.From);
+    private Task<List<int>> ReadAsync(CancellationToken cancellationToken) =>
+        Featured.Select(product => product.Id).ToListAsync(cancellationToken);
 
-    private async Task SaveAsync(IEnumerable<ProductEdit> edits, CancellationToken cancellationToken)
+    /// <summary>Gives the products the places from 1.</summary>
+    private Task<BatchChange> NumberAsync(List<int> order, CancellationToken cancellationToken)
     {
-        var result = await batches.ChangeAsync([.. edits], User.Name(), cancellationToken);
-        if (result.Skipped > 0)
-            TempData.Add(Flash.Warn(T("Another user has changed these products. Try again.")));
+        var places = order.Index().ToDictionary(entry => entry.Item, entry => entry.Index + 1);
+        return batches.ApplyAsync(order, product => WithPlace(product, places[product.Id]), User.Name(), cancellationToken);
     }
 }

@@ -33,38 +33,32 @@ internal sealed class RenameCategoryModel(AdminDbContext db, ProductBatches batc
         if (!ModelState.IsValid)
             return Page();
 
-        // This comes first, because the shop ignores it while the old category has products.
-        if (!Category.HasName(newName))
-            await shop.AddRenameAsync(new CategoryRename(Category.Name, newName), cancellationToken);
-
-        await ChangeProductsAsync(newName, cancellationToken);
-        return RedirectToPage("/Products/Index", new { category = newName });
-    }
-
-    private async Task ChangeProductsAsync(string name, CancellationToken cancellationToken)
-    {
-        var products = await db.Products.AsNoTracking().InCategory(Category).ToListAsync(cancellationToken);
-        var edits = products
-            .Where(product => product.Category != name)
-            .Select(product => ProductEdit.From(product) with { Content = ProductRules.Category.Write(product.Content, name) });
-        var result = await batches.ChangeAsync([.. edits], User.Name(), cancellationToken);
+        var result = await RenameAsync(newName, cancellationToken);
         var text = Counted(result.Changed, "{0} product was changed.", "{0} products were changed.");
         var oldList = QueryString.Create("category", Category.Name).Value;
         TempData.Add(
             result.Changed > 0 ? UndoChangeModel.CreateFlash(this, text, result.At, list: oldList) : Flash.Warn(T("Nothing was changed."))
         );
-        if (result.Skipped > 0)
-        {
-            TempData.Add(
-                Flash.Warn(
-                    Counted(
-                        result.Skipped,
-                        "{0} had been changed by another user meanwhile and stays as it is.",
-                        "{0} had been changed by another user meanwhile and stay as they are."
-                    )
-                )
-            );
-        }
+        return RedirectToPage("/Products/Index", new { category = newName });
+    }
+
+    private async Task<BatchChange> RenameAsync(string name, CancellationToken cancellationToken)
+    {
+        // This comes first, because the shop ignores it while the old category has products.
+        if (!Category.HasName(name))
+            await shop.AddRenameAsync(new CategoryRename(Category.Name, name), cancellationToken);
+
+        var ids = await db.Products.InCategory(Category).Select(product => product.Id).ToListAsync(cancellationToken);
+        return await batches.ApplyAsync(ids, Rename, User.Name(), cancellationToken);
+
+        // Another user can have moved the product before it was locked.
+        ProductEdit Rename(ProductEdit product) =>
+            product.Content.Details.Category is { } current && Category.HasName(current)
+                ? product with
+                {
+                    Content = ProductRules.Category.Write(product.Content, name),
+                }
+                : product;
     }
 
     private RedirectToPageResult Missing() => this.Missing("/Products/Index", T("No product has this category."));

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Fields;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
 
@@ -18,25 +19,18 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches)
     )
     {
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
-        var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
-        var edits = products
-            .Values.Where(product => product.Content.Display.SoldOut != soldOut)
-            .Select(product =>
-                product with
-                {
-                    Content = product.Content with { Display = product.Content.Display with { SoldOut = soldOut } },
-                }
-            );
-        var result = await batches.ChangeAsync([.. edits], User.Name(), cancellationToken);
+        var result = await batches.ApplyAsync(
+            ids,
+            product => product with { Content = SoldOutField.Write(product.Content, soldOut) },
+            User.Name(),
+            cancellationToken
+        );
         if (result.Changed > 0)
             TempData.Add(UndoChangeModel.CreateFlash(this, Describe(result.Changed, soldOut), result.At, list: selection.Filter ?? "?"));
-
-        if (products.Count == 0)
-            TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
-        else if (result.Skipped > 0)
-            TempData.Add(Flash.Warn(T("Another user has changed these products. Try again.")));
-        else if (result.Changed == 0)
+        else if (await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
+        else
+            TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
         return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null ? "" : $"#p{single}"));
     }
 

@@ -18,6 +18,9 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal PriceChange? Price { get; init; }
 
+    /// <summary>Whether the user has confirmed that a price can become 0.</summary>
+    internal bool AllowsFree { get; init; }
+
     internal bool IsEmpty =>
         Price is null
         && !RemovesCategory
@@ -34,6 +37,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         {
             Category = Text("category").Trim(),
             RemovesCategory = form["uncategorize"].Contains("true"),
+            AllowsFree = form["free"].Contains("true"),
         };
     }
 

@@ -37,7 +37,15 @@ internal sealed class DeleteSelectedModel(AdminDbContext db, ProductBatches batc
         }
 
         var deleted = await batches.DeleteAsync(ids, User.Name(), cancellationToken);
-        var undo = Url.Page("/Products/Bulk/RestoreSelected", new { at = deleted.At.Ticks, list = selection.Filter });
+        var undo = Url.Page(
+            "/Products/Bulk/RestoreSelected",
+            new
+            {
+                at = deleted.At.Ticks,
+                list = selection.Filter,
+                check = true,
+            }
+        );
         TempData.Add(
             Flash.Done(
                 Counted(deleted.Count, "{0} product was deleted.", "{0} products were deleted.") + " {0}",

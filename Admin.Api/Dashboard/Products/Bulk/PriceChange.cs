@@ -36,8 +36,8 @@ internal sealed record PriceRounding(decimal Step, decimal Deduction = 0)
         price <= 0 ? price : Math.Max(1, decimal.Round((price + Deduction) / Step, MidpointRounding.AwayFromZero)) * Step - Deduction;
 }
 
-/// <summary>Raises or lowers prices by a percentage or an amount.</summary>
-/// <param name="Difference">Negative for lower prices.</param>
+/// <summary>Raises or lowers prices by a percentage or an amount, and rounds them.</summary>
+/// <param name="Difference">Negative for lower prices; 0 to only round them.</param>
 internal sealed record PriceChange(decimal Difference, bool IsPercentage, PriceRounding Rounding)
 {
     private const string Field = "priceBy";
@@ -46,9 +46,11 @@ internal sealed record PriceChange(decimal Difference, bool IsPercentage, PriceR
     /// <returns>Null if the form changes no prices, or if it has an error.</returns>
     internal static PriceChange? Read(IFormCollection form, string currency, ModelStateDictionary state)
     {
+        var roundings = PriceRounding.List(currency);
+        var rounding = Array.Find(roundings, known => known.Key == form["rounding"]) ?? roundings[0];
         var typed = PastedText.Clean(form[Field].ToString()).Trim();
         if (typed == "")
-            return null;
+            return rounding == roundings[0] ? null : new PriceChange(0, IsPercentage: false, rounding);
 
         var hasSign = typed[0] is '+' or '-' or '−' or '–';
         var isLower = hasSign ? typed[0] != '+' : form["priceDirection"] == "lower";
@@ -62,10 +64,20 @@ internal sealed record PriceChange(decimal Difference, bool IsPercentage, PriceR
             return null;
         }
 
-        var roundings = PriceRounding.List(currency);
-        var rounding = Array.Find(roundings, known => known.Key == form["rounding"]) ?? roundings[0];
         return new PriceChange(isLower ? -value : value, isPercentage, rounding);
     }
 
-    internal decimal Apply(decimal price) => Rounding.Apply(price + (IsPercentage ? price * Difference / 100 : Difference));
+    /// <summary>The price stays if rounding would move it against the chosen direction.</summary>
+    internal decimal Apply(decimal price)
+    {
+        var rounded = Rounding.Apply(GetExact(price));
+        return Difference < 0 ? Math.Min(rounded, price)
+            : Difference > 0 ? Math.Max(rounded, price)
+            : rounded;
+    }
+
+    /// <summary>Whether the price stays only because of the rounding.</summary>
+    internal bool IsHeldByRounding(decimal price) => GetExact(price) != price && Apply(price) == price;
+
+    private decimal GetExact(decimal price) => price + (IsPercentage ? price * Difference / 100 : Difference);
 }

@@ -7,14 +7,22 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 [SkuInUse]
 internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
 {
+    internal const int MaxShown = 100;
+
+    internal Selection Selection { get; private set; } = new();
+    internal Restoration Preview { get; private set; } = null!;
+    internal string Back { get; private set; } = "";
+
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index", new { state = "deleted" });
 
     /// <param name="at">The time of a bulk deletion by this user, in ticks; replaces the selection.</param>
+    /// <param name="check">Whether to ask first if a product would return with other values than it had.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
         [FromQuery(Name = "id")] int? one,
         [FromQuery] long? at,
         [FromQuery] string? list,
+        [FromQuery] bool check,
         CancellationToken cancellationToken
     )
     {
@@ -22,7 +30,15 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
             one is { } id ? [id]
             : Times.FromTicks(at) is { } time ? await batches.FindDeletedAsync(time, User.Name(), cancellationToken)
             : await selection.FindAsync(db, HttpContext, cancellationToken);
-        var (restored, skusInUse) = await batches.RestoreAsync(ids, User.Name(), cancellationToken);
+        Back = Url.List("/Products/Index", list);
+        if (check && await batches.PreviewRestoreAsync(ids, cancellationToken) is { Differences.Count: > 0 } preview)
+        {
+            Selection = selection;
+            Preview = preview;
+            return Page();
+        }
+
+        var (restored, differences) = await batches.RestoreAsync(ids, User.Name(), cancellationToken);
         TempData.Add(
             restored switch
             {
@@ -36,6 +52,19 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
                 _ => Flash.Done(T("{0} products were restored.", Numbers.Format(restored.Count))),
             }
         );
+        AddNotes(differences);
+        return LocalRedirect(Back);
+    }
+
+    internal static string DescribeRename(RestoreDifference difference) =>
+        T("The category “{0}” is now called “{1}”.", difference.Deleted.Details.Category, difference.Restored.Details.Category);
+
+    private void AddNotes(IReadOnlyList<RestoreDifference> differences)
+    {
+        if (differences.FirstOrDefault(difference => difference.HasNewCategory) is { } renamed)
+            TempData.Add(Flash.Done(DescribeRename(renamed)));
+
+        var skusInUse = differences.Select(difference => difference.LostSku).OfType<string>().ToList();
         if (skusInUse.Count > 0)
         {
             TempData.Add(
@@ -49,7 +78,5 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
                 )
             );
         }
-
-        return LocalRedirect(Url.List("/Products/Index", list));
     }
 }

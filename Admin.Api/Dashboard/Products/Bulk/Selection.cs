@@ -23,6 +23,9 @@ internal sealed class Selection
 
 internal static class CurrentProducts
 {
+    internal static Task<bool> AnyAsync(AdminDbContext db, IReadOnlyCollection<int> ids, CancellationToken cancellationToken) =>
+        db.Products.AnyAsync(product => ids.Contains(product.Id), cancellationToken);
+
     /// <summary>Reads the current values of products, to compare them with a change.</summary>
     internal static Task<Dictionary<int, ProductEdit>> ReadAsync(
         AdminDbContext db,

@@ -15,14 +15,12 @@ internal sealed class SetVisibilityModel(AdminDbContext db, ProductBatches batch
     )
     {
         var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
-        var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
-        var edits = products.Values.Where(product => product.IsHidden == visible).Select(product => product with { IsHidden = !visible });
-        var result = await batches.ChangeAsync([.. edits], User.Name(), cancellationToken);
+        var result = await batches.ApplyAsync(ids, product => product with { IsHidden = !visible }, User.Name(), cancellationToken);
         TempData.Add(
-            products.Count == 0 ? Flash.Warn(T("No product was selected. Tick the ones to change first."))
-            : result.Changed > 0
+            result.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, Describe(result.Changed, visible), result.At, list: selection.Filter ?? "?")
-            : result.Skipped > 0 ? Flash.Warn(T("Another user has changed these products. Try again."))
+            : !await CurrentProducts.AnyAsync(db, ids, cancellationToken)
+                ? Flash.Warn(T("No product was selected. Tick the ones to change first."))
             : Flash.Done(visible ? T("The shop already shows these products.") : T("These products are already hidden."))
         );
         return LocalRedirect(Url.List("/Products/Index", selection.Filter));

@@ -28,7 +28,7 @@ internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageM
             return RedirectToPage("/Products/Editing/Delete", new { id, list = List });
         }
 
-        var undo = User.Can(Permissions.AddProducts) ? Url.Page("/Products/Bulk/RestoreSelected", new { id }) : null;
+        var undo = User.Can(Permissions.AddProducts) ? Url.Page("/Products/Bulk/RestoreSelected", new { id, check = true }) : null;
         TempData.Add(
             change.Product is { } deleted
                 ? Flash.Done(T("The product {0} was deleted."), deleted.Title, Url.Page("/Products/Revisions/History", new { id }), undo)

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Audit;
+using Admin.Api.Fields;
 
 namespace Admin.Api.Dashboard.Products.Revisions;
 
@@ -15,15 +16,19 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
     internal IReadOnlyList<(ProductRevision Entry, ProductRevision? Before)> Entries { get; private set; } = [];
     internal Product? Product { get; private set; }
 
+    /// <summary>The revert that the user is asked to confirm; null if the page only shows the history.</summary>
+    internal RevertPlan? Revert { get; private set; }
+
     internal string Title => Product?.Title ?? Entries[0].Entry.Title;
 
     /// <summary>The number of other products in the bulk change that an entry belongs to.</summary>
     internal int CountOthers(ProductRevision entry) => _changedAtOnce.GetValueOrDefault((entry.ChangedAt, entry.Actor)) - 1;
 
-    public async Task<IActionResult> OnGetAsync(int id, CancellationToken cancellationToken)
+    /// <param name="to">The version of a revert to confirm.</param>
+    public async Task<IActionResult> OnGetAsync(int id, long? to, CancellationToken cancellationToken)
     {
         Id = id;
-        Product = await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == id, cancellationToken);
+        Product = await FindAsync(id, cancellationToken);
         var entries = await db
             .ProductHistory.AsNoTracking()
             .Where(entry => entry.ProductId == id)
@@ -36,37 +41,78 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
         await db.CompleteDetailsAsync(entries, cancellationToken);
         _changedAtOnce = await ChangeReader.CountAsync(db, [.. entries.Select(entry => entry.ChangedAt).Distinct()], cancellationToken);
         Entries = [.. entries.Select((entry, index) => (entry, index + 1 < entries.Count ? entries[index + 1] : null))];
+        if (to is { } version && Product is not null && User.Can(Permissions.ChangeProducts))
+            Revert = await RevertPlan.ReadAsync(db, Product, version, cancellationToken);
         return Page();
     }
 
     /// <summary>Restores the content of an earlier version with a new change.</summary>
-    public async Task<IActionResult> OnPostAsync(int id, long to, long version, CancellationToken cancellationToken)
+    /// <param name="step">
+    /// <c>check</c> asks first if the revert needs a review, and <c>apply</c> reverts the chosen fields. Without it, the page asks only
+    /// before a sold product goes on sale again.
+    /// </param>
+    public async Task<IActionResult> OnPostAsync(
+        int id,
+        long to,
+        long version,
+        [FromForm] string? step,
+        [FromForm(Name = "field")] string[] chosen,
+        CancellationToken cancellationToken
+    )
     {
         if (!User.Can(Permissions.ChangeProducts))
             return Forbid();
 
-        var entry = await db
-            .ProductHistory.AsNoTracking()
-            .SingleOrDefaultAsync(entry => entry.ProductId == id && entry.Version == to, cancellationToken);
-        if (entry is null)
-            return NotFound();
+        if (await FindAsync(id, cancellationToken) is not { } product)
+        {
+            var isKnown = await db.ProductHistory.AnyAsync(entry => entry.ProductId == id && entry.Version == to, cancellationToken);
+            return isKnown ? Return(id, DescribeRefusal(ProductChangeOutcome.NotFound)) : NotFound();
+        }
 
-        await db.CompleteDetailsAsync([entry], cancellationToken);
-        var update = new ProductUpdate(_ => entry.Content, User.Name());
-        var change = await store.UpdateAsync(id, update, ProductStore.HasVersion(version), cancellationToken);
-        TempData.Add(
-            change.Outcome switch
-            {
-                ProductChangeOutcome.Done => Flash.Done(
-                    T("{0} was restored to version {1}.", "{0}", to),
-                    entry.Title,
-                    Url.Page("/Products/Editing/Change", new { id }),
-                    UndoChangeModel.GetAddress(Url, change.Product!.UpdatedAt, product: id)
-                ),
-                ProductChangeOutcome.Stale => Flash.Warn(T("Another user has changed this product. Look at the newest change first.")),
-                _ => Flash.Warn(T("This product is deleted. Restore it first.")),
-            }
+        if (await RevertPlan.ReadAsync(db, product, to, cancellationToken) is not { } plan)
+            return NotFound();
+        if (product.Version != version)
+            return Return(id, DescribeRefusal(ProductChangeOutcome.Stale));
+        if (step != "apply" && (plan.SellsAgain || (step == "check" && plan.NeedsReview)))
+            return RedirectToPage("/Products/Revisions/History", new { id, to });
+
+        var fields = plan.Fields.Where(field => step != "apply" || chosen.Contains(field.Name)).ToList();
+        return fields.Count == 0
+            ? Return(id, Flash.Warn(string.Join(' ', T("Nothing was changed."), plan.RenameNote).TrimEnd()))
+            : Return(id, await RevertAsync(plan, fields, cancellationToken));
+    }
+
+    private static Flash DescribeRefusal(ProductChangeOutcome outcome) =>
+        Flash.Warn(
+            outcome == ProductChangeOutcome.Stale
+                ? T("Another user has changed this product. Look at the newest change first.")
+                : T("This product is deleted. Restore it first.")
         );
+
+    private async Task<Flash> RevertAsync(RevertPlan plan, List<ContentField> fields, CancellationToken cancellationToken)
+    {
+        var id = plan.Product.Id;
+        var update = new ProductUpdate(ContentField.CreatePatch(fields, plan.Target), User.Name());
+        var change = await store.UpdateAsync(id, update, ProductStore.HasVersion(plan.Product.Version), cancellationToken);
+        if (change is not { Outcome: ProductChangeOutcome.Done, Product: { } product })
+            return DescribeRefusal(change.Outcome);
+
+        return Flash.Done(
+            fields.Count == plan.Fields.Count
+                ? T("{0} was restored to version {1}.", "{0}", plan.Entry.Version)
+                : T("The product {0} was changed."),
+            product.Title,
+            Url.Page("/Products/Editing/Change", new { id }),
+            UndoChangeModel.GetAddress(Url, product.UpdatedAt, product: id)
+        );
+    }
+
+    private Task<Product?> FindAsync(int id, CancellationToken cancellationToken) =>
+        db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == id, cancellationToken);
+
+    private RedirectToPageResult Return(int id, Flash flash)
+    {
+        TempData.Add(flash);
         return RedirectToPage("/Products/Revisions/History", new { id });
     }
 }

@@ -3,7 +3,7 @@ namespace Admin.Api.Dashboard.Products.Revisions;
 /// <summary>Undoes a change, a bulk change or an import of this user. It deletes the products that the import has added.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [SkuInUse]
-internal sealed class UndoChangeModel(ProductBatches batches) : PageModel
+internal sealed class UndoChangeModel(ProductUndo undo) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -20,44 +20,10 @@ internal sealed class UndoChangeModel(ProductBatches batches) : PageModel
         if (Times.FromTicks(at) is not { } time)
             return NotFound();
 
-        var mayDelete = User.Can(Permissions.DeleteProducts);
-        var (changed, deleted, skipped, skusInUse) = await batches.RevertAsync(time, User.Name(), mayDelete, cancellationToken);
-        List<string> text = [];
-        if (changed > 0 || deleted + skusInUse.Count == 0)
-            text.Add(Counted(changed, "Undone. {0} product restored.", "Undone. {0} products restored."));
-        if (deleted > 0)
-            text.Add(Counted(deleted, "{0} added product was deleted.", "{0} added products were deleted."));
-        if (skipped > 0)
-        {
-            text.Add(
-                Counted(
-                    skipped,
-                    "{0} has changed since, or has no earlier version, and stays as it is.",
-                    "{0} have changed since, or have no earlier version, and stay as they are."
-                )
-            );
-        }
+        var result = await undo.UndoAsync(time, User.Name(), User.Can(Permissions.DeleteProducts), cancellationToken);
+        foreach (var flash in UndoReport.CreateFlashes(this, result, time))
+            TempData.Add(flash);
 
-        if (skusInUse.Count > 0)
-        {
-            text.Add(
-                Counted(
-                    skusInUse.Count,
-                    "{0} product stays as it is, because another product now has its SKU “{1}”.",
-                    "{0} products stay as they are, because other products now have their SKUs, such as “{1}”.",
-                    skusInUse[0]
-                )
-            );
-        }
-
-        TempData.Add(
-            (Undone: changed + deleted, Left: skipped + skusInUse.Count) switch
-            {
-                (Undone: 0, Left: 0) => Flash.Warn(T("There was nothing to undo.")),
-                { Left: 0 } => Flash.Done(string.Join(' ', text)),
-                _ => Flash.Warn(string.Join(' ', text)),
-            }
-        );
         if (product is { } id)
             return RedirectToPage("/Products/Editing/Change", new { id, list });
         return list is null

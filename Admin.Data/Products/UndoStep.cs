@@ -1,0 +1,91 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Data.Products;
+
+public enum UndoAction
+{
+    None,
+    Restore,
+    Delete,
+}
+
+/// <summary>What an undo does to one product. A field gets its previous value if it still has the value that the change wrote.</summary>
+/// <param name="Product">The product as it is now; null if it is deleted.</param>
+public sealed record UndoStep(ChangedRevision Change, Product? Product)
+{
+    /// <summary>The fields of a group return together. Otherwise, a picture that has changed places could be lost.</summary>
+    private static readonly CopyField[][] Groups =
+    [
+        [(source, target) => target with { Title = source.Title }],
+        [
+            (source, target) => target with { Image = source.Image },
+            (source, target) => target with { Display = target.Display with { Gallery = source.Display.Gallery } },
+        ],
+        .. DetailMembers.All.Where(member => member.Name != "gallery").Select(member => new CopyField[] { member.Copy }),
+    ];
+
+    /// <summary>Returns <paramref name="target"/> with the value that a field has in <paramref name="source"/>.</summary>
+    private delegate ProductContent CopyField(ProductContent source, ProductContent target);
+
+    public UndoAction Action { get; private init; }
+
+    /// <summary>Whether a part of the change stays because the product has changed since, or has no earlier version.</summary>
+    public bool IsOvertaken { get; private init; }
+
+    /// <summary>The previous SKU, if it can't return because another product has it.</summary>
+    public string? SkuInUse { get; private init; }
+
+    public bool IsIncomplete => IsOvertaken || SkuInUse is not null;
+
+    /// <summary>The values that <see cref="UndoAction.Restore"/> writes.</summary>
+    internal ProductContent Content { get; private init; } = ProductContent.Empty;
+
+    internal bool IsHidden { get; private init; }
+
+    /// <summary>An added product is deleted if it has the values with which it was added. Later likes don't count.</summary>
+    internal static UndoStep ForAdded(ChangedRevision change, Product? product)
+    {
+        if (product is null)
+            return new UndoStep(change, null);
+
+        var isUnchanged = product.Content == change.Revision.Content && product.IsHidden == change.Revision.Hidden;
+        return new UndoStep(change, product) { Action = isUnchanged ? UndoAction.Delete : UndoAction.None, IsOvertaken = !isUnchanged };
+    }
+
+    internal static UndoStep ForUnavailable(ChangedRevision change, Product? product) => new(change, product) { IsOvertaken = true };
+
+    /// <param name="wanted">The previous values, with the current name of their category.</param>
+    /// <param name="isSkuTaken">Whether another product has the previous SKU.</param>
+    internal static UndoStep ForChanged(ChangedRevision change, Product product, ProductContent wanted, bool isSkuTaken)
+    {
+        var previous = change.Previous!;
+        var written = change.Revision;
+        var content = product.Content;
+        var isOvertaken = false;
+        foreach (var group in Groups)
+        {
+            var fields = Array.FindAll(group, field => !HaveSame(field, previous.Content, written.Content));
+            if (Array.TrueForAll(fields, field => HaveSame(field, product.Content, written.Content)))
+                content = fields.Aggregate(content, (target, field) => field(wanted, target));
+            else if (!Array.TrueForAll(fields, field => HaveSame(field, product.Content, wanted)))
+                isOvertaken = true;
+        }
+
+        var skuInUse = isSkuTaken && content.Details.Sku != product.Sku ? content.Details.Sku : null;
+        if (skuInUse is not null)
+            content = ProductRules.Sku.Write(content, product.Sku);
+
+        // The visibility has two values, so it has either the written or the previous one.
+        var isHidden = previous.Hidden == written.Hidden ? product.IsHidden : previous.Hidden;
+        return new UndoStep(change, product)
+        {
+            Action = content == product.Content && isHidden == product.IsHidden ? UndoAction.None : UndoAction.Restore,
+            Content = content,
+            IsHidden = isHidden,
+            IsOvertaken = isOvertaken,
+            SkuInUse = skuInUse,
+        };
+    }
+
+    private static bool HaveSame(CopyField field, ProductContent one, ProductContent other) => field(one, other) == other;
+}
