@@ -9,12 +9,16 @@ public sealed class CategoryApiTests(VersionedApiFixture apis) : IClassFixture<V
     private readonly string _word = Guid.NewGuid().ToString("N");
 
     [Fact]
-    public async Task Only_case_and_the_composition_of_letters_are_ignored()
+    public async Task Only_case_quotation_marks_and_the_composition_of_letters_are_ignored()
     {
         string[][] categories =
         [
             ["Pâtes", "PÂTES", "Pa\u0302tes"],
             ["Pâtés"],
+            ["Men's", "Men’s", "MEN‘S"],
+            ["Mens"],
+            ["L'été d’Émile", "L’été d'Émile"],
+            ["„Blau“", "\"Blau\""],
             ["Monos"],
             ["Moños"],
             ["バッグ", "ハ\u3099ック\u3099"],
@@ -52,10 +56,12 @@ public sealed class CategoryApiTests(VersionedApiFixture apis) : IClassFixture<V
         await AddAsync("Pâtés", "Duck");
         await AddAsync("Pâtés", "Liver");
         await AddAsync("Straße", "Sign");
+        await AddAsync("Maître d’hôtel", "Tray");
         await apis.WaitForShopAsync();
 
         await AssertListsAsync("pates", ["Duck", "Liver"]);
         await AssertListsAsync("STRASSE", ["Sign"]);
+        await AssertListsAsync("maitre d'hotel", ["Tray"]);
         await AssertListsAsync("pate", []);
         Assert.Equal($"Pâtés {_word}", (await OpenAsync($"/?category={Escape("pates")}")).QuerySelector("h1")!.TextContent);
     }

@@ -5,8 +5,8 @@ using static ProductPlatform.Catalogue.UnicodeText;
 namespace ProductPlatform.Catalogue;
 
 /// <summary>
-/// The products whose categories are equal except for case. Accents, width, and ß instead of ss make another category, although the
-/// collation of the database ignores them.
+/// The products whose categories are equal except for case and the shape of quotation marks. Accents, width, and ß instead of ss make
+/// another category, although the collation of the database ignores them.
 /// </summary>
 public sealed class Category
 {
@@ -17,6 +17,18 @@ public sealed class Category
                 ? order
                 : string.CompareOrdinal(one.Name, other.Name)
     );
+
+    /// <summary>Phones type these marks where a computer's keyboard has the straight ones.</summary>
+    internal static readonly (string Curly, string Straight)[] QuotationMarks =
+    [
+        ("’", "'"),
+        ("‘", "'"),
+        ("‚", "'"),
+        ("ʼ", "'"),
+        ("“", "\""),
+        ("”", "\""),
+        ("„", "\""),
+    ];
 
     /// <param name="name">The name if no product has the category.</param>
     internal Category(string name, IEnumerable<CategorySpelling> spellings)
@@ -47,7 +59,7 @@ public sealed class Category
     public static string GetKey(string name) =>
         // Upper case unites σ and ς, and lower case ẞ and ß. The invariant culture leaves out the Turkish İ.
         Normalize(
-            Normalize(name, NormalizationForm.FormC).Replace('İ', 'I').ToUpperInvariant().ToLowerInvariant(),
+            Normalize(Straighten(name), NormalizationForm.FormC).Replace('İ', 'I').ToUpperInvariant().ToLowerInvariant(),
             NormalizationForm.FormC
         );
 
@@ -59,6 +71,13 @@ public sealed class Category
         var count = products + Spellings.Where(spelling => spelling.Text == text).Sum(spelling => spelling.Products);
         var others = Spellings.Where(spelling => spelling.Text != text);
         return new Category(Name, count == 0 ? others : others.Append(new CategorySpelling(text, count, IndexKey: text)));
+    }
+
+    internal static string Straighten(string name)
+    {
+        foreach (var (curly, straight) in QuotationMarks)
+            name = name.Replace(curly, straight, StringComparison.Ordinal);
+        return name;
     }
 
     /// <summary>

@@ -62,8 +62,28 @@ public static class CategoryQueries
         string name,
         CancellationToken cancellationToken
     )
-        where T : ProductColumns =>
-        ReadSpellingsAsync(products.WhereAny(product => product.Category, Category.GetForms(name)), cancellationToken);
+        where T : ProductColumns
+    {
+        var straight = Category.Straighten(name);
+        if (!straight.AsSpan().ContainsAny('\'', '"'))
+            return ReadSpellingsAsync(products.WhereAny(product => product.Category, Category.GetForms(name)), cancellationToken);
+
+        // The collation distinguishes the shapes of quotation marks. The index can only narrow the search by the first letter.
+        var pattern = char.IsAsciiLetter(name[0]) ? $"{name[0]}%" : "%";
+        var candidates = products.Where(product => EF.Functions.Like(product.Category!, pattern));
+        return ReadSpellingsAsync(candidates.WhereAny(StraightenColumn<T>(), Category.GetForms(straight)), cancellationToken);
+    }
+
+    /// <summary>Returns <see cref="Category.Straighten"/> for a query.</summary>
+    private static Expression<Func<T, string?>> StraightenColumn<T>()
+        where T : ProductColumns
+    {
+        Expression<Func<T, string?>> column = product => product.Category;
+        var body = column.Body;
+        foreach (var (curly, straight) in Category.QuotationMarks)
+            body = Expression.Call(body, nameof(string.Replace), null, Expression.Constant(curly), Expression.Constant(straight));
+        return column.Update(body, column.Parameters);
+    }
 
     /// <summary>Groups in the order of the index first. Only the rare groups with several spellings need a temporary table.</summary>
     private static async Task<List<CategorySpelling>> ReadSpellingsAsync<T>(IQueryable<T> products, CancellationToken cancellationToken)

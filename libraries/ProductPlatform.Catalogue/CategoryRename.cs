@@ -27,13 +27,13 @@ public sealed record CategoryRename(string From, string To)
         return [.. order.SelectMany(name => IsSame(name, From) ? names : [name])];
     }
 
-    /// <summary>Returns the name that has replaced this one, or null.</summary>
+    /// <summary>Returns the name that has replaced this one, or null. A stored rename that changes only quotation marks doesn't count.</summary>
     public static string? Find(IEnumerable<CategoryRename> renames, string name) =>
-        renames.FirstOrDefault(rename => IsSame(rename.From, name))?.To;
+        renames.FirstOrDefault(rename => IsSame(rename.From, name) && !IsSame(rename.To, name))?.To;
 
     /// <summary>Returns the names that lead to this one, the latest first.</summary>
     public static IEnumerable<string> FindFormer(IEnumerable<CategoryRename> renames, string name) =>
-        renames.Where(rename => IsSame(rename.To, name)).Select(rename => rename.From).Reverse();
+        renames.Where(rename => IsSame(rename.To, name) && !IsSame(rename.From, name)).Select(rename => rename.From).Reverse();
 
     private static bool IsSame(string first, string second) => Category.GetKey(first) == Category.GetKey(second);
 }

@@ -22,7 +22,9 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
         [.. byKey.Values.OrderByDescending(category => category.Products).ThenBy(category => category, Category.ByName).Take(MaxInMenu)]
     );
 
-    private readonly Lazy<ILookup<string, Category>> _similar = new(() => byKey.Values.ToLookup(category => category.Name, Similarity));
+    private readonly Lazy<ILookup<string, Category>> _similar = new(() =>
+        byKey.ToLookup(entry => entry.Key, entry => entry.Value, Similarity)
+    );
 
     private Menu? _menu;
 
@@ -51,7 +53,8 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
 
     /// <summary>Returns the category with a name, or else the largest with a similar name, or else an empty one.</summary>
     internal Category Find(string name) =>
-        byKey.GetValueOrDefault(Category.GetKey(name)) ?? Category.ChooseLargest(_similar.Value[name].DefaultIfEmpty(Category.Empty(name)));
+        byKey.GetValueOrDefault(Category.GetKey(name))
+        ?? Category.ChooseLargest(_similar.Value[Category.GetKey(name)].DefaultIfEmpty(Category.Empty(name)));
 
     /// <summary>A changed product is removed with its old values, and added with its new ones.</summary>
     internal CategoryDirectory With(IEnumerable<Listing> removed, IEnumerable<Listing> added)
