@@ -30,6 +30,7 @@ public sealed class ResourceTests(PlatformFixture platform)
             { "main-api", "/openapi/v1.json" },
             { "main-api", "/scalar" },
             { "main-api", "/favicon.ico" },
+            { "main-api", "/apple-touch-icon.png" },
             { "main-worker", "/alive" },
             { "main-worker", "/health" },
             { "main-worker", "/metrics" },

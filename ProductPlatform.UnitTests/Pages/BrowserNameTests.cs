@@ -22,6 +22,14 @@ public sealed class BrowserNameTests
         "Mozilla/5.0 (Linux; Android 14; Pixel 8) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/126.0.0.0 Mobile Safari/537.36",
         "Chrome 126 on Android"
     )]
+    [InlineData(
+        "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/126.0.6478.54 Mobile/15E148 Safari/604.1",
+        "Chrome 126 on iPhone"
+    )]
+    [InlineData(
+        "Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) FxiOS/127.0 Mobile/15E148 Safari/605.1.15",
+        "Firefox 127 on iPhone"
+    )]
     [InlineData("curl/8.5.0", "curl/8.5.0")]
     [InlineData("", "unknown")]
     public void A_browser_has_its_common_name(string agent, string name) => Assert.Equal(name, BrowserName.Parse(agent));

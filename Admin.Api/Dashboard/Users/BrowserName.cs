@@ -7,7 +7,12 @@ internal static class BrowserName
     private static readonly (string Sign, string Name)[] Browsers =
     [
         ("Edg/", "Edge"),
+        ("EdgA/", "Edge"),
+        ("EdgiOS/", "Edge"),
         ("OPR/", "Opera"),
+        ("OPT/", "Opera"),
+        ("FxiOS/", "Firefox"),
+        ("CriOS/", "Chrome"),
         ("Firefox/", "Firefox"),
         ("Chrome/", "Chrome"),
         ("Version/", "Safari"),

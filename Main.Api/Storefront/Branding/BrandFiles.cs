@@ -34,6 +34,9 @@ internal static class BrandFiles
             ? $"{PictureName.Path}/{PictureName.SmallFile(logo.Picture)}"
             : $"{AccentPath}/{(shop.Accent ?? AccentColor.Default)[1..]}.svg";
 
+    /// <summary>Returns the icon for the home screen of an iPhone, which doesn't show SVG.</summary>
+    internal static string GetTouchIcon(ShopIdentity shop) => shop.Logo is null ? "/apple-touch-icon.png" : GetPreview(shop);
+
     /// <summary>Returns a raster picture, because link previews don't show SVG.</summary>
     internal static string GetPreview(ShopIdentity shop) =>
         shop.Logo is { } logo ? $"{PictureName.Path}/{PictureName.PreviewFile(logo.Picture)}" : DefaultPreview;
