@@ -30,7 +30,8 @@ const show = (panel, progress) => {
 /** @type {(panel: HTMLElement, address: string) => Promise<void>} */
 const follow = async (panel, address) => {
   try {
-    const answer = await fetch(address, { redirect: 'manual' });
+    // While a form is being sent, WebKit starts only requests with keepalive.
+    const answer = await fetch(address, { redirect: 'manual', keepalive: true });
     if (answer.status === 200) show(panel, await answer.json());
   } catch {
     // The import goes on without its progress.

@@ -3,7 +3,7 @@ import { keyOf } from './keys.js';
 import { T } from './texts.js';
 
 const link = document.querySelector('[data-find]');
-if (link && window.HTMLDialogElement) {
+if (link) {
   const dialog = document.createElement('dialog');
   dialog.className = 'finder';
   dialog.setAttribute('aria-label', T('Search everything'));

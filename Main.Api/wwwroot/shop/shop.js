@@ -15,6 +15,14 @@ for (const image of document.querySelectorAll('.picture img')) {
 const category = document.querySelector('.categories [aria-current]');
 category?.parentElement.scrollTo(category.offsetLeft - (innerWidth - category.offsetWidth) / 2, 0);
 
+// After Back, the browser restores the word of the search that left this page. On a phone, the field would then cover the header.
+addEventListener('pageshow', event => {
+  if (!event.persisted && performance.getEntriesByType('navigation')[0]?.type !== 'back_forward') return;
+  const search = document.querySelector('header [role=search]');
+  search?.reset();
+  search?.querySelector(':focus')?.blur();
+});
+
 // These menus close like those of the browser.
 for (const menu of document.querySelectorAll('.sort, .page-menu')) {
   document.addEventListener('click', event => {

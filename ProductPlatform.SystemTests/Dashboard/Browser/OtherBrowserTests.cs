@@ -45,8 +45,8 @@ public sealed class OtherBrowserTests(BrowserFixture dashboard) : IClassFixture<
         Assert.Empty(await tab.Page.EvaluateAsync<string[]>(Overlaps));
         await tab.Button("Expand sidebar").ClickAsync();
         await Expect(tab.Page.Locator("html")).ToHaveAttributeAsync("data-side", "closed");
-        await tab.Page.Keyboard.PressAsync("Control+k");
         await tab.Page.Keyboard.PressAsync("?");
+        await Expect(tab.Page.GetByRole(AriaRole.Dialog)).ToBeVisibleAsync();
 
         await tab.GoAsync($"/admin/products/{product.Id}");
         await tab.AssertAccessibleAsync();
@@ -79,6 +79,24 @@ public sealed class OtherBrowserTests(BrowserFixture dashboard) : IClassFixture<
         await tab.Page.Locator("tbody tr").Nth(29).ScrollIntoViewIfNeededAsync();
         await Expect(tab.Page.Locator("thead th").Nth(2)).ToBeInViewportAsync();
         Assert.Empty(await tab.Page.EvaluateAsync<string[]>(Overlaps));
+    }
+
+    [Theory]
+    [InlineData("/admin/products/{product}")]
+    [InlineData("/admin/products/edit")]
+    [InlineData("/admin/products/import")]
+    [InlineData("/admin/shop")]
+    public async Task No_field_is_so_small_that_an_iPhone_zooms_into_it(string path)
+    {
+        await dashboard.AddAsync(BrowserFixture.Word());
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390, HasTouch = true });
+        await tab.GoAsync(await dashboard.FillAsync(path));
+
+        var sizes = await tab
+            .Page.Locator("input:visible, select:visible, textarea:visible")
+            .EvaluateAllAsync<double[]>("all => all.map(field => parseFloat(getComputedStyle(field).fontSize))");
+        Assert.Equal(16, sizes.Min());
+        await tab.AssertFitsAsync();
     }
 
     [Theory]

@@ -19,6 +19,8 @@ internal sealed record TabOptions
 
     public bool Dark { get; init; }
 
+    public bool HasTouch { get; init; }
+
     public int Width { get; init; } = 1280;
 
     public int PixelDensity { get; init; } = 1;
@@ -94,6 +96,7 @@ internal sealed class Chrome : IAsyncDisposable
                 ColorScheme = options.Dark ? ColorScheme.Dark : ColorScheme.Light,
                 ViewportSize = new ViewportSize { Width = options.Width, Height = TabOptions.Height },
                 DeviceScaleFactor = options.PixelDensity,
+                HasTouch = options.HasTouch,
                 TimezoneId = options.Zone,
                 Locale = options.Language,
                 // The shop doesn't count the visits of "HeadlessChrome".

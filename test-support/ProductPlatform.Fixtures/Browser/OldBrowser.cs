@@ -6,7 +6,7 @@ namespace ProductPlatform.Fixtures.Browser;
 /// <summary>Removes browser features that did not exist in 2022.</summary>
 internal static partial class OldBrowser
 {
-    /// <summary>Deletes the script functions that one of the major browsers has added since the beginning of 2022.</summary>
+    /// <summary>Deletes the script functions that one of the major browsers has added since the beginning of 2022, except for dialogs.</summary>
     private const string RemoveScriptFeatures = """
         for (const [type, names] of [
             [Array, ['fromAsync']],
@@ -21,13 +21,13 @@ internal static partial class OldBrowser
             [AbortSignal, ['any', 'timeout']],
             [Iterator.prototype, ['map', 'filter', 'take', 'drop', 'flatMap', 'reduce', 'toArray', 'forEach', 'some', 'every', 'find']],
             [HTMLFormElement.prototype, ['requestSubmit']],
-            [HTMLDialogElement.prototype, ['show', 'showModal', 'close', 'requestClose']],
+            [HTMLDialogElement.prototype, ['requestClose']],
             [HTMLElement.prototype, ['popover', 'showPopover', 'hidePopover', 'togglePopover', 'inert']],
             [Element.prototype, ['ariaLabel', 'checkVisibility', 'setHTML', 'setHTMLUnsafe']],
             [SubmitEvent.prototype, ['submitter']],
             [Document, ['parseHTMLUnsafe']],
             [Document.prototype, ['startViewTransition']],
-            [window, ['HTMLDialogElement', 'navigation', 'structuredClone', 'scheduler', 'CloseWatcher']],
+            [window, ['navigation', 'structuredClone', 'scheduler', 'CloseWatcher']],
         ]) for (const name of names) delete type[name];
         """;
 
