@@ -1,6 +1,6 @@
 // Improves the pages. All of them work without JavaScript.
+import './back.js';
 import './copies.js';
-import './drafts.js';
 import './featured.js';
 import './filters.js';
 import './import.js';
@@ -17,9 +17,12 @@ import './pictures.js';
 import './region.js';
 import { remember } from './remember.js';
 import './search.js';
+import './sending.js';
 import './shop-links.js';
 import './side.js';
 import { T } from './texts.js';
+// This one is last, because the others show what it restores.
+import './drafts.js';
 
 // Tells the server the time zone of the browser. A time zone that is set in My account has priority.
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -69,14 +72,6 @@ for (const secret of document.querySelectorAll('[data-copy]')) {
     await navigator.clipboard.writeText(secret.querySelector('code').textContent);
     button.textContent = T('Copied');
   });
-}
-
-// Asks before the user leaves a form with unsaved changes.
-for (const form of document.querySelectorAll('[data-guard]')) {
-  let changed = form.dataset.guard === 'changed';
-  form.addEventListener('input', () => { changed = true; });
-  form.addEventListener('submit', () => { changed = false; });
-  addEventListener('beforeunload', event => { if (changed) event.preventDefault(); });
 }
 
 // The browser can focus the field with an error while the page is incomplete, and so scroll to the wrong position.

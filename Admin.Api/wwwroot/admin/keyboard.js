@@ -1,5 +1,6 @@
 // Keyboard shortcuts. Single keys are ignored in text fields and open menus, and users can turn them off.
 import { keyOf } from './keys.js';
+import { browserStorage } from './storage.js';
 import { T } from './texts.js';
 
 // The rows of a list, by the link that opens each of them.
@@ -30,10 +31,10 @@ help.setAttribute('aria-labelledby', 'shortcuts-title');
 help.innerHTML = `<h2 id="shortcuts-title">${T('Keyboard shortcuts')}</h2><dl></dl><label class="inline"><input type="checkbox" /> ${T('Single-key shortcuts')}</label><form method="dialog"><button autofocus>${T('Close')}</button></form>`;
 const offKey = 'single-keys-off';
 const single = help.querySelector('input');
-single.checked = localStorage.getItem(offKey) === null;
+single.checked = browserStorage.read(offKey) === null;
 single.addEventListener('change', () => {
-  if (single.checked) localStorage.removeItem(offKey);
-  else localStorage.setItem(offKey, 'true');
+  if (single.checked) browserStorage.remove(offKey);
+  else browserStorage.write(offKey, true);
 });
 const modified = [
   [T('Ctrl S'), T('Save this form')],
@@ -48,10 +49,9 @@ for (const [key, meaning] of [...shortcuts, ...modified]) {
   text.textContent = meaning;
   help.querySelector('dl').append(term, text);
 }
-// A browser without support for dialogs would show the help at the end of the page.
-if (help.showModal) document.body.append(help);
+document.body.append(help);
 const opener = document.querySelector('[data-shortcuts]');
-if (opener && help.isConnected) {
+if (opener) {
   opener.hidden = false;
   opener.addEventListener('click', () => {
     opener.closest('[data-menu]').open = false;
@@ -81,7 +81,7 @@ document.addEventListener('keydown', event => {
   const typing = event.target.closest('input:not([type=checkbox]):not([type=radio]), textarea, select, [contenteditable]');
   if (!single.checked || document.querySelector('[data-menu][open]')) return;
   if (typing || event.ctrlKey || event.metaKey || event.altKey || help.open) return;
-  if (pressed === '?' && help.isConnected) {
+  if (pressed === '?') {
     help.showModal();
     event.preventDefault();
     return;

@@ -1,4 +1,5 @@
 import { each } from './elements.js';
+import { tabStorage } from './storage.js';
 import { T } from './texts.js';
 
 // Remembers the selected rows of other pages of a list, as long as the search and the filters stay the same.
@@ -6,15 +7,15 @@ const openSelection = () => {
   const address = new URL(location);
   for (const name of ['page', 'sort']) address.searchParams.delete(name);
   const key = `selected ${address.pathname}${address.search}`;
-  const read = () => new Set(JSON.parse(sessionStorage.getItem(key) ?? '[]'));
+  const read = () => new Set(tabStorage.read(key));
   return {
     read,
     store(boxes) {
       const ids = read();
       for (const box of boxes) ids[box.checked ? 'add' : 'delete'](box.value);
-      if (ids.size) sessionStorage.setItem(key, JSON.stringify([...ids])); else sessionStorage.removeItem(key);
+      if (ids.size) tabStorage.write(key, [...ids]); else tabStorage.remove(key);
     },
-    clear: () => sessionStorage.removeItem(key),
+    clear: () => tabStorage.remove(key),
   };
 };
 

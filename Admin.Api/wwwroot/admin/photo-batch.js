@@ -1,9 +1,10 @@
 // Uploads photos one after the other while the user groups and names them, and then adds all their products together.
 import { find, PhotoCard } from './photo-card.js';
+import { PhotoDraft } from './photo-draft.js';
 import { PhotoGrid } from './photo-grid.js';
 import { proposeProducts } from './photo-groups.js';
 import { T } from './texts.js';
-import { acceptDrops, createBody, mayBePhoto, say, upload } from './uploads.js';
+import { acceptDrops, chooseFile, createBody, mayBePhoto, say, upload } from './uploads.js';
 
 class PhotoBatch {
   uploads = Promise.resolve();
@@ -20,6 +21,7 @@ class PhotoBatch {
   constructor(form) {
     this.form = form;
     this.grid = new PhotoGrid(form, () => this.update());
+    this.draft = new PhotoDraft(form);
     this.category = find(form, '[data-all-categories]', HTMLInputElement);
     this.suggestions = find(form, 'datalist', HTMLDataListElement);
     this.knownCategories = [...this.suggestions.options].map(option => option.value);
@@ -44,6 +46,7 @@ class PhotoBatch {
     this.form.addEventListener('keydown', event => this.handleEnter(event));
     find(this.form, '.photo-products', HTMLElement).addEventListener('change', () => this.suggestCategories());
     this.category.addEventListener('input', () => this.update());
+    find(this.form, '.photo-products', HTMLElement).addEventListener('input', () => this.keep());
     this.form.addEventListener('submit', event => event.preventDefault());
     for (const button of this.buttons) {
       button.addEventListener('click', () => {
@@ -51,10 +54,36 @@ class PhotoBatch {
         this.update();
       });
     }
+    // A draft can't hold the files that aren't uploaded yet.
     addEventListener('beforeunload', event => {
-      if (this.accepted.length > 0) event.preventDefault();
+      if (!this.draft.draft.isSafe || this.cards.some(card => card.state === 'waiting')) event.preventDefault();
     });
+    this.restore();
     this.update();
+  }
+
+  restore() {
+    const work = this.draft.open(() => {
+      this.grid.remove(this.cards);
+      this.category.value = '';
+      this.update();
+    });
+    if (!work) return;
+    this.category.value = work.category;
+    for (const product of work.products) {
+      const cards = product.cards.map(stored => {
+        const card = this.createCard(stored.name, null);
+        card.restore(stored);
+        return card;
+      });
+      this.grid.add(cards, product.proposal).restore(product);
+    }
+    this.suggestCategories();
+  }
+
+  keep() {
+    const products = this.grid.products.filter(product => product.hasWork).map(product => product.stored);
+    this.draft.keep({ category: this.category.value, products });
   }
 
   get cards() {
@@ -78,23 +107,27 @@ class PhotoBatch {
     // The user hasn't seen the titles of these photos yet.
     this.choice = null;
     for (const product of proposeProducts(files, this.grid.maxPictures)) {
-      const cards = product.files.map(file => this.createCard(file));
+      const cards = product.files.map(file => this.createCard(file.name, file));
       this.grid.add(cards, product.title);
     }
     this.update();
     if (!this.form.contains(document.activeElement)) this.cards[0]?.box.focus();
   }
 
-  /** @param {File} file */
-  createCard(file) {
-    const card = new PhotoCard(find(this.form, '[data-card]', HTMLTemplateElement), file);
-    card.retryButton.addEventListener('click', () => {
+  /**
+   * @param {string} name
+   * @param {File | null} file
+   */
+  createCard(name, file) {
+    const card = new PhotoCard(find(this.form, '[data-card]', HTMLTemplateElement), name, file);
+    card.retryButton.addEventListener('click', async () => {
+      card.file ??= await chooseFile(this.files.accept);
       card.restart();
-      this.enqueue(card);
+      this.enqueue(card, card.file);
       this.update();
     });
-    if (mayBePhoto(file)) this.enqueue(card);
-    else card.finish({ error: T('This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.') });
+    if (file && mayBePhoto(file)) this.enqueue(card, file);
+    else if (file) card.finish({ error: T('This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF.') });
     return card;
   }
 
@@ -119,12 +152,15 @@ class PhotoBatch {
     this.suggestions.replaceChildren(...[...new Set([...typed, ...this.knownCategories])].map(name => new Option('', name)));
   }
 
-  /** @param {PhotoCard} card */
-  enqueue(card) {
+  /**
+   * @param {PhotoCard} card
+   * @param {File} file
+   */
+  enqueue(card, file) {
     this.previews = this.previews.then(() => card.preview()).then(() => this.grid.show());
     this.uploads = this.uploads.then(async () => {
       if (!this.cards.includes(card)) return;
-      card.finish(await upload(this.form.dataset.photos ?? '', this.form, card.file, share => card.showProgress(share)));
+      card.finish(await upload(this.form.dataset.photos ?? '', this.form, file, share => card.showProgress(share)));
       // The user reads why a photo has failed and then decides again.
       if (card.state === 'failed') this.choice = null;
       this.update();
@@ -138,6 +174,8 @@ class PhotoBatch {
     const stored = accepted.filter(card => card.state === 'stored');
     if (accepted.length === 0) this.choice = null;
     if (this.choice && !this.isSaving && stored.length === accepted.length) this.save(products, this.choice);
+
+    this.keep();
 
     const failed = this.cards.length - accepted.length;
     find(this.form, '[data-photo-progress]', HTMLElement).textContent = [
@@ -162,16 +200,20 @@ class PhotoBatch {
   async save(products, button) {
     this.isSaving = true;
     const body = createBody(this.form);
+    body.append('action-id', this.draft.actionId);
     body.append(button.name, button.value);
+    const wasUnconfirmed = this.draft.isUnconfirmed;
+    this.draft.isUnconfirmed = true;
+    this.keep();
     const sent = products.flatMap(product => product.cards);
     for (const { accepted, fields } of products) {
       const [first, ...others] = accepted.map(card => card.picture);
       body.append('picture', first);
       body.append('others', others.join(' '));
-      // The placeholder is the category for all.
+      // The placeholders are the proposed title and the category for all.
       for (const [name, field] of Object.entries(fields)) body.append(name, field.value || field.placeholder);
     }
-    /** @type {{ next?: string, index?: number, field?: string, error?: string }} */
+    /** @type {{ next?: string, index?: number, field?: string, error?: string, missing?: string[] }} */
     const answer = await fetch(this.form.dataset.addPhotos ?? '', { method: 'POST', body, redirect: 'manual' })
       .then(response => response.json())
       .catch(() => ({}));
@@ -180,9 +222,17 @@ class PhotoBatch {
 
     if (answer.next) {
       this.grid.remove(sent);
+      this.draft.renew();
+      this.keep();
       // More photos can have been dropped in the meantime.
       if (this.accepted.length === 0) location.assign(answer.next);
+    } else if (answer.missing) {
+      this.draft.isUnconfirmed = wasUnconfirmed;
+      const error = T('This picture no longer exists. Upload it again.');
+      for (const card of sent.filter(other => answer.missing?.includes(other.picture))) card.finish({ error, canRetry: true });
+      this.showError(T('Nothing was added, because some photos no longer exist.'));
     } else if (answer.index !== undefined) {
+      this.draft.isUnconfirmed = wasUnconfirmed;
       const { error, fields } = products[answer.index];
       error.textContent = answer.error ?? '';
       (fields[answer.field ?? ''] ?? fields.title).focus();

@@ -17,6 +17,8 @@ export const find = (parent, selector, type) => {
   throw new Error(`The page has no ${selector}.`);
 };
 
+/** @typedef {{ name: string, picture: string, small: string, texts: Record<string, string> }} StoredCard */
+
 export class PhotoCard {
   /** @type {'waiting' | 'stored' | 'failed'} */
   state = 'waiting';
@@ -24,11 +26,22 @@ export class PhotoCard {
   /** The name of the stored picture. */
   picture = '';
 
+  /** The address of its thumbnail. */
+  small = '';
+
+  /**
+   * What the user has typed for this photo before it became part of another product.
+   * @type {Record<string, string>}
+   */
+  texts = {};
+
   /**
    * @param {HTMLTemplateElement} template
-   * @param {File} file
+   * @param {string} name The name of the file.
+   * @param {File | null} file Null for a photo of a draft.
    */
-  constructor(template, file) {
+  constructor(template, name, file) {
+    this.name = name;
     this.file = file;
     const parts = document.importNode(template.content, true);
     this.element = find(parts, 'li', HTMLElement);
@@ -38,8 +51,19 @@ export class PhotoCard {
     /** The entry in the list of failed photos. */
     this.failure = find(parts, '[data-failure]', HTMLElement);
     this.retryButton = find(this.failure, 'button', HTMLButtonElement);
-    this.progress.setAttribute('aria-label', file.name);
-    this.element.title = file.name;
+    this.progress.setAttribute('aria-label', name);
+    this.element.title = name;
+  }
+
+  /** @returns {StoredCard} */
+  get stored() {
+    return { name: this.name, picture: this.picture, small: this.small, texts: { ...this.texts } };
+  }
+
+  /** @param {StoredCard} stored */
+  restore({ picture, small, texts }) {
+    this.texts = { ...texts };
+    this.finish(picture ? { name: picture, small } : { error: T('This photo wasn’t uploaded. Choose it again.'), canRetry: true });
   }
 
   /**
@@ -53,7 +77,7 @@ export class PhotoCard {
     this.element.classList.toggle('last', cards.at(-1) === this);
     this.element.classList.toggle('failed', this.state === 'failed');
     find(this.element, '.place', HTMLElement).textContent = String(number);
-    this.box.setAttribute('aria-label', T('{0}, product {1}', this.file.name, number));
+    this.box.setAttribute('aria-label', T('{0}, product {1}', this.name, number));
   }
 
   /** Returns another element with the thumbnail, if there is one yet. */
@@ -66,7 +90,7 @@ export class PhotoCard {
 
   /** Shows the local file until the server has made a thumbnail. */
   async preview() {
-    if (this.state !== 'waiting' || this.file.size > maxPreviewBytes) return;
+    if (this.state !== 'waiting' || !this.file || this.file.size > maxPreviewBytes) return;
     try {
       const bitmap = await createImageBitmap(this.file, { resizeWidth: thumbnailWidth, resizeQuality: 'medium' });
       const canvas = Object.assign(document.createElement('canvas'), { width: bitmap.width, height: bitmap.height });
@@ -94,8 +118,9 @@ export class PhotoCard {
   finish({ name, small, error, canRetry }) {
     this.state = name ? 'stored' : 'failed';
     this.picture = name ?? '';
+    this.small = small ?? '';
     this.progress.value = name ? 1 : 0;
-    find(this.failure, '.errors', HTMLElement).textContent = `${this.file.name}: ${error}`;
+    find(this.failure, '.errors', HTMLElement).textContent = `${this.name}: ${error}`;
     this.retryButton.hidden = !canRetry;
     if (small) this.thumbnail.replaceChildren(Object.assign(new Image(), { src: small, alt: '' }));
   }

@@ -78,7 +78,7 @@ export class PhotoGrid {
   }
 
   /** @param {PhotoCard[]} cards */
-  add(cards, title = suggestTitle(cards[0].file.name), place = this.products.length) {
+  add(cards, title = suggestTitle(cards[0].name), place = this.products.length) {
     const product = new PhotoProduct(find(this.form, '[data-product]', HTMLTemplateElement), cards, title);
     this.products.splice(place, 0, product);
     return product;
@@ -86,7 +86,7 @@ export class PhotoGrid {
 
   /** @param {PhotoCard[]} cards */
   remove(cards) {
-    for (const product of this.products) product.cards = product.cards.filter(card => !cards.includes(card));
+    for (const product of this.products) product.remove(cards);
     this.products = this.products.filter(product => product.cards.length > 0);
     this.selected = [];
   }
@@ -95,21 +95,27 @@ export class PhotoGrid {
   join(cards) {
     const sources = this.findProducts(cards);
     const place = this.products.indexOf(sources[0]);
+    for (const source of sources) source.handOver(cards);
     this.remove(cards);
     const emptied = sources.filter(source => source.cards.length === 0);
-    this.lastJoined = this.add(cards, emptied[0]?.fields.title.defaultValue, emptied.includes(sources[0]) ? place : place + 1);
-    for (const source of emptied) this.lastJoined.takeOver(source);
+    this.lastJoined = this.add(cards, emptied[0]?.proposal, emptied.includes(sources[0]) ? place : place + 1);
+    this.lastJoined.adoptTexts();
   }
 
-  /** Returns the single photos that follow the last joined product, in groups of its size. */
+  /** Returns the single photos that follow the last joined product, in groups of its size. A described photo is a piece of its own. */
   proposeRest() {
     const last = this.lastJoined;
     if (!last || last.cards.length < 2) return [];
     const following = this.products.slice(this.products.indexOf(last) + 1);
     const end = following.findIndex(product => product.cards.length > 1);
-    const singles = following.slice(0, end < 0 ? undefined : end).flatMap(product => product.cards);
-    const size = last.cards.length;
-    return Array.from({ length: Math.floor(singles.length / size) }, (_, index) => singles.slice(index * size, (index + 1) * size));
+    /** @type {PhotoCard[][]} */
+    const groups = [[]];
+    for (const product of following.slice(0, end < 0 ? undefined : end)) {
+      const group = groups[groups.length - 1];
+      if (!product.isDescribed) group.push(...product.cards);
+      if (product.isDescribed || group.length === last.cards.length) groups.push([]);
+    }
+    return groups.filter(group => group.length === last.cards.length);
   }
 
   joinRest() {
@@ -121,9 +127,10 @@ export class PhotoGrid {
     for (const card of this.cards.filter(other => this.selected.includes(other)).reverse()) {
       const [product] = this.findProducts([card]);
       if (product.cards.length === 1) continue;
-      this.remove([card]);
-      this.add([card], undefined, this.products.indexOf(product) + 1);
+      product.handOver([card]);
+      this.add([card], undefined, this.products.indexOf(product) + 1).adoptTexts();
     }
+    this.selected = [];
   }
 
   /**

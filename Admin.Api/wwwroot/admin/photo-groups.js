@@ -55,6 +55,13 @@ function namesProduct(stem) {
 }
 
 /**
+ * Whether a title is only the name that a camera or a program has given a file, such as "IMG 4101".
+ * @param {string} title
+ * @param {string} fileName
+ */
+export const isAutomaticName = (title, fileName) => cameraFile.test(fileName) || !namesProduct(title);
+
+/**
  * Beside bowl1-2, the number of bowl1 is that of the piece, not of the photo. So is the number of bowl2.
  * @param {Name[]} names
  * @returns {Name[]}

@@ -1,18 +1,34 @@
 // The photos and the fields of one product that is made from photos.
 import { find } from './photo-card.js';
+import { isAutomaticName } from './photo-groups.js';
 
 /** @typedef {import('./photo-card.js').PhotoCard} PhotoCard */
 
+/**
+ * @typedef {object} StoredProduct
+ * @property {string} proposal
+ * @property {Record<string, string>} texts
+ * @property {Record<string, number>} owners
+ * @property {import('./photo-card.js').StoredCard[]} cards
+ */
+
 export class PhotoProduct {
+  /**
+   * For each field, the photo that has brought its text. The text leaves the product with that photo.
+   * @type {Map<string, PhotoCard>}
+   */
+  owners = new Map();
+
   /** @type {Element | null} */
   shownThumbnail = null;
 
   /**
    * @param {HTMLTemplateElement} template
    * @param {PhotoCard[]} cards
-   * @param {string} title
+   * @param {string} proposal The title if the user types none.
    */
-  constructor(template, cards, title) {
+  constructor(template, cards, proposal) {
+    this.proposal = proposal;
     this.cards = cards;
     this.element = find(document.importNode(template.content, true), 'li', HTMLElement);
     this.error = find(this.element, '.errors', HTMLElement);
@@ -26,11 +42,9 @@ export class PhotoProduct {
       category: find(this.element, '[data-category]', HTMLInputElement),
       description: find(this.element, '[data-description]', HTMLTextAreaElement),
     };
-    this.fields.title.defaultValue = title;
     // Typing replaces a proposal such as "IMG 4101".
-    this.fields.title.addEventListener('focus', () => {
-      if (this.fields.title.value === title) this.fields.title.select();
-    });
+    if (isAutomaticName(proposal, cards[0].name)) this.fields.title.placeholder = proposal;
+    else this.fields.title.defaultValue = proposal;
     this.element.addEventListener('input', () => {
       this.error.textContent = '';
     });
@@ -40,26 +54,84 @@ export class PhotoProduct {
     return this.cards.filter(card => card.state !== 'failed');
   }
 
-  /**
-   * Fills the untouched fields with what the user has typed for a product that becomes part of this one.
-   * @param {PhotoProduct} other
-   */
-  takeOver(other) {
+  /** The texts that the user has typed. */
+  get texts() {
+    const typed = Object.entries(this.fields).filter(([, field]) => field.value !== field.defaultValue);
+    return Object.fromEntries(typed.map(([name, field]) => [name, field.value]));
+  }
+
+  get isDescribed() {
+    return Object.keys(this.texts).length > 0;
+  }
+
+  /** The texts of a product stay even if its photo has failed. */
+  get hasWork() {
+    return this.accepted.length > 0 || this.isDescribed;
+  }
+
+  /** @returns {StoredProduct} */
+  get stored() {
+    return {
+      proposal: this.proposal,
+      texts: this.texts,
+      owners: Object.fromEntries([...this.owners].map(([name, card]) => [name, this.cards.indexOf(card)])),
+      cards: this.cards.map(card => card.stored),
+    };
+  }
+
+  /** @param {StoredProduct} stored */
+  restore({ texts, owners }) {
+    for (const [name, text] of Object.entries(texts)) this.fields[name].value = text;
+    this.owners = new Map(Object.entries(owners).map(([name, index]) => [name, this.cards[index]]));
+  }
+
+  /** Fills the untouched fields with the texts that the photos have brought. */
+  adoptTexts() {
     for (const [name, field] of Object.entries(this.fields)) {
-      const { value, defaultValue } = other.fields[name];
-      if (field.value === field.defaultValue && value !== defaultValue) field.value = value;
+      const owner = this.cards.find(card => name in card.texts);
+      if (!owner || name in this.texts) continue;
+      field.value = owner.texts[name];
+      this.owners.set(name, owner);
     }
+  }
+
+  /**
+   * Gives their texts to photos that move to another product. If all photos move, the first one also gets the texts of the product.
+   * @param {PhotoCard[]} cards
+   */
+  handOver(cards) {
+    const { texts } = this;
+    const staying = this.cards.filter(card => !cards.includes(card));
+    for (const [name, field] of Object.entries(this.fields)) {
+      const owner = this.owners.get(name) ?? (staying.length === 0 && name in texts ? this.cards[0] : null);
+      if (!owner || !cards.includes(owner)) continue;
+      if (name in texts) owner.texts[name] = texts[name];
+      else delete owner.texts[name];
+      field.value = field.defaultValue;
+    }
+    this.remove(cards);
+  }
+
+  /**
+   * The texts in the fields stay.
+   * @param {PhotoCard[]} cards
+   */
+  remove(cards) {
+    if (!this.cards.some(card => cards.includes(card))) return;
+    this.cards = this.cards.filter(card => !cards.includes(card));
+    this.owners = new Map([...this.owners].filter(([, card]) => !cards.includes(card)));
+    this.adoptTexts();
   }
 
   /** @param {number} number */
   show(number) {
     for (const card of this.cards) card.showPlace(number, this.cards);
-    const [first] = this.accepted;
-    this.element.hidden = !first;
-    if (!first) return;
+    const first = this.accepted[0] ?? this.cards[0];
+    this.element.hidden = !this.hasWork;
+    if (this.element.hidden) return;
 
     for (const field of Object.values(this.fields)) {
-      field.setAttribute('aria-label', `${field.closest('label')?.textContent?.trim()} ${first.file.name}`);
+      field.setAttribute('aria-label', `${field.closest('label')?.textContent?.trim()} ${first.name}`);
     }
     if (this.shownThumbnail !== first.thumbnail.firstElementChild) {
       this.shownThumbnail = first.thumbnail.firstElementChild;

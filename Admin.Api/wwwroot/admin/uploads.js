@@ -61,6 +61,23 @@ export const upload = (address, form, file, showProgress) =>
 /** @param {File} file */
 export const mayBePhoto = file => file.type.startsWith('image/') || /\.(heic|heif|hif|avif)$/i.test(file.name);
 
+/**
+ * Opens the file dialog. The promise stays pending if the user cancels it.
+ * @param {string} accept
+ * @returns {Promise<File>}
+ */
+export const chooseFile = accept =>
+  new Promise(resolve => {
+    const input = Object.assign(document.createElement('input'), { type: 'file', accept, hidden: true });
+    input.addEventListener('change', () => {
+      if (input.files?.[0]) resolve(input.files[0]);
+    });
+    for (const type of ['change', 'cancel']) input.addEventListener(type, () => input.remove());
+    // Safari can lose the choice of an element that isn't part of the page.
+    document.body.append(input);
+    input.click();
+  });
+
 /** @param {DragEvent} event */
 const hasFiles = event => event.dataTransfer?.types.includes('Files');
 

@@ -84,7 +84,9 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
 
         await SendAsync(tab, "drop", [.. files.Split(' ').Select(name => Photo(name, 7))]);
 
-        var shown = await tab.Page.Locator("[data-title]:visible").EvaluateAllAsync<string[]>("all => all.map(input => input.value)");
+        var shown = await tab
+            .Page.Locator("[data-title]:visible")
+            .EvaluateAllAsync<string[]>("all => all.map(input => input.value || input.placeholder)");
         Assert.Equal(titles, string.Join('|', shown));
     }
 
@@ -162,7 +164,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
     }
 
     [Fact]
-    public async Task Photos_survive_a_lost_connection_a_wrong_title_and_a_click_on_a_link()
+    public async Task Photos_survive_a_lost_connection_and_a_wrong_title()
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });
         await tab.Page.RouteAsync("**/*handler=Upload", route => route.AbortAsync(), new PageRouteOptions { Times = 1 });
@@ -170,14 +172,6 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         await SendAsync(tab, "drop", Photo("vase.png", 0x2080C0), new FilePayload { Name = "broken.png", Buffer = [1] });
         await tab.Button("Upload again").ClickAsync();
         await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 1 of 2. Failed: 1.");
-
-        var question = new TaskCompletionSource<IDialog>();
-        tab.Page.Dialog += (_, dialog) => question.TrySetResult(dialog);
-        var leaving = tab.Link("Cancel").DispatchEventAsync("click");
-        var warning = await question.Task.WaitAsync(TimeSpan.FromMinutes(1));
-        Assert.Equal(DialogType.BeforeUnload, warning.Type);
-        await warning.DismissAsync();
-        await leaving;
 
         await tab.Field("Title vase.png").FillAsync(" ");
         await tab.Button("Publish").ClickAsync();
@@ -189,6 +183,28 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
         Assert.False(
             (await dashboard.WithAsync((AdminDbContext db) => db.Products.SingleAsync(product => product.Title == _word))).IsHidden
         );
+    }
+
+    [Fact]
+    public async Task The_browser_asks_before_the_user_leaves_an_upload_and_the_texts_stay()
+    {
+        await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });
+        await tab.Page.RouteAsync("**/*handler=Upload", _ => Task.CompletedTask);
+        await tab.GoAsync("/admin/products/photos");
+        await SendAsync(tab, "drop", Photo("vase.png", 0x2080C0));
+        await tab.Field("Title vase.png").ClickAsync();
+        await tab.Field("Title vase.png").FillAsync(_word);
+
+        var question = new TaskCompletionSource<IDialog>();
+        tab.Page.Dialog += (_, dialog) => question.TrySetResult(dialog);
+        var leaving = tab.Page.ReloadAsync();
+        var warning = await question.Task.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal(DialogType.BeforeUnload, warning.Type);
+        await warning.AcceptAsync();
+        await leaving;
+
+        await Expect(tab.Field("Title vase.png")).ToHaveValueAsync(_word);
+        await Expect(tab.Page.Locator(".photo-failures")).ToContainTextAsync("This photo wasn’t uploaded.");
     }
 
     [Fact]

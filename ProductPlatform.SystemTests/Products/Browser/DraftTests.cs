@@ -56,7 +56,7 @@ public sealed class DraftTests(AccountsFixture accounts) : IClassFixture<Account
         await tab.Page.UnrouteAsync("**/admin/products/add");
         await tab.GoAsync("/admin/products/add");
 
-        await Expect(tab.Message).ToContainTextAsync(Restored);
+        await Expect(tab.Message).ToContainTextAsync("Saving it wasn’t confirmed");
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(_title);
         await tab.Button("Discard it").ClickAsync();
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync("");

@@ -11,7 +11,8 @@ namespace Admin.Api.Dashboard.Products.Uploading;
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
 [RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes, ValueCountLimit = 10 * MaxPhotos)]
-internal sealed class PhotosModel(PictureUploads pictures, ProductImporter importer, ShopStore shop, AuditLog audit) : PageModel
+internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, ProductImporter importer, ShopStore shop, AuditLog audit)
+    : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
     internal const int MaxPhotos = 200;
@@ -96,6 +97,11 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
             return BadRequest();
         }
 
+        if (await FindMissingAsync([.. galleries.SelectMany(names => names)], cancellationToken) is [_, ..] missing)
+        {
+            return new JsonResult(new { missing });
+        }
+
         var currency = (await shop.ReadAsync(cancellationToken)).Currency;
         List<ProductDraft> drafts = [];
         foreach (var (index, names) in galleries.Index())
@@ -162,6 +168,13 @@ internal sealed class PhotosModel(PictureUploads pictures, ProductImporter impor
     }
 
     private static bool IsPictureName(string name) => PictureName.FromFile(PictureName.LargeFile(name)) is not null;
+
+    /// <summary>A draft can name pictures that were deleted as unused meanwhile.</summary>
+    private async Task<List<string>> FindMissingAsync(List<string> names, CancellationToken cancellationToken)
+    {
+        var stored = db.Pictures.Where(picture => names.Contains(picture.Name)).Select(picture => picture.Name);
+        return [.. names.Except(await stored.ToListAsync(cancellationToken))];
+    }
 
     private void WarnAboutCurrency(List<string?> prices, string currency)
     {

@@ -1,0 +1,135 @@
+// Stores what one user has typed for one object. Tabs that change the same object get a record each.
+import { browserStorage, tabStorage } from './storage.js';
+
+const lifetime = 7 * 24 * 60 * 60 * 1000;
+const prefix = 'draft:';
+
+/** Lists the drafts of the form that this tab has sent. If the next page reports a success, saved.js removes them. */
+const sentKey = 'sent-drafts';
+
+const { user, cookiePath } = document.documentElement.dataset;
+
+export const createId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
+
+/** @type {string} */
+const tab = tabStorage.read('tab') ?? createId();
+
+/** @type {(one: unknown, other: unknown) => boolean} */
+const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
+
+/**
+ * @typedef {object} Attempt
+ * @property {string} [actionId] Only for a form that adds something. The server ignores a repetition with the same ID.
+ * @property {boolean} [isUnconfirmed] Whether the work was sent, and may have been saved.
+ */
+
+/** @typedef {{ area: string, key: string, at: number }} SentDraft */
+
+/** @type {SentDraft[]} */
+const sent = tabStorage.read(sentKey) ?? [];
+tabStorage.remove(sentKey);
+
+/** Whether this page is the response to a form. */
+export const answersForm = document.querySelector('meta[name=request-method]')?.getAttribute('content') === 'POST';
+
+const isRefusal = answersForm || !user || document.querySelector('.flashes :is(.error, .warning)') !== null;
+for (const storage of [browserStorage, tabStorage]) {
+  for (const key of storage.keys().filter(name => name.startsWith(prefix))) {
+    const record = storage.read(key);
+    if (!(Date.now() - record?.at < lifetime)) storage.remove(key);
+    else if (isRefusal && sent.some(draft => draft.key === key)) storage.write(key, { ...record, isUnconfirmed: false });
+  }
+}
+
+/** @param {(SentDraft | null)[]} drafts */
+export const markAsSent = drafts => tabStorage.write(sentKey, drafts.filter(Boolean));
+
+/** @template Work */
+export class Draft {
+  /**
+   * What this page has last read or written.
+   * @type {(Attempt & { work: Work, tab: string, at: number }) | null}
+   */
+  record = null;
+
+  /** False if the storage has refused the latest work. */
+  isSafe = true;
+
+  #hasWritten = false;
+
+  /** @param {string} name Identifies the object. */
+  constructor(name, storage = browserStorage) {
+    this.storage = storage;
+    this.prefix = `${prefix}${JSON.stringify([cookiePath, user, name])}`;
+    this.key = this.prefix + createId();
+    // Another tab has opened this draft, and has changed or discarded it. What the user has typed here is still on the page.
+    addEventListener('storage', ({ key, newValue }) => {
+      if (key !== this.key || newValue === null || !this.record || !this.#hasWritten) return;
+      if (isSame(JSON.parse(newValue).work, this.record.work)) return;
+      this.key = this.prefix + createId();
+      this.isSafe = storage.write(this.key, this.record);
+    });
+  }
+
+  /** Whether this page follows the form that has sent the draft. */
+  get wasJustSent() {
+    return sent.some(draft => draft.key === this.key);
+  }
+
+  /** @returns {SentDraft | null} */
+  get reference() {
+    return this.record && { area: this.storage.area, key: this.key, at: this.record.at };
+  }
+
+  /** Continues the draft of this tab, or else the latest one of another tab, which may be closed. */
+  open(includesOtherTabs = true) {
+    const [found] = this.storage
+      .keys()
+      .filter(key => key.startsWith(this.prefix))
+      .map(key => ({ key, record: this.storage.read(key) }))
+      .filter(({ record }) => record?.work && (includesOtherTabs || record.tab === tab))
+      .sort(({ record: one }, { record: other }) => Number(other.tab === tab) - Number(one.tab === tab) || other.at - one.at);
+    if (found) Object.assign(this, found);
+    return this.record;
+  }
+
+  /**
+   * @param {Work} work
+   * @param {Attempt} attempt
+   */
+  write(work, attempt = {}) {
+    if (this.#isChangedElsewhere()) this.key = this.prefix + createId();
+    if (this.record?.tab !== tab) tabStorage.write('tab', tab);
+    const record = { ...attempt, work, tab, at: Date.now() };
+    this.isSafe = this.storage.write(this.key, record);
+    if (this.isSafe) this.record = record;
+    this.#hasWritten = true;
+  }
+
+  /** @param {Work} work */
+  has(work) {
+    return this.isSafe && isSame(work, this.record?.work);
+  }
+
+  /** Removes a draft that is saved or empty. */
+  remove() {
+    if (!this.#isChangedElsewhere()) this.storage.remove(this.key);
+    this.key = this.prefix + createId();
+    this.record = null;
+    this.isSafe = true;
+  }
+
+  /** Removes a draft that isn't saved. If the tab in which it was typed is still open, that tab keeps a copy. */
+  discard() {
+    if (this.record && !this.#isChangedElsewhere()) {
+      this.storage.write(this.key, {});
+      this.storage.remove(this.key);
+    }
+    this.remove();
+  }
+
+  #isChangedElsewhere() {
+    const stored = this.storage.read(this.key);
+    return stored !== null && !isSame(stored.work, this.record?.work);
+  }
+}
