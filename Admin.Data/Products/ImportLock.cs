@@ -28,24 +28,29 @@ public static class ImportLock
             Watching
         );
 
-    /// <summary>Runs a transaction as soon as no other import saves.</summary>
-    internal static async Task<T> InImportTransactionAsync<T>(
+    /// <summary>Runs a transaction as soon as no other import saves. If it returns null, nothing is saved.</summary>
+    internal static async Task<ImportResult?> InImportTransactionAsync(
         this AdminDbContext db,
         Guid? upload,
         TimeProvider time,
-        Func<CancellationToken, Task<T>> operation,
+        Func<CancellationToken, Task<ImportResult?>> operation,
         CancellationToken cancellationToken
     )
     {
         var started = time.GetTimestamp();
         while (true)
         {
-            var (isLocked, result) = await db.InProductTransactionAsync(TryRunAsync, cancellationToken, Saving);
+            var (isLocked, result) = await db.InProductTransactionAsync(
+                TryRunAsync,
+                cancellationToken,
+                Saving,
+                commitsIf: run => run.Result is not null
+            );
             if (isLocked)
                 return result;
         }
 
-        async Task<(bool IsLocked, T Result)> TryRunAsync(CancellationToken token)
+        async Task<(bool IsLocked, ImportResult? Result)> TryRunAsync(CancellationToken token)
         {
             try
             {
@@ -59,8 +64,7 @@ public static class ImportLock
             }
             catch (Exception exception) when (DatabaseFailure.IsLockTimeout(exception) && time.GetElapsedTime(started) < MaxWait)
             {
-                await db.Database.RollbackTransactionAsync(token);
-                return (false, default!);
+                return (false, null);
             }
 
             return (true, await operation(token));

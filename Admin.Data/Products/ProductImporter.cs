@@ -56,14 +56,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     private async Task<ImportResult?> RunAsync(ImportJob job, CancellationToken cancellationToken)
     {
         var result = await job.Plan(cancellationToken) is { } drafts ? await SaveAsync(drafts, job.Actor, cancellationToken) : null;
-        if (result is null)
-        {
-            await db.Database.RollbackTransactionAsync(cancellationToken);
-            db.ChangeTracker.Clear();
-            return null;
-        }
-
-        return await FinishAsync(result, job.Record, cancellationToken);
+        return result is null ? null : await FinishAsync(result, job.Record, cancellationToken);
     }
 
     private async Task<ImportResult> FinishAsync(ImportResult result, Action<ImportResult>? record, CancellationToken cancellationToken)

@@ -40,12 +40,13 @@ public static class Skus
         this AdminDbContext db,
         Func<CancellationToken, Task<T>> operation,
         CancellationToken cancellationToken,
-        TransactionOptions? options = null
+        TransactionOptions? options = null,
+        Predicate<T>? commitsIf = null
     )
     {
         try
         {
-            return await db.InTransactionAsync(operation, cancellationToken, options);
+            return await db.InTransactionAsync(operation, cancellationToken, options, commitsIf);
         }
         catch (Exception exception) when (DatabaseFailure.IsDuplicate(exception, Index))
         {

@@ -25,18 +25,10 @@ public sealed class Accounts(AdminDbContext db, UserManager<User> users, Passwor
                 await LockAsync(db, token);
                 var before = await HasSuperuserAsync(token);
                 var result = await change();
-                if (result.Succeeded && before && !await HasSuperuserAsync(token))
-                    result = IdentityResult.Failed(LastSuperuser);
-
-                if (!result.Succeeded)
-                {
-                    await db.Database.RollbackTransactionAsync(token);
-                    db.ChangeTracker.Clear();
-                }
-
-                return result;
+                return result.Succeeded && before && !await HasSuperuserAsync(token) ? IdentityResult.Failed(LastSuperuser) : result;
             },
-            cancellationToken
+            cancellationToken,
+            commitsIf: result => result.Succeeded
         );
 
     /// <summary>Makes other changes of accounts wait until the current transaction ends.</summary>

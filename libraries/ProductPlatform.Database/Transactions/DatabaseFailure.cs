@@ -69,6 +69,13 @@ public static class DatabaseFailure
     /// <summary>Whether the wait for a lock timed out: a row lock (1205), or the lock for the next ID of a table (1467).</summary>
     public static bool IsLockTimeout(Exception exception) => FindMySqlError(exception) is { Number: 1205 or 1467 };
 
+    /// <summary>
+    /// Whether the error may have ended the whole transaction, as a deadlock or a lost connection does. Refused values and lock timeouts
+    /// end only their statement.
+    /// </summary>
+    internal static bool HasEndedTransaction(Exception exception) =>
+        IsDatabaseError(exception) && !IsInvalidData(exception) && !IsLockTimeout(exception);
+
     /// <summary>Whether a row has the same value as another one in this unique index.</summary>
     public static bool IsDuplicate(Exception exception, string index) =>
         FindMySqlError(exception) is { Number: 1062 } error && error.Message.Contains(index, StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using System.Data;
+using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore.Storage;
 
 namespace ProductPlatform.Database.Transactions;
@@ -27,37 +28,46 @@ public sealed record TransactionOptions
 /// <summary>Runs transactions that are retried after transient errors, and never committed twice.</summary>
 public static class DatabaseTransaction
 {
+    private static readonly ConditionalWeakTable<IDbContextTransaction, List<Action>> CommitActions = [];
+
     /// <summary>
-    /// Runs <paramref name="operation"/> in a transaction and commits it, unless the operation has rolled it back. After a transient error,
-    /// the operation runs again from the start, with an empty change tracker.
+    /// Runs <paramref name="operation"/> in a transaction and commits it. After a transient error, the operation runs again from the start,
+    /// with an empty change tracker. If the context already has a transaction, the operation becomes a part of it, and isn't retried alone.
     /// </summary>
+    /// <param name="commitsIf">Whether to keep the changes of an operation with this result; null to keep them always.</param>
     public static Task<T> InTransactionAsync<T>(
         this DbContext db,
         Func<CancellationToken, Task<T>> operation,
         CancellationToken cancellationToken,
-        TransactionOptions? options = null
+        TransactionOptions? options = null,
+        Predicate<T>? commitsIf = null
     )
     {
         if (db.ChangeTracker.HasChanges())
             throw new InvalidOperationException("The context has unsaved changes, which would be lost. Make them inside the transaction.");
 
         options ??= TransactionOptions.Default;
+        if (db.Database.CurrentTransaction is not null)
+            return InnerTransaction.RunAsync(db, operation, options, commitsIf, cancellationToken);
+
         var strategy = options.Retry ? db.Database.CreateExecutionStrategy() : new SingleAttempt(db);
         return strategy.ExecuteAsync(
             token =>
             {
                 db.ChangeTracker.Clear();
-                return RunOnceAsync(db, operation, options, token);
+                return RunOnceAsync(db, operation, options, token, commitsIf);
             },
             cancellationToken
         );
     }
 
-    /// <summary>Runs queries that all see the same state of the database. It writes nothing, so it works on a read-only server.</summary>
-    public static Task<T> InSnapshotAsync<T>(this DbContext db, Func<CancellationToken, Task<T>> read, CancellationToken cancellationToken)
+    /// <summary>Runs an action after the current transaction is committed, or at once if there is none.</summary>
+    public static void AfterCommit(this DbContext db, Action action)
     {
-        var options = new TransactionOptions { Isolation = IsolationLevel.RepeatableRead, Retry = false };
-        return db.Database.CreateExecutionStrategy().ExecuteAsync(token => RunOnceAsync(db, read, options, token), cancellationToken);
+        if (db.Database.CurrentTransaction is { } transaction)
+            CommitActions.GetOrCreateValue(transaction).Add(action);
+        else
+            action();
     }
 
     /// <summary>Runs queries on one connection, without a transaction. The pool would otherwise reset a connection for each of them.</summary>
@@ -88,39 +98,43 @@ public static class DatabaseTransaction
         DbContext db,
         Func<CancellationToken, Task<T>> operation,
         TransactionOptions options,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Predicate<T>? commitsIf = null
     )
     {
         // The ID is only needed to check the outcome of the commit.
         var id = options.Retry ? Guid.CreateVersion7() : (Guid?)null;
         T result = default!;
         var committing = false;
+        List<Action>? afterCommit = null;
         try
         {
-            await using var transaction = new PooledTransaction(
-                db,
-                await db.Database.BeginTransactionAsync(options.Isolation, cancellationToken)
-            );
+            var started = await db.Database.BeginTransactionAsync(options.Isolation, cancellationToken);
+            await using var transaction = new PooledTransaction(db, started);
 
             // The transaction is committed or rolled back as a whole. Savepoints would cost two round trips for each save.
             db.Database.AutoSavepointsEnabled = false;
             await db.Database.SetTimeoutsAsync(options.IdleTimeout, options.LockTimeout, cancellationToken, id);
             result = await operation(cancellationToken);
-            if (db.Database.CurrentTransaction is not null)
+            if (commitsIf?.Invoke(result) == false)
             {
-                committing = true;
-                // The outcome of a cancelled commit would be unknown.
-                await transaction.CommitAsync(CancellationToken.None);
+                db.ChangeTracker.Clear();
+                return result;
             }
 
-            return result;
+            CommitActions.TryGetValue(started, out afterCommit);
+            committing = true;
+            // The outcome of a cancelled commit would be unknown.
+            await transaction.CommitAsync(CancellationToken.None);
         }
         catch (Exception exception) when (committing && id is not null && !DatabaseFailure.IsRefused(exception))
         {
-            if (await CommitLookup.WasCommittedAsync(db, id.Value, exception))
-                return result;
-            throw;
+            if (!await CommitLookup.WasCommittedAsync(db, id.Value, exception))
+                throw;
         }
+
+        afterCommit?.ForEach(action => action());
+        return result;
     }
 
     /// <summary>EF Core requires an execution strategy for transactions, also without retries.</summary>
