@@ -23,7 +23,10 @@ internal sealed record Enquiry(string Link)
     internal static Enquiry? ForProduct(Item item, ShopIdentity shop, HttpRequest request)
     {
         var enquiry = item.IsSoldOut ? ForSoldOut(item, shop) : From(shop.GetLink(item.Content));
-        return enquiry is { IsMail: true } ? enquiry.WithDefaultBody(AbsoluteUrl.Create(request, item.Address)) : enquiry;
+        // Titles repeat, so the subject alone doesn't tell the owner which product a mail is about.
+        return enquiry is { IsMail: true }
+            ? enquiry.WithDefault("subject", item.Content.Title).WithDefault("body", AbsoluteUrl.Create(request, item.Address))
+            : enquiry;
     }
 
     /// <summary>Returns a mail that has a line for each product. If they don't fit, it ends with the address of the whole list.</summary>
@@ -51,15 +54,15 @@ internal sealed record Enquiry(string Link)
     private static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>
         From(shop.GetLink(item.Content with { Display = ProductDisplay.None })) ?? From(shop.FindContact([]))?.WithMail(item.Content.Title);
 
-    /// <summary>Titles repeat, so the subject doesn't tell the owner which product a mail is about.</summary>
-    private Enquiry WithDefaultBody(string body)
+    /// <summary>Adds a field of the mail, unless the owner's link has it.</summary>
+    private Enquiry WithDefault(string name, string value)
     {
         // A number sign in a typed subject would end the link before the body.
         var query = Link[Target.Length..].TrimStart('?').Replace("#", "%23", StringComparison.Ordinal);
         var fields = query.Split('&', StringSplitOptions.RemoveEmptyEntries);
-        return fields.Any(field => field.StartsWith("body=", StringComparison.OrdinalIgnoreCase))
+        return fields.Any(field => field.StartsWith(name + "=", StringComparison.OrdinalIgnoreCase))
             ? this
-            : new Enquiry($"{Target}?{string.Join('&', fields.Append("body=" + Uri.EscapeDataString(body)))}");
+            : new Enquiry($"{Target}?{string.Join('&', fields.Append($"{name}={Uri.EscapeDataString(value)}"))}");
     }
 
     private Enquiry WithMail(string subject, List<string>? lines = null)

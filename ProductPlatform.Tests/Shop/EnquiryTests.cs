@@ -30,7 +30,12 @@ public sealed class EnquiryTests : IAsyncLifetime
         "Ask about this",
         "kai@ton.example"
     )]
-    [InlineData("mailto:kai@ton.example?Body=Hallo", "mailto:kai@ton.example?Body=Hallo", "Ask about this", "kai@ton.example")]
+    [InlineData(
+        "mailto:kai@ton.example?Body=Hallo",
+        "mailto:kai@ton.example?Body=Hallo&subject=Mug%20%26%20jug",
+        "Ask about this",
+        "kai@ton.example"
+    )]
     [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+442079460000")]
     [InlineData("https://shop.example/", "https://shop.example/", "Buy", null)]
     public async Task A_button_for_a_mail_or_a_call_also_shows_its_address(string defaultLink, string link, string text, string? address)
@@ -47,7 +52,7 @@ public sealed class EnquiryTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org?" + Body)]
+    [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org?subject=Mug&" + Body)]
     [InlineData("https://shop.example/mug", "mailto:shop@example.org?subject={title}", null, "mailto:shop@example.org?subject=Mug&" + Body)]
     [InlineData(null, "https://shop.example/", "tel:+442079460000", "tel:+442079460000")]
     [InlineData("https://shop.example/mug", null, "https://social.example/", null)]

@@ -94,7 +94,7 @@ public sealed class StorefrontGalleryTests(StorefrontFixture storefront) : IClas
 
         await Expect(tab.Page.Locator(".about").GetByRole(AriaRole.Button, new() { Name = $"Like {word}" })).ToBeVisibleAsync();
         await Expect(tab.Page.Locator(".about .sold-out")).ToHaveCountAsync(isSoldOut ? 1 : 0);
-        await Expect(tab.Page.Locator(".buy[href^='mailto:shop@example.org?body=']")).ToHaveCountAsync(isSoldOut ? 0 : 1);
+        await Expect(tab.Page.Locator(".buy[href^='mailto:shop@example.org?subject=']")).ToHaveCountAsync(isSoldOut ? 0 : 1);
         var schema = JsonElement.Parse((await tab.Page.TextContentAsync("script[type='application/ld+json']"))!);
         Assert.Equal($"https://schema.org/{availability}", schema.GetProperty("offers").GetProperty("availability").GetString());
         Assert.Equal($"JUG{word}", schema.GetProperty("sku").GetString());
