@@ -1,3 +1,4 @@
+using Admin.Data.Actions;
 using Admin.Data.Shop;
 using Admin.Data.Uploads;
 using Admin.Data.Webhooks;
@@ -18,6 +19,7 @@ public static class AdminDataExtensions
     public static void AddAdminData(this IHostApplicationBuilder builder)
     {
         builder.AddDatabase<AdminDbContext>(ConnectionName, ProductionSecret);
+        builder.Services.AddScoped<ConfirmedActions>();
         builder.Services.AddScoped<ProductStore>();
         builder.Services.AddSingleton<ProductCreator>();
         builder.Services.AddScoped<ProductBatches>();

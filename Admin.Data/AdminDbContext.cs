@@ -42,6 +42,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<PictureCopy> PictureCopies => Set<PictureCopy>();
     public DbSet<StoredPage> Pages => Set<StoredPage>();
     public DbSet<DeletedPage> DeletedPages => Set<DeletedPage>();
+    public DbSet<EarlierPage> EarlierPages => Set<EarlierPage>();
     public DbSet<Webhook> Webhooks => Set<Webhook>();
     public DbSet<WebhookAttempt> WebhookAttempts => Set<WebhookAttempt>();
     public DbSet<WeeklySubscription> WeeklySubscriptions => Set<WeeklySubscription>();

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Audit;
 
 /// <summary>Writes the audit log. The caller of <see cref="Add"/> saves the entry together with the action.</summary>
@@ -75,7 +77,7 @@ public sealed partial class AuditLog(AdminDbContext db, TimeProvider time, ILogg
     private static (string English, string? Coded) ToColumns(AuditText text, int maxLength)
     {
         var english = text.ToString();
-        return english.Length <= maxLength ? (english, text.ToJson()) : (english.Truncate(maxLength), null);
+        return UnicodeText.Length(english) <= maxLength ? (english, text.ToJson()) : (english.Truncate(maxLength), null);
     }
 
     private async Task EndAsync(AuditEntry entry, AuditText outcome)

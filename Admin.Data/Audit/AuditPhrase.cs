@@ -71,11 +71,18 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase NoLongerStaff = Define("no-longer-staff", "no longer staff");
     public static readonly AuditPhrase NoLongerSuperuser = Define("no-longer-superuser", "no longer superuser");
 
+    // Settings of the shop
+    public static readonly AuditPhrase NotSet = Define("not-set", "not set");
+    public static readonly AuditPhrase On = Define("on", "turned on");
+    public static readonly AuditPhrase Off = Define("off", "turned off");
+
     // Text pages and categories
     public static readonly AuditPhrase PageAdded = Define("page-added", "page {0} added");
     public static readonly AuditPhrase PageChanged = Define("page-changed", "page {0} changed");
     public static readonly AuditPhrase PageDeleted = Define("page-deleted", "page {0} deleted");
     public static readonly AuditPhrase PageRestored = Define("page-restored", "page {0} restored");
+    public static readonly AuditPhrase NowFooterOnly = Define("now-footer-only", "now only in the footer");
+    public static readonly AuditPhrase NowInHeader = Define("now-in-header", "now also in the header");
     public static readonly AuditPhrase Moved = Define("moved", "{0} moved");
     public static readonly AuditPhrase CategoriesSorted = Define("categories-sorted", "categories sorted by name");
 
@@ -115,6 +122,8 @@ public sealed class AuditPhrase
     // Phrases without words
     public static readonly AuditPhrase Role = Define("role", "{0}");
     public static readonly AuditPhrase Permission = Define("permission", "{0}");
+    public static readonly AuditPhrase Setting = Define("setting", "{0}");
+    public static readonly AuditPhrase Replaced = Define("replaced", "{0} → {1}");
     public static readonly AuditPhrase Granted = Define("granted", "+{0}");
     public static readonly AuditPhrase Revoked = Define("revoked", "-{0}");
     public static readonly AuditPhrase Labeled = Define("labeled", "{0}: {1}");

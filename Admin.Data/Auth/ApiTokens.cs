@@ -5,7 +5,7 @@ namespace Admin.Data.Auth;
 
 /// <summary>A valid token and the rights of its owner.</summary>
 /// <param name="Owner">The current rights of the owner. A token never has more rights than its owner.</param>
-public sealed record ValidToken(string Name, IReadOnlyList<string> Scopes, UserRights Owner);
+public sealed record ValidToken(int Id, string Name, IReadOnlyList<string> Scopes, UserRights Owner);
 
 /// <summary>
 /// Creates, finds and revokes API tokens. Each request reads the token and its owner from the database, so a revocation or a removed
@@ -70,7 +70,7 @@ public sealed class ApiTokens(AdminDbContext db, TimeProvider time)
         }
 
         var rights = await UserRights.ReadAsync(db, token.Owner!, cancellationToken);
-        return new ValidToken(token.Name, token.Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries), rights);
+        return new ValidToken(token.Id, token.Name, token.Scopes.Split(' ', StringSplitOptions.RemoveEmptyEntries), rights);
     }
 
     /// <summary>Revokes a token. The caller saves the change.</summary>

@@ -80,6 +80,9 @@ public sealed class SignInFailures(AdminDbContext db, IOptions<SignInLimits> opt
         CancellationToken cancellationToken
     )
     {
+        if (db.Database.CurrentTransaction is not null)
+            throw new InvalidOperationException("Parallel attempts wouldn't see this one. Count it outside of a transaction.");
+
         var now = time.GetUtcNow().UtcDateTime;
         var since = now - options.Value.Window;
         (account, var source) = GetKey(account, address, device);

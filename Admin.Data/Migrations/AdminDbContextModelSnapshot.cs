@@ -23,6 +23,35 @@ namespace Admin.Data.Migrations
             MySqlModelBuilderExtensions.HasCharSet(modelBuilder, "utf8mb4", DelegationModes.ApplyToAll);
             MySqlModelBuilderExtensions.AutoIncrementColumns(modelBuilder);
 
+            modelBuilder.Entity("Admin.Data.Actions.ConfirmedAction", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Content")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("content");
+
+                    b.Property<string>("Result")
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("result");
+
+                    b.Property<DateTime>("StartedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("started_at");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("StartedAt")
+                        .HasDatabaseName("ix_confirmed_actions_started_at");
+
+                    b.ToTable("confirmed_actions", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Audit.AuditEntry", b =>
                 {
                     b.Property<long>("Id")
@@ -1182,6 +1211,63 @@ namespace Admin.Data.Migrations
                     b.ToTable("deleted_pages");
                 });
 
+            modelBuilder.Entity("Admin.Data.Shop.EarlierPage", b =>
+                {
+                    b.Property<int>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<int>("Id"));
+
+                    b.Property<int?>("DeletedPageId")
+                        .HasColumnType("int")
+                        .HasColumnName("deleted_page_id");
+
+                    b.Property<bool>("IsFooterOnly")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_footer_only");
+
+                    b.Property<int?>("PageId")
+                        .HasColumnType("int")
+                        .HasColumnName("page_id");
+
+                    b.Property<DateTime>("ReplacedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("replaced_at");
+
+                    b.Property<string>("Slug")
+                        .IsRequired()
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("slug");
+
+                    b.Property<string>("Text")
+                        .IsRequired()
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("text");
+
+                    b.Property<string>("Title")
+                        .IsRequired()
+                        .HasMaxLength(60)
+                        .HasColumnType("varchar(60)")
+                        .HasColumnName("title");
+
+                    b.Property<long>("Version")
+                        .HasColumnType("bigint")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("DeletedPageId")
+                        .HasDatabaseName("ix_earlier_pages_deleted_page_id");
+
+                    b.HasIndex("PageId")
+                        .HasDatabaseName("ix_earlier_pages_page_id");
+
+                    b.ToTable("earlier_pages", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Uploads.UploadPart", b =>
                 {
                     b.Property<Guid>("UploadId")
@@ -1952,6 +2038,15 @@ namespace Admin.Data.Migrations
                         .HasForeignKey("Admin.Data.Sending.WeeklySubscription", "UserId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired();
+                });
+
+            modelBuilder.Entity("Admin.Data.Shop.EarlierPage", b =>
+                {
+                    b.HasOne("Admin.Data.Shop.DeletedPage", null)
+                        .WithMany()
+                        .HasForeignKey("DeletedPageId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .HasConstraintName("fk_earlier_pages_deleted_page_id");
                 });
 
             modelBuilder.Entity("Admin.Data.Users.GroupGrant", b =>

@@ -33,7 +33,13 @@ internal static partial class ShopPictures
     {
         var shop = await StoredShop.ReadAsync(db, cancellationToken);
         // One statement also finds a page that is being deleted or restored.
-        var texts = db.Database.SqlQuery<string?>($"SELECT text AS Value FROM text_pages UNION ALL SELECT text FROM deleted_pages");
+        var texts = db.Database.SqlQuery<string?>(
+            $"""
+            SELECT text AS Value FROM text_pages
+            UNION ALL SELECT text FROM deleted_pages
+            UNION ALL SELECT text FROM earlier_pages WHERE text LIKE '%/pictures/%'
+            """
+        );
         return [.. shop.Identity.GetPictureNames(), .. FindNames(await texts.ToListAsync(cancellationToken))];
     }
 

@@ -12,7 +12,11 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
 
     public static Predicate<Product> HasVersion(long version) => product => product.Version == version;
 
-    /// <summary>Creates products in one transaction. Callers use <see cref="ProductCreator"/>, which collects them.</summary>
+    /// <summary>Creates a product with this context, and so in its current transaction. <see cref="ProductCreator"/> is faster under load.</summary>
+    public async Task<Product> CreateAsync(ProductCreation product, CancellationToken cancellationToken) =>
+        (await CreateAsync([product], cancellationToken))[0];
+
+    /// <summary>Creates products in one transaction.</summary>
     internal Task<List<Product>> CreateAsync(IReadOnlyList<ProductCreation> drafts, CancellationToken cancellationToken) =>
         db.InProductTransactionAsync(
             async _ =>

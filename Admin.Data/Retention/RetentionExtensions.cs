@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Admin.Data.Actions;
 using Admin.Data.Auth;
 using ProductPlatform.Database.Retention;
 using ProductPlatform.ServiceDefaults;
@@ -75,6 +76,7 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("pending_sign_ins", "expires_at < {0}", _ => TimeSpan.Zero),
             RetentionRule.Create<AdminDbContext>("picture_copies", "finished_at < {0}", _ => TimeSpan.FromDays(7)),
             RetentionRule.Create<AdminDbContext>("upload_parts", "expires_at < {0}", _ => TimeSpan.Zero),
+            RetentionRule.Create<AdminDbContext>("confirmed_actions", "started_at < {0}", _ => ConfirmedAction.Lifetime),
             // Admin.Api has its own session limits, so keep sessions for the longest lifetime that can be configured.
             RetentionRule.Create<AdminDbContext>("sessions", "started_at < {0}", _ => SessionLimits.MaxLifetime),
             RetentionRule.Create<AdminDbContext>(

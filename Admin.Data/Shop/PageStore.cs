@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Admin.Data.Pictures;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
@@ -49,6 +50,8 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                 await db.RenewPicturesAsync(ShopPictures.FindNames([page.Text, content?.Text]), Now, token);
                 if (content is null && page.Content is not null)
                     await KeepDeletedAsync(page, token);
+                else if (page.Content is not null && page.Content != content)
+                    await KeepEarlierAsync(page, token);
                 if (id is null)
                     await PutLastAsync(shop, page, token);
 
@@ -78,6 +81,7 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                     await PutLastAsync(shop, page, token);
 
                 deleted.RestoreTo(page);
+                await MoveEarlierAsync(earlier => earlier.DeletedPageId == deleted.Id, page.Id, deletedId: null, token);
                 db.DeletedPages.Remove(deleted);
                 return await AnnounceAsync(shop, page, pages, token);
             },
@@ -102,8 +106,34 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
     {
         var oldest = db.DeletedPages.OrderByDescending(deleted => deleted.Id).Skip(DeletedPage.MaxCount - 1);
         db.DeletedPages.RemoveRange(await oldest.ToListAsync(cancellationToken));
-        db.DeletedPages.Add(DeletedPage.From(page, Now));
+        var deleted = db.DeletedPages.Add(DeletedPage.From(page, Now)).Entity;
+        await db.SaveChangesAsync(cancellationToken);
+        await MoveEarlierAsync(earlier => earlier.PageId == page.Id, pageId: null, deleted.Id, cancellationToken);
     }
+
+    private async Task KeepEarlierAsync(StoredPage page, CancellationToken cancellationToken)
+    {
+        var oldest = await db
+            .EarlierPages.Where(earlier => earlier.PageId == page.Id)
+            .OrderByDescending(earlier => earlier.Id)
+            .Skip(EarlierPage.MaxCount - 1)
+            .ToListAsync(cancellationToken);
+        db.EarlierPages.RemoveRange(oldest);
+        db.EarlierPages.Add(EarlierPage.From(page, Now));
+    }
+
+    private Task<int> MoveEarlierAsync(
+        Expression<Func<EarlierPage, bool>> condition,
+        int? pageId,
+        int? deletedId,
+        CancellationToken cancellationToken
+    ) =>
+        db
+            .EarlierPages.Where(condition)
+            .ExecuteUpdateAsync(
+                set => set.SetProperty(earlier => earlier.PageId, pageId).SetProperty(earlier => earlier.DeletedPageId, deletedId),
+                cancellationToken
+            );
 
     /// <summary>A new page would otherwise get the position of the deleted page whose place it takes.</summary>
     private async Task PutLastAsync(StoredShop shop, StoredPage page, CancellationToken cancellationToken)

@@ -48,6 +48,7 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "shop",
                 "text_pages",
                 "deleted_pages",
+                "earlier_pages",
                 "product_changes",
                 // Admin.Worker deletes the rows of unused pictures together with their files.
                 "picture_file_names",

@@ -1,0 +1,42 @@
+using System.Text.Json;
+
+namespace Admin.Data.Actions;
+
+/// <summary>Identifies an action. Both values are SHA-256 hashes, because a request can contain a password.</summary>
+/// <param name="Id">Equal for all repetitions of the action.</param>
+/// <param name="Content">What the caller has asked for.</param>
+public sealed record ActionKey(string Id, string Content)
+{
+    internal const int Length = 2 * SHA256.HashSizeInBytes;
+
+    /// <param name="id">The caller, and the value by which the caller names the action.</param>
+    public static ActionKey Create(IEnumerable<string?> id, IEnumerable<string?> content) => new(Hash(id), Hash(content));
+
+    private static string Hash(IEnumerable<string?> parts) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(parts)));
+}
+
+/// <summary>An action that was done, with the answer to its repetitions.</summary>
+public sealed class ConfirmedAction
+{
+    public static readonly TimeSpan Lifetime = TimeSpan.FromDays(7);
+
+    public required string Id { get; init; }
+    public required string Content { get; init; }
+    public DateTime StartedAt { get; init; }
+
+    /// <summary>JSON without secrets; null while the action runs.</summary>
+    public string? Result { get; init; }
+}
+
+internal sealed class ConfirmedActionModel : IEntityTypeConfiguration<ConfirmedAction>
+{
+    public void Configure(EntityTypeBuilder<ConfirmedAction> action)
+    {
+        action.ToTable("confirmed_actions");
+        action.Property(row => row.Id).HasMaxLength(ActionKey.Length);
+        action.Property(row => row.Content).HasMaxLength(ActionKey.Length);
+        action.Property(row => row.Result).HasColumnType("mediumtext");
+        action.HasIndex(row => row.StartedAt).HasDatabaseName("ix_confirmed_actions_started_at");
+    }
+}
