@@ -13,6 +13,9 @@ internal sealed class TokenHandler(
 {
     internal const string Bearer = "Bearer";
 
+    /// <summary>Identifies the token. Several tokens can have the same name.</summary>
+    internal const string IdClaim = "token-id";
+
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var header = Request.Headers.Authorization.ToString();
@@ -22,6 +25,7 @@ internal sealed class TokenHandler(
             return AuthenticateResult.Fail("Invalid token.");
 
         var identity = new ClaimsIdentity(Scheme.Name);
+        identity.AddClaim(new Claim(IdClaim, token.Id.ToString(CultureInfo.InvariantCulture)));
         identity.AddClaim(new Claim(ClaimTypes.Name, $"token: {token.Name}"));
         identity.AddClaims(
             from scope in Scopes.All

@@ -67,6 +67,7 @@ internal sealed class AccountModel(AdminDbContext db, UserManager<User> users, S
     }
 
     /// <summary>Stores the language and the time zone. If a value is empty or unknown, the setting of the browser applies.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostSettingsAsync(string? language, string? zone)
     {
         List<AuditText> changes = [];

@@ -28,6 +28,7 @@ internal static class DashboardExtensions
                 pages.Conventions.AddFolderRouteModelConvention("/", Prefix);
             })
             .RejectInvalidRequests()
+            .RunFormsOnce()
             .AddMvcOptions(mvc =>
             {
                 mvc.Filters.Add<OutdatedFormFilter>();
@@ -86,6 +87,7 @@ internal static class DashboardExtensions
                 pages.UseUtf8ForUtf7Forms();
                 pages.UseExceptionPage(Addresses.Root + "/error/500", IsTemporary);
                 pages.UseStatusCodePagesWithReExecute(Addresses.Root + "/error/{0}");
+                pages.UseFormRetries();
             }
         );
     }

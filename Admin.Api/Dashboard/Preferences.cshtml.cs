@@ -6,6 +6,7 @@ internal sealed class PreferencesModel : PageModel
 {
     public NotFoundResult OnGet() => NotFound();
 
+    [SafeToRepeat]
     public IActionResult OnPost(string? theme, string? side, string? view, bool closePasswordNotice, bool closeNextSteps, string? back)
     {
         if (Preference.Themes.Contains(theme))

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Admin.Api.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.OpenApi;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Versioned;
 
@@ -26,6 +27,13 @@ internal static class ProductEndpoints
             .WithSummary("Create a product")
             .ProducesValidationProblem()
             .ProducesProblem(409)
+            .ProducesProblem(422)
+            .DescribeParameter(
+                IdempotentCreation.Header,
+                $"Up to {IdempotentCreation.MaxKeyLength} characters. For 7 days, the same token, key and body get the first product again. Another body gets 422.",
+                "5d1f0c7e-8a43-4b6e-9f21-7c3a9e0b6d54",
+                ParameterLocation.Header
+            )
             .DescribeLocation();
         products
             .MapGetAndHead("/{id:int}", (int id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db))
@@ -122,8 +130,17 @@ internal static class ProductEndpoints
             : response;
     }
 
-    private static Task<Created<ProductResponse>> CreateAsync(ProductRequest body, HttpContext context, ProductCreator creator) =>
-        SaveNewAsync(body.ApplyTo, body.Visible, context, creator);
+    private static async Task<Results<Created<ProductResponse>, ProblemHttpResult>> CreateAsync(
+        ProductRequest body,
+        HttpContext context,
+        ProductCreator creator
+    )
+    {
+        var creation = ToCreation(body.ApplyTo, body.Visible, context);
+        return context.Request.Headers.TryGetValue(IdempotentCreation.Header, out var key)
+            ? await IdempotentCreation.RunAsync(key.ToString(), creation, context)
+            : await SaveNewAsync(creation, context, creator);
+    }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> PatchAsync(
         ProductKey key,
@@ -160,7 +177,7 @@ internal static class ProductEndpoints
 
             try
             {
-                return await SaveNewAsync(replace, body.Visible, context, creator);
+                return await SaveNewAsync(ToCreation(replace, body.Visible, context), context, creator);
             }
             catch (SkuInUseException)
             {
@@ -180,18 +197,14 @@ internal static class ProductEndpoints
         return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome, context);
     }
 
+    private static ProductCreation ToCreation(ProductPatch fields, bool isVisible, HttpContext context) =>
+        new(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), !isVisible);
+
     private static async Task<Created<ProductResponse>> SaveNewAsync(
-        ProductPatch fields,
-        bool isVisible,
+        ProductCreation creation,
         HttpContext context,
         ProductCreator creator
-    )
-    {
-        var creation = new ProductCreation(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), !isVisible);
-        var product = await creator.CreateAsync(creation, context.RequestAborted);
-        ProductTag.Set(context.Response, product);
-        return TypedResults.Created($"{context.Request.PathBase}/api/v2/products/{product.Id}", ProductResponse.From(product));
-    }
+    ) => CreatedProduct.From(await creator.CreateAsync(creation, context.RequestAborted)).ToResult(context);
 
     private static Task<ProductChange> UpdateAsync(
         ProductKey key,

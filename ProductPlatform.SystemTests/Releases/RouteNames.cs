@@ -2,6 +2,8 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Products;
+using Admin.Api.Dashboard.Repetitions;
+using Admin.Api.Dashboard.Settings;
 using Admin.Api.Dashboard.Shared;
 using Admin.Api.Dashboard.Shop;
 using Admin.Api.Dashboard.Users;
@@ -63,11 +65,10 @@ internal static class RouteNames
     /// <summary>The form of the settings and the buttons that move an item also read their arguments themselves.</summary>
     internal static IEnumerable<string> ReadFields()
     {
-        var fields = new[] { PictureFields.Logo, PictureFields.Opening }
-            .SelectMany(picture => new[] { picture.Name, picture.File, picture.Remove })
-            .ToList();
+        var fields = PictureFields.All.SelectMany(picture => new[] { picture.Rule.Name, picture.File, picture.Remove }).ToList();
         new ShopForm(new ObservedForm(name => fields.Add(name.Split('[')[0])), new()).ApplyTo(ShopIdentity.Default);
         var names = fields.ConvertAll(field => $"/admin/shop POST {field.ToLowerInvariant()}");
+        names.Add($"/admin/products/add POST {ActionId.Field}");
 
         var request = new DefaultHttpContext().Request;
         request.Query = new ObservedQuery(name => names.Add($"/admin/products/featured GET {name}"));

@@ -45,7 +45,7 @@ public sealed class NextStepsTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(" ann@example.org ", "mailto:ann@example.org?subject={title}")]
+    [InlineData(" ann@example.org ", "mailto:ann@example.org")]
     [InlineData("+44 20 7946 0000", "tel:+442079460000")]
     [InlineData("example.com/shop", "https://example.com/shop")]
     [InlineData("\u202D+44 020 7946 0000\u202C", "tel:+442079460000")]

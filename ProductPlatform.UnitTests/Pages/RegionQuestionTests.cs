@@ -1,4 +1,5 @@
 using System.Globalization;
+using Admin.Api.Dashboard.Settings;
 using Admin.Api.Dashboard.Shop;
 using Microsoft.AspNetCore.Http;
 using ProductPlatform.Catalogue;

@@ -1,3 +1,5 @@
+using Admin.Api.Dashboard.Settings;
+
 namespace Admin.Api.Dashboard.Audit;
 
 /// <summary>Translates audit entries by their codes. Entries without known codes are left to <see cref="StoredText"/>.</summary>
@@ -15,6 +17,8 @@ internal static class EntryText
             return Roles.GetLabel(arguments[0]);
         if (phrase == AuditPhrase.Permission && Permissions.All.FirstOrDefault(known => known.Name == arguments[0]) is { } permission)
             return T(permission.Label);
+        if (phrase == AuditPhrase.Setting && ShopSetting.Find(arguments[0]) is { } setting)
+            return setting.Label;
 
         return T(phrase.English, [.. arguments]);
     }

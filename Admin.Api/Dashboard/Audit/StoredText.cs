@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Admin.Api.Dashboard.Settings;
 
 namespace Admin.Api.Dashboard.Audit;
 
@@ -109,6 +110,9 @@ internal static partial class StoredText
         Permissions
             .All.Where(permission => IsTranslation(T(permission.Label), permission.Label, word))
             .Select(permission => permission.Name)
+            .Concat(
+                ShopSetting.All.Where(setting => IsTranslation(setting.Label, setting.Rule.Name, word)).Select(setting => setting.Rule.Name)
+            )
             .Concat(Admin.Data.Users.Group.StandardNames.Where(role => IsTranslation(Roles.GetLabel(role), role, word)));
 
     private static bool IsTranslation(string text, string english, string word) =>

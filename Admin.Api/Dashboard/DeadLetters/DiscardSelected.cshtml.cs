@@ -14,6 +14,7 @@ internal sealed class DiscardSelectedModel(DeadLetterLists lists, DeadLetterStor
     public RedirectToPageResult OnGet() => RedirectToPage("/DeadLetters/Index");
 
     /// <param name="sure">The number of dead letters that the user has confirmed; null before the confirmation.</param>
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync([FromForm] DeadLetterSelection selection, int? sure, CancellationToken cancellationToken)
     {
         if (!selection.IsValid)

@@ -62,6 +62,7 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
         return counts;
     }
 
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostReplayAsync([FromForm] DeadLetterSelection selection, CancellationToken cancellationToken)
     {
         if (!User.Can(Permissions.ChangeDeadLetters))

@@ -31,6 +31,7 @@ internal sealed class CodeModel(
 
     public async Task<IActionResult> OnGetAsync() => await LoadAsync() is null ? StartAgain() : Page();
 
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         if (await LoadAsync() is not { } pending)

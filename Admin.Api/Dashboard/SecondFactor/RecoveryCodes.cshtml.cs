@@ -17,9 +17,12 @@ internal sealed class RecoveryCodesModel(
 
     protected override bool IsAvailable => Account.HasSecondFactor;
 
+    [WithoutTransaction]
     public async Task OnPostAsync(CancellationToken cancellationToken)
     {
-        if (!await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
+        if (await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
+            ShowCodesOnce();
+        else
             Codes = null;
     }
 

@@ -32,6 +32,7 @@ internal sealed class ResetModel(
         return colleague.HasSecondFactor ? Page() : RedirectToPage("/Users/Change", new { id });
     }
 
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
         if (await OnGetAsync(id, cancellationToken) is var elsewhere and not PageResult)

@@ -71,6 +71,13 @@ internal abstract class SecondFactorPage(AdminDbContext db, Accounts accounts, C
             user.SecurityStamp == Account.SecurityStamp ? await change(user) : Conflict();
     }
 
+    /// <summary>Only hashes of the recovery codes are stored, so a repetition of the form can't show them again.</summary>
+    protected void ShowCodesOnce()
+    {
+        var notice = Flash.Warn(T("Your new recovery codes were shown only once. If you haven’t saved them, create new ones."));
+        new FormResult(Url.Page("/Account")!, [notice]).UseFor(this);
+    }
+
     protected static IdentityResult Conflict() =>
         IdentityResult.Failed(new IdentityError { Code = "", Description = T("Your account has changed in the meantime. Try again.") });
 }

@@ -41,6 +41,7 @@ internal sealed class SetupModel(
         Key = new AppKey(key, (await shop.ReadAsync(cancellationToken)).Name, Account.Label, Request.Host.Host);
     }
 
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         // The browser sends the form again if the user reloads the page with the recovery codes.
@@ -48,7 +49,9 @@ internal sealed class SetupModel(
             return RedirectToPage("/Account");
 
         Key = new AppKey(key, (await shop.ReadAsync(cancellationToken)).Name, Account.Label, Request.Host.Host);
-        if (!await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
+        if (await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
+            ShowCodesOnce();
+        else
             RecoveryCodes = null;
         return Page();
     }

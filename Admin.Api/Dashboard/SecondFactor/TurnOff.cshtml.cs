@@ -14,6 +14,7 @@ internal sealed class TurnOffModel(
 {
     protected override bool IsAvailable => Account.HasSecondFactor && !settings.Value.RequireSecondFactor;
 
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         if (!await TryChangeAsync(user => RemoveAsync(user, cancellationToken)))

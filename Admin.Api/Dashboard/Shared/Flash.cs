@@ -40,8 +40,18 @@ internal static class Flashes
 {
     private const string Key = "messages";
 
-    internal static void Add(this ITempDataDictionary data, Flash flash) =>
-        data[Key] = JsonSerializer.Serialize(Parse(data.Peek(Key)).Append(flash));
+    internal static void Add(this ITempDataDictionary data, Flash flash) => data.Replace([.. data.Peek(), flash]);
+
+    /// <summary>Returns the messages, and keeps them for the next page.</summary>
+    internal static IReadOnlyList<Flash> Peek(this ITempDataDictionary data) => Parse(data.Peek(Key));
+
+    internal static void Replace(this ITempDataDictionary data, IReadOnlyList<Flash> messages)
+    {
+        if (messages.Count == 0)
+            data.Remove(Key);
+        else
+            data[Key] = JsonSerializer.Serialize(messages);
+    }
 
     /// <summary>Returns the messages and removes them, because they are shown once.</summary>
     internal static IReadOnlyList<Flash> Take(this ITempDataDictionary data) => Parse(data[Key]);

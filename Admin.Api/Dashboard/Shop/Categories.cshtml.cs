@@ -30,14 +30,19 @@ internal sealed class CategoriesModel(AdminDbContext db, CategoryChoices categor
 
         var isUp = to < Names.IndexOf(id);
         var order = OwnOrder.Move(Names, id, isUp ? Math.Min(to, ShopIdentity.MaxOrderedCategories - 1) : to);
-        await SaveAsync([.. order.Take(ShopIdentity.MaxOrderedCategories)], AuditPhrase.Moved.With(id), cancellationToken);
+        await SaveAsync(
+            [.. order.Take(ShopIdentity.MaxOrderedCategories)],
+            Moving.Describe(id, Names.IndexOf(id), order.IndexOf(id)),
+            cancellationToken
+        );
         return Moving.Return(this, id, isUp);
     }
 
     public async Task<IActionResult> OnPostResetAsync(CancellationToken cancellationToken)
     {
         await OnGetAsync(cancellationToken);
-        await SaveAsync([], AuditPhrase.CategoriesSorted, cancellationToken);
+        var previous = AuditPhrase.Was.With(string.Join(", ", Names));
+        await SaveAsync([], AuditText.FromList(AuditPhrase.CategoriesSorted, previous), cancellationToken);
         return RedirectToPage();
     }
 

@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Settings;
 using Admin.Api.Fields;
 using Admin.Data.Seeding;
 using Admin.Data.Shop;
@@ -11,7 +12,7 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
 {
     private const string MailScheme = "mailto:";
 
-    /// <summary>The subject tells the owner which product a mail is about.</summary>
+    /// <summary>The subject that the shop also gives to an address without one.</summary>
     private const string Subject = "?subject={title}";
 
     [BindProperty]
@@ -24,8 +25,13 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
     {
         var shop = await StoredShop.ReadAsync(db, cancellationToken);
         var label = T("Email address, phone number or web address");
-        var link = ModelState.CheckText("address", label, Complete(Address ?? "", shop.Identity.Country), ShopIdentity.MaxAddressLength);
-        if (ModelState.IsValid && !ShopIdentity.IsDefaultLink(link!))
+        var link = ModelState.CheckText(
+            "address",
+            label,
+            TypedLinks.Complete(Address ?? "", shop.Identity.Country),
+            ShopRules.DefaultLink.MaxLength
+        );
+        if (ModelState.IsValid && !ShopRules.DefaultLink.Allows(link))
         {
             var error = FieldErrors.FindMissingCountryCode(label: link!, link!);
             ModelState.AddModelError(
@@ -37,8 +43,14 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
         if (!ModelState.IsValid)
             return Page();
 
+        var changed = ShopRules.DefaultLink.Write(shop.Identity, link);
         if (
-            !await store.TrySaveAsync(shop.Identity with { DefaultLink = link }, shop.Version, _ => AddAuditEntry(link!), cancellationToken)
+            !await store.TrySaveAsync(
+                changed,
+                shop.Version,
+                previous => audit.AddSettingChanges(HttpContext, previous, changed),
+                cancellationToken
+            )
         )
         {
             ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
@@ -49,17 +61,11 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
         return RedirectToPage("/Index");
     }
 
-    private static string Complete(string typed, string? country)
-    {
-        var link = TypedLinks.Complete(typed, country);
-        return link.StartsWith(MailScheme, StringComparison.Ordinal) && link.Contains('@') && !link.Contains('?') ? link + Subject : link;
-    }
-
     /// <summary>Shows an email address as the owner has typed it.</summary>
     private static string Shorten(string link) =>
-        link.StartsWith(MailScheme, StringComparison.Ordinal) && link.EndsWith(Subject, StringComparison.Ordinal)
-            ? link[MailScheme.Length..^Subject.Length]
+        link.StartsWith(MailScheme, StringComparison.Ordinal)
+        && (link.EndsWith(Subject, StringComparison.Ordinal) ? link[..^Subject.Length] : link) is var plain
+        && !plain.Contains('?')
+            ? plain[MailScheme.Length..]
             : link;
-
-    private void AddAuditEntry(string link) => audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, link);
 }

@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Settings;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Editing;
+using Admin.Api.Dashboard.Settings;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -26,15 +27,13 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
     {
         await OnGetAsync(cancellationToken);
         Version = version ?? Version;
-        Shop = new ShopForm(Request.Form, ModelState).ApplyTo(Shop) with
-        {
-            Logo = await ReadPictureAsync(PictureFields.Logo, Shop.Logo, cancellationToken),
-            OpeningPicture = await ReadPictureAsync(PictureFields.Opening, Shop.OpeningPicture, cancellationToken),
-        };
+        Shop = new ShopForm(Request.Form, ModelState).ApplyTo(Shop);
+        foreach (var fields in PictureFields.All)
+            Shop = fields.Rule.Write(Shop, await ReadPictureAsync(fields, fields.Rule.Read(Shop), cancellationToken));
         if (!ModelState.IsValid)
             return Page();
 
-        if (!await store.TrySaveAsync(Shop, Version, AddAuditEntry, cancellationToken))
+        if (!await store.TrySaveAsync(Shop, Version, AddAuditEntries, cancellationToken))
         {
             Version = (await StoredShop.ReadAsync(db, cancellationToken)).Version;
             ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
@@ -51,7 +50,7 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
             return uploaded;
         if (ShopForm.IsTrue(Request.Form[fields.Remove].FirstOrDefault()))
             return null;
-        if (Request.Form[fields.Name] is not [{ } name, ..] || name == stored?.Picture)
+        if (Request.Form[fields.Rule.Name] is not [{ } name, ..] || name == stored?.Picture)
             return stored;
 
         var picture = await db.FindShopPictureAsync(name, cancellationToken);
@@ -60,13 +59,5 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         return picture;
     }
 
-    private void AddAuditEntry(ShopIdentity previous)
-    {
-        List<AuditText> details = [Describe(Shop)];
-        if (Describe(previous) != Describe(Shop))
-            details.Add(AuditPhrase.Was.With(Describe(previous)));
-        audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, AuditText.FromList(details));
-
-        static string Describe(ShopIdentity shop) => $"{shop.Name} ({shop.Currency})";
-    }
+    private void AddAuditEntries(ShopIdentity previous) => audit.AddSettingChanges(HttpContext, previous, Shop);
 }

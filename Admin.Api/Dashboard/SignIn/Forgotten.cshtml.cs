@@ -15,6 +15,7 @@ internal sealed class ForgottenModel(PasswordLinkQueue requests) : PageModel
 
     internal string[] Command { get; } = ["change-password", "admin"];
 
+    [SafeToRepeat]
     public IActionResult OnPost()
     {
         if (!IsAvailable)

@@ -44,6 +44,7 @@ internal sealed class LoginModel(
             ? new EmptyResult()
             : RedirectToPage("/SignIn/Login", new { next = Next });
 
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         // The message is the same for every mistake, also for an empty field.

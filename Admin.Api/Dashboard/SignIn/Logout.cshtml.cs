@@ -8,6 +8,7 @@ internal sealed class LogoutModel(AdminDbContext db, Sessions sessions, AuditLog
 {
     public StatusCodeResult OnGet() => StatusCode(StatusCodes.Status405MethodNotAllowed);
 
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostAsync()
     {
         // Don't use the cancellation token of the request: the session must end even if the user closes the browser.

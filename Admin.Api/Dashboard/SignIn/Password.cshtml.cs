@@ -24,6 +24,7 @@ internal sealed class PasswordModel(
     public async Task OnGetAsync(CancellationToken cancellationToken) =>
         AsksForCurrent = !await db.HasInitialPasswordAsync(User.Id(), cancellationToken);
 
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         await OnGetAsync(cancellationToken);

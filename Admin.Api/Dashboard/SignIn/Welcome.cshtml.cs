@@ -54,6 +54,7 @@ internal sealed class WelcomeModel(
         return LocalRedirect(Addresses.Root);
     }
 
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         Link = Key is { Length: > 0 and < 100 } ? await links.FindAsync(Key, cancellationToken) : null;

@@ -26,10 +26,17 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
     /// <summary>What another user has saved since this form was opened.</summary>
     internal TextPage? Other { get; private set; }
 
+    /// <summary>The earlier version that fills the form.</summary>
+    internal EarlierPage? Earlier { get; private set; }
+
+    /// <summary>The earlier versions of the page, the newest first.</summary>
+    internal IReadOnlyList<EarlierSummary> Versions { get; private set; } = [];
+
     internal HtmlString? Preview =>
         Form.Text is { Length: > 0 and <= TextPage.MaxTextLength } text ? PageMarkdown.Render(text, _shop.Country) : null;
 
-    public async Task<IActionResult> OnGetAsync(int? id, bool privacy, CancellationToken cancellationToken)
+    /// <param name="earlier">The version whose content fills the form; null for the current one.</param>
+    public async Task<IActionResult> OnGetAsync(int? id, bool privacy, long? earlier, CancellationToken cancellationToken)
     {
         _shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
         if (id is null)
@@ -49,7 +56,12 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
         if (await FindAsync(id, cancellationToken) is not { } page)
             return this.Missing(List, T("This page no longer exists."));
 
-        Form = PageForm.From(page);
+        Versions = await db.ListEarlierAsync(page.Id, cancellationToken);
+        Earlier = earlier is { } version ? await db.FindEarlierAsync(page.Id, version, cancellationToken) : null;
+        if (earlier is not null && Earlier is null)
+            TempData.Add(Flash.Warn(T("This version of the page is no longer kept.")));
+
+        Form = PageForm.From(page, Earlier?.ToContent() ?? page.Content!);
         return Page();
     }
 
@@ -77,12 +89,11 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
         if (Unfilled.Count > 0)
             return Page();
 
-        var phrase = form.Id is null ? AuditPhrase.PageAdded : AuditPhrase.PageChanged;
-        var outcome = await store.SaveAsync(form.Id, form.Version, content, _ => AddAuditEntry(phrase, content), cancellationToken);
+        var outcome = await SaveAsync(content, cancellationToken);
         if (outcome != PageOutcome.Saved)
             return await RefuseAsync(outcome, cancellationToken);
 
-        TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment.")));
+        TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment."), undoUrl: await FindUndoAsync(cancellationToken)));
         return then == "stay" && form.Id is { } id ? RedirectToPage(new { id }) : RedirectToPage(List);
     }
 
@@ -109,13 +120,7 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
         if (await FindAsync(Form.Id, cancellationToken) is null)
             return this.Missing(List, T("This page no longer exists."));
 
-        var outcome = await store.SaveAsync(
-            Form.Id,
-            Form.Version,
-            content: null,
-            previous => AddAuditEntry(AuditPhrase.PageDeleted, previous),
-            cancellationToken
-        );
+        var outcome = await SaveAsync(content: null, cancellationToken);
         if (outcome != PageOutcome.Saved)
             return await RefuseAsync(outcome, cancellationToken);
 
@@ -154,6 +159,21 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
     private Task<StoredPage?> FindAsync(int? id, CancellationToken cancellationToken) =>
         db.Pages.AsNoTracking().SingleOrDefaultAsync(page => page.Id == id && page.Slug != null, cancellationToken);
 
-    private void AddAuditEntry(AuditPhrase phrase, TextPage? page) =>
-        audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With(page?.Title ?? ""));
+    private Task<PageOutcome> SaveAsync(TextPage? content, CancellationToken cancellationToken) =>
+        store.SaveAsync(Form.Id, Form.Version, content, previous => audit.AddPageChange(HttpContext, previous, content), cancellationToken);
+
+    /// <summary>Returns null if the save has overwritten nothing.</summary>
+    private async Task<string?> FindUndoAsync(CancellationToken cancellationToken) =>
+        await FindAsync(Form.Id, cancellationToken) is { } saved
+        && await db.FindEarlierAsync(saved.Id, Form.Version, cancellationToken) is not null
+            ? Url.Page(
+                "/TextPages/Revert",
+                new
+                {
+                    id = saved.Id,
+                    earlier = Form.Version,
+                    version = saved.Version,
+                }
+            )
+            : null;
 }

@@ -31,15 +31,26 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
         if (pages.Find(page => page.Id == id) is not { } moved)
             return this.Missing("/TextPages/Index", T("This page no longer exists."));
 
-        var ordered = stored.Identity with { PageOrder = OwnOrder.Move(pages.Select(page => page.Id), id, to) };
-        if (!await shop.TrySaveAsync(ordered, stored.Version, _ => AddAuditEntry(AuditPhrase.Moved, moved.Title), cancellationToken))
+        var order = OwnOrder.Move(pages.Select(page => page.Id), id, to);
+        var details = Moving.Describe(moved.Title, pages.IndexOf(moved), order.IndexOf(id));
+        if (
+            !await shop.TrySaveAsync(
+                stored.Identity with
+                {
+                    PageOrder = order,
+                },
+                stored.Version,
+                _ => AddAuditEntry(details),
+                cancellationToken
+            )
+        )
             TempData.Add(Flash.Warn(T("The shop was changed at the same time. Try again.")));
         return Moving.Return(this, id, up: to < pages.IndexOf(moved));
     }
 
     public async Task<IActionResult> OnPostRestoreAsync(int id, CancellationToken cancellationToken)
     {
-        var flash = await store.RestoreAsync(id, title => AddAuditEntry(AuditPhrase.PageRestored, title), cancellationToken) switch
+        var flash = await store.RestoreAsync(id, title => AddAuditEntry(AuditPhrase.PageRestored.With(title)), cancellationToken) switch
         {
             PageOutcome.Saved => Flash.Done(T("The page was restored.")),
             PageOutcome.Full => Flash.Warn(T("A shop can have up to {0} pages.", TextPage.MaxCount)),
@@ -52,6 +63,5 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
 
     internal string? FindAddress(PageSummary page) => storefront.Value.Find(TextPage.GetPath(page.Slug));
 
-    private void AddAuditEntry(AuditPhrase phrase, string title) =>
-        audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With(title));
+    private void AddAuditEntry(AuditText details) => audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, details);
 }

@@ -23,15 +23,15 @@ internal sealed class PageForm
     /// <summary>The position for that picture. Without scripts, it goes to the end.</summary>
     public int? Cursor { get; set; }
 
-    internal static PageForm From(StoredPage page) =>
+    internal static PageForm From(StoredPage page, TextPage content) =>
         new()
         {
             Id = page.Id,
             Version = page.Version,
-            Title = page.Title,
-            Slug = page.Slug,
-            Text = page.Text,
-            FooterOnly = page.IsFooterOnly,
+            Title = content.Title,
+            Slug = content.Slug,
+            Text = content.Text,
+            FooterOnly = content.IsFooterOnly,
         };
 
     /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>

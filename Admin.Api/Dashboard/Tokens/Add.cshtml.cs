@@ -34,6 +34,11 @@ internal sealed class AddModel(AdminDbContext db, ApiTokens tokens, AuditLog aud
         (_, Key) = tokens.Add(Name!, scopes.Select(scope => scope.Name), User.Id(), expiresAt);
         audit.Add(HttpContext, AuditKind.TokenAdded, AuditPhrase.Token.With(Name), string.Join(' ', scopes.Select(scope => scope.Name)));
         await db.SaveChangesAsync(cancellationToken);
+        var notice = Flash.Warn(
+            T("The token {0} was added. It was shown only once. If you haven’t copied it, revoke it and add another."),
+            Name
+        );
+        new FormResult(Url.Page("/Tokens/Index")!, [notice]).UseFor(this);
         return Page();
     }
 

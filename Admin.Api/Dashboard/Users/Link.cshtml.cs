@@ -41,6 +41,7 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
     }
 
     /// <summary>Sends a new link. If that fails, the page shows the link again, with the reason.</summary>
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostSendAsync([FromRoute] int id, string? key, CancellationToken cancellationToken)
     {
         if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)

@@ -16,14 +16,16 @@ internal sealed class AddModel(AdminDbContext db, WebhookStore store, AuditLog a
         if (!form.Check(ModelState))
             return;
 
-        // The browser sends the form again if the user reloads the page with the secret.
         var addresses = await db.Webhooks.Select(webhook => webhook.Url).ToListAsync(cancellationToken);
         if (addresses.Contains(form.Url!))
             ModelState.AddModelError("url", T("Another webhook has this address."));
         if (addresses.Count >= Webhook.MaxCount)
             ModelState.AddModelError("", T("A shop can have up to {0} webhooks.", Webhook.MaxCount));
-        if (ModelState.IsValid)
-            Added = await store.AddAsync(form.Url!, form.Events, AddAuditEntry, cancellationToken);
+        if (!ModelState.IsValid)
+            return;
+
+        Added = await store.AddAsync(form.Url!, form.Events, AddAuditEntry, cancellationToken);
+        NewSecret.ShowToRepetitions(this, Added);
     }
 
     private void AddAuditEntry(Webhook webhook) => audit.AddWebhook(HttpContext, AuditPhrase.WebhookAdded, webhook);

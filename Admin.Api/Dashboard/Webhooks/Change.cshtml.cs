@@ -37,6 +37,8 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
         await next();
     }
 
+    public void OnGet() => ShowsSecret = NewSecret.IsRepeated(this, Webhook);
+
     public async Task<IActionResult> OnPostAsync([FromForm(Name = "")] WebhookForm form)
     {
         Form = form;
@@ -70,16 +72,21 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
         return RedirectToPage();
     }
 
-    /// <param name="seen">The end of the last overlap. A reloaded page must not end the secret that the receiver still has.</param>
+    /// <param name="seen">The end of the last overlap. An outdated page must not end the secret that the receiver still has.</param>
     public async Task<IActionResult> OnPostSecretAsync(long? seen)
     {
         if (seen != Webhook.PreviousSecretUntil?.Ticks)
+        {
+            TempData.Add(Flash.Warn(T("The secret was replaced after you opened this page. Nothing was changed.")));
             return RedirectToPage();
+        }
+
         if (await ChangeAsync(AuditPhrase.WebhookSecretReplaced, webhook => webhook.ReplaceSecret(HttpContext.UtcNow())) is not { } changed)
             return NotFound();
 
         Webhook = changed;
         ShowsSecret = true;
+        NewSecret.ShowToRepetitions(this, changed);
         return Page();
     }
 

@@ -33,6 +33,7 @@ internal sealed class IndexModel(AdminDbContext db, Mailer mailer, IOptions<Stor
     }
 
     /// <param name="test">Whether to send only a sentence, which shows that mail arrives.</param>
+    [WithoutTransaction]
     public async Task<IActionResult> OnPostSendAsync(bool test, CancellationToken cancellationToken)
     {
         var user = await db.Users.AsNoTracking().SingleAsync(row => row.Id == User.Id(), cancellationToken);

@@ -15,6 +15,7 @@ internal sealed class UnsubscribeModel(AdminDbContext db) : PageModel
     public async Task OnGetAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
         IsKnown = await db.WeeklySubscriptions.AnyAsync(row => row.Key == key, cancellationToken);
 
+    [SafeToRepeat]
     public async Task OnPostAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
         HasEnded = await db.WeeklySubscriptions.Where(row => row.Key == key).ExecuteDeleteAsync(cancellationToken) > 0;
 }

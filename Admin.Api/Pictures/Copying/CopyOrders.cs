@@ -5,7 +5,7 @@ using ProductPlatform.Pictures;
 namespace Admin.Api.Pictures.Copying;
 
 /// <summary>Orders copies of the pictures that products link from other sites.</summary>
-internal sealed class CopyOrders(PictureCopies copies, CopyService service, IOptions<StorefrontOptions> storefront)
+internal sealed class CopyOrders(AdminDbContext db, PictureCopies copies, CopyService service, IOptions<StorefrontOptions> storefront)
 {
     /// <summary>Whether another site serves a picture. If the shop's address is unknown, each address of an uploaded picture counts as its own.</summary>
     internal bool IsElsewhere(string picture) =>
@@ -20,7 +20,7 @@ internal sealed class CopyOrders(PictureCopies copies, CopyService service, IOpt
     internal async Task<int> AddAsync(IEnumerable<int> products, string actor, CancellationToken cancellationToken)
     {
         var count = await copies.AddAsync(products, IsElsewhere, actor, cancellationToken);
-        service.Wake();
+        db.AfterCommit(service.Wake);
         return count;
     }
 }

@@ -66,6 +66,13 @@ internal sealed class ServiceProcess : IAsyncDisposable
     /// <summary>Returns the peak memory of the process in bytes.</summary>
     internal long PeakMemory() => Process.GetProcessById(_process.Id).PeakWorkingSet64;
 
+    /// <summary>Ends the process at once, as a crash does.</summary>
+    internal void Kill()
+    {
+        using var process = Process.GetProcessById(_process.Id);
+        process.Kill();
+    }
+
     internal Task<int> WaitForExitAsync() => _process.WaitForExitAsync();
 
     /// <summary>Returns the complete response with its headers, or the reason why there is none.</summary>

@@ -6,7 +6,7 @@ namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.AddProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class AddModel(AdminDbContext db, ProductCreator creator, PictureUploads pictures, ShopStore identity) : PageModel
+internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUploads pictures, ShopStore identity) : PageModel
 {
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
@@ -19,6 +19,7 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostPicturesAsync()
     {
         Form.ReadTexts(Request.Form, ProductContent.Empty);
@@ -37,7 +38,7 @@ internal sealed class AddModel(AdminDbContext db, ProductCreator creator, Pictur
             return Page();
 
         var creation = new ProductCreation(patch(ProductContent.Empty), likes, User.Name(), IsHidden: Form.Visible == false);
-        var product = await Form.TrySaveAsync(this, db, () => creator.CreateAsync(creation, cancellationToken));
+        var product = await Form.TrySaveAsync(this, db, () => store.CreateAsync(creation, cancellationToken));
         if (product is null)
             return Page();
 

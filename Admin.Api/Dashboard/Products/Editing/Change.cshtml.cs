@@ -102,6 +102,7 @@ internal sealed class ChangeModel(
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostPicturesAsync(int id, CancellationToken cancellationToken)
     {
         if (!MayChange)

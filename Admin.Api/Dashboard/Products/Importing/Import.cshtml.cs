@@ -79,6 +79,7 @@ internal sealed class ImportModel(
     }
 
     /// <summary>Shows the preview again after the user has changed a choice.</summary>
+    [SafeToRepeat]
     public Task<IActionResult> OnPostColumnsAsync(CancellationToken cancellationToken)
     {
         Form.Apply = false;
@@ -86,6 +87,7 @@ internal sealed class ImportModel(
     }
 
     /// <summary>Shows the skipped lines, to correct them here or to download them.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostLeftAsync(CancellationToken cancellationToken)
     {
         if (await WriteWrongRowsAsync(cancellationToken) is { } rows)
@@ -99,6 +101,7 @@ internal sealed class ImportModel(
     }
 
     /// <summary>Returns the lines with errors as a file, to correct them in a spreadsheet program.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostWrongAsync(CancellationToken cancellationToken) =>
         await WriteWrongRowsAsync(cancellationToken) is { } rows
             ? File(rows, "text/csv; charset=utf-8", "products-with-errors.csv")
@@ -143,7 +146,6 @@ internal sealed class ImportModel(
         return new LocalRedirectResult(Url.Page("/Products/Importing/Import", "Left")!, permanent: false, preserveMethod: true);
     }
 
-    /// <summary>The import is saved, so this goes on if the user leaves.</summary>
     private async Task<int> OrderCopiesAsync(ImportResult result)
     {
         var actor = User.Name();

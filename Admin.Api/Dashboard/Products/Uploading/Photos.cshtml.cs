@@ -138,6 +138,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
     }
 
     /// <summary>Stores a photo for a script, which shows it or adds a product with it later.</summary>
+    [SafeToRepeat]
     public async Task<IActionResult> OnPostUploadAsync(IFormFile? file, CancellationToken cancellationToken)
     {
         if (!MayAdd && !User.Can(Permissions.ChangeProducts))

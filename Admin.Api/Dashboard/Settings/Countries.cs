@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using PhoneNumbers;
 
-namespace Admin.Api.Dashboard.Shop;
+namespace Admin.Api.Dashboard.Settings;
 
 /// <summary>The countries that a shop can be in. The library of phone numbers has their names in all languages, unlike .NET.</summary>
 internal static class Countries

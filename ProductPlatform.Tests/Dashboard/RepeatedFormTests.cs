@@ -1,0 +1,269 @@
+using System.Net;
+using Admin.Data.Actions;
+using AngleSharp.Html.Parser;
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.TestEnvironment;
+
+namespace ProductPlatform.Tests.Dashboard;
+
+/// <summary>Sends forms twice, and interrupts them. Each test has an empty shop.</summary>
+public sealed class RepeatedFormTests : IAsyncLifetime
+{
+    private const string Notice = "This form was sent again. Nothing was done twice.";
+
+    private readonly DashboardFixture _dashboard = new();
+    private readonly CookieContainer _cookies = new();
+    private Visitor _owner = null!;
+
+    public async Task InitializeAsync()
+    {
+        await _dashboard.InitializeAsync();
+        var user = await _dashboard.AddUserAsync(added => added.IsSuperuser = true);
+        _owner = _dashboard.App.NewVisitor(user, _cookies);
+        await _owner.SignInAsync(user.UserName!, TestPassword.Text);
+        await _owner.PostStatusAsync("/admin/shop/region", ("language", "en"), ("country", "GB"), ("currency", "GBP"));
+    }
+
+    public async Task DisposeAsync()
+    {
+        _owner.Dispose();
+        await _dashboard.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_repetition_adds_nothing_whichever_save_button_it_has_and_other_values_add_a_product()
+    {
+        var form = await FillProductAsync("Vase");
+
+        await form.SendAsync(_owner);
+        var repeated = await form.With(("then", "add")).SendAsync(_owner);
+        await form.With(("title", "Jug")).SendAsync(_owner);
+        await (await FillProductAsync("Vase")).SendAsync(_owner);
+
+        Assert.Equal(["The product Vase was added.", Notice], Select(repeated, ".flash p"));
+        Assert.Equal(["Vase", "Jug", "Vase"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task The_same_form_of_another_user_is_another_action()
+    {
+        var form = await FillProductAsync("Vase");
+        using var colleague = await _dashboard.VisitAsSuperuserAsync();
+
+        await form.SendAsync(_owner);
+        await form.With(("__RequestVerificationToken", await colleague.TokenAsync())).SendAsync(colleague);
+
+        Assert.Equal(["Vase", "Vase"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task A_refused_form_works_when_its_obstacle_is_gone()
+    {
+        await (await FillProductAsync("Vase")).With(("sku", "A1")).SendAsync(_owner);
+        var form = (await FillProductAsync("Jug")).With(("sku", "A1"));
+
+        Assert.NotEmpty(Select(await form.SendAsync(_owner), ".flash.error"));
+        await _dashboard.QueryAsync(db => db.Products.ExecuteDeleteAsync());
+        await form.SendAsync(_owner);
+
+        Assert.Equal(["Jug"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task A_repetition_on_another_replica_waits_for_the_first_request_and_shows_its_result_with_Undo()
+    {
+        var form = await PreviewRiseAsync();
+        await using var replica = _dashboard.Start();
+        using var elsewhere = replica.NewVisitor(cookies: _cookies);
+        Task<HttpResponseMessage> first;
+        Task<HttpResponseMessage> second;
+
+        await using (var held = await LockProductsAsync())
+        {
+            first = form.PostAsync(_owner);
+            await held.WaitForBlockedAsync("FOR UPDATE");
+            second = form.PostAsync(elsewhere);
+            await held.WaitForBlockedAsync("confirmed_actions");
+        }
+
+        using var original = await first;
+        using var repeated = await second;
+        Assert.Equal(original.Headers.Location, repeated.Headers.Location);
+        Assert.Equal([22m, 55m], await ListPricesAsync());
+        var page = await form.SendAsync(_owner);
+        Assert.Equal(["2 products were changed. Show the changes", Notice], Select(page, ".flash p"));
+        await FilledForm.Parse(page, "", ".flash form").SendAsync(_owner);
+        Assert.Equal([20m, 50m], await ListPricesAsync());
+    }
+
+    [Fact]
+    public async Task A_confirmed_change_is_saved_after_its_client_has_left()
+    {
+        var form = await PreviewRiseAsync();
+
+        await using (var held = await LockProductsAsync())
+        {
+            var request = form.PostAsync(_owner);
+            await held.WaitForBlockedAsync("FOR UPDATE");
+            _owner.Http.CancelPendingRequests();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => request);
+        }
+
+        await Eventually.GetAsync(ListPricesAsync, prices => prices is [22, 55]);
+    }
+
+    [Fact]
+    public async Task A_form_that_loses_its_connection_to_the_database_is_saved_once_with_one_message()
+    {
+        var form = await PreviewRiseAsync();
+        Task<string> request;
+
+        await using (var held = await LockProductsAsync())
+        {
+            request = form.SendAsync(_owner);
+            await held.ExecuteAsync($"KILL {await held.WaitForBlockedAsync("FOR UPDATE")}");
+        }
+
+        Assert.Equal(["2 products were changed. Show the changes"], Select(await request, ".flash p"));
+        Assert.Equal([22m, 55m], await ListPricesAsync());
+    }
+
+    [Fact]
+    public async Task A_repetition_shows_the_secret_of_a_webhook_again_and_repeats_no_deletion()
+    {
+        var add = (await FilledForm.OpenAsync(_owner, "/admin/webhooks/add")).With(
+            ("url", "https://hooks.example/in"),
+            ("events", "product.created")
+        );
+        var first = Assert.Single(Select(await add.SendAsync(_owner), "#secret"));
+        Assert.Equal([first], Select(await add.SendAsync(_owner), "#secret"));
+        var path = $"/admin/webhooks/{(await _dashboard.QueryAsync(db => db.Webhooks.SingleAsync())).Id}";
+        var replace = await FilledForm.OpenAsync(_owner, path, "form[action$=Secret]");
+
+        var second = Assert.Single(Select(await replace.SendAsync(_owner), "#secret"));
+
+        Assert.Equal([second], Select(await replace.SendAsync(_owner), "#secret"));
+        Assert.Empty(Select(await add.SendAsync(_owner), "#secret"));
+        Assert.Empty(Select(await _owner.ReadAsync(path), "#secret"));
+        Assert.Equal([second, first], (await _dashboard.QueryAsync(db => db.Webhooks.SingleAsync())).GetSecrets(DateTime.UtcNow));
+        Assert.DoesNotContain("whsec_", await ReadRecordsAsync(), StringComparison.Ordinal);
+
+        var delete = replace with { Address = path + "?handler=Delete" };
+        await delete.SendAsync(_owner);
+        Assert.Equal(["The webhook was deleted.", Notice], Select(await delete.SendAsync(_owner), ".flash p"));
+    }
+
+    [Fact]
+    public async Task A_repetition_adds_no_second_token_and_no_record_has_a_key_or_a_password()
+    {
+        const string password = "Another-long-2-for-tests";
+        var token = (await FilledForm.OpenAsync(_owner, "/admin/tokens/add")).With(
+            ("name", "Till"),
+            ("scope", "products:read"),
+            ("days", "30")
+        );
+        var change = (await FilledForm.OpenAsync(_owner, "/admin/password")).With(
+            ("current", TestPassword.Text),
+            ("password", password),
+            ("again", password)
+        );
+
+        var key = Assert.Single(Select(await token.SendAsync(_owner), "#token"));
+        Assert.StartsWith(
+            "The token Till was added. It was shown only once.",
+            Select(await token.SendAsync(_owner), ".flash p")[0],
+            StringComparison.Ordinal
+        );
+        await change.SendAsync(_owner);
+        Assert.Contains("Your password was changed. Your other sessions have ended.", Select(await change.SendAsync(_owner), ".flash p"));
+
+        Assert.Equal(1, await _dashboard.QueryAsync(db => db.ApiTokens.CountAsync()));
+        var records = await ReadRecordsAsync();
+        Assert.All(
+            [key, password, TestPassword.Text, change["action-id"]],
+            secret => Assert.DoesNotContain(secret, records, StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task A_mail_is_sent_once_and_not_again_if_its_result_was_lost()
+    {
+        await using var mail = new MailServer();
+        await using var app = _dashboard.Start(mail.Settings);
+        using var owner = app.NewVisitor(cookies: _cookies);
+        var form = (await FilledForm.OpenAsync(owner, "/admin/tokens/add")).With(("test", "true")) with
+        {
+            Address = "/admin/weekly-mail?handler=Send",
+        };
+
+        await Task.WhenAll(form.PostAsync(owner), form.PostAsync(owner));
+        await _dashboard.QueryAsync(db =>
+            db.Database.ExecuteSqlAsync($"UPDATE confirmed_actions SET result = NULL, started_at = started_at - INTERVAL 1 HOUR")
+        );
+        var page = await form.SendAsync(owner);
+
+        Assert.Single(mail.SentTo(_owner.User!.Email!));
+        Assert.Contains("This form was sent before, but its result isn’t known yet. Check before you try again.", Select(page, ".flash p"));
+    }
+
+    [Fact]
+    public async Task Each_form_has_one_ID_of_its_own()
+    {
+        await PreviewRiseAsync();
+        string[] paths =
+        [
+            "",
+            "/products",
+            "/products/add",
+            "/products/photos",
+            "/products/import",
+            "/shop",
+            "/pages/edit",
+            "/account",
+            "/users/add",
+        ];
+        List<string?> ids = [];
+
+        foreach (var path in paths)
+        {
+            var page = new HtmlParser().ParseDocument(await _owner.ReadAsync("/admin" + path));
+            ids.AddRange(
+                page.QuerySelectorAll("form[method=post]")
+                    .Select(form => Assert.Single(form.QuerySelectorAll("[name=action-id]")).GetAttribute("value"))
+            );
+        }
+
+        Assert.InRange(ids.Count, paths.Length, int.MaxValue);
+        Assert.Distinct(ids);
+    }
+
+    private static string[] Select(string html, string selector) =>
+        [.. new HtmlParser().ParseDocument(html).QuerySelectorAll(selector).Select(element => element.TextContent)];
+
+    private async Task<FilledForm> FillProductAsync(string title) =>
+        (await FilledForm.OpenAsync(_owner, "/admin/products/add")).With(("title", title), ("image", "/pictures/mug.svg"));
+
+    /// <summary>Adds products for 20 and 50, and returns the confirmation of a rise by 10 %.</summary>
+    private async Task<FilledForm> PreviewRiseAsync()
+    {
+        foreach (var price in (string[])["20", "50"])
+            await (await FillProductAsync("Vase")).With(("price", price)).SendAsync(_owner);
+        return await PriceRise.PreviewAsync(_owner);
+    }
+
+    private Task<HeldLock> LockProductsAsync() => HeldLock.TakeAsync(_dashboard.Database, "SELECT id FROM product FOR UPDATE");
+
+    private Task<List<string>> ListTitlesAsync() =>
+        _dashboard.QueryAsync(db => db.Products.OrderBy(product => product.Id).Select(product => product.Title).ToListAsync());
+
+    private Task<List<decimal>> ListPricesAsync() =>
+        _dashboard.QueryAsync(db => db.Products.OrderBy(product => product.Id).Select(product => product.Price!.Value).ToListAsync());
+
+    private async Task<string> ReadRecordsAsync() =>
+        string.Join(
+            '\n',
+            await _dashboard.QueryAsync(db =>
+                db.Set<ConfirmedAction>().Select(action => action.Id + action.Content + action.Result).ToListAsync()
+            )
+        );
+}
