@@ -1,0 +1,175 @@
+using System.Collections.Immutable;
+
+namespace ProductPlatform.Tests.Sequences;
+
+/// <summary>The fields of a product as texts, by the names in its form. A missing value is empty.</summary>
+internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
+{
+    internal static readonly Piece Empty = new(
+        new Dictionary<string, string>
+        {
+            ["title"] = "",
+            ["price"] = "",
+            ["category"] = "",
+            ["sku"] = "",
+            ["soldOut"] = "false",
+            ["visible"] = "true",
+        }.ToImmutableSortedDictionary(StringComparer.Ordinal)
+    );
+
+    internal string this[string field] => Fields[field];
+
+    internal Piece With(string field, string value) => new(Fields.SetItem(field, value));
+
+    internal List<string> FindDifferences(Piece other) => [.. Fields.Keys.Where(field => this[field] != other[field])];
+
+    public override string ToString() => string.Join(", ", Fields.Select(field => $"{field.Key}={field.Value}"));
+}
+
+/// <param name="Before">Null if the change has added the product.</param>
+internal sealed record Written(int Id, Piece? Before, Piece After);
+
+/// <summary>A change that can be undone.</summary>
+/// <param name="Step">The number of the action that has made it.</param>
+internal sealed record ModelChange(int Step, List<Written> Products)
+{
+    /// <summary>The time by which the dashboard finds the change.</summary>
+    internal DateTime At { get; set; }
+
+    internal bool IsRename { get; set; }
+}
+
+/// <summary>What an owner expects of the products. It uses no code of the platform.</summary>
+internal sealed class ShopModel
+{
+    private readonly Dictionary<int, List<(int Step, Piece Piece)>> _versions = [];
+    private ModelChange? _current;
+
+    internal ShopModel() => Categories = new CategoryModel(this);
+
+    internal SortedDictionary<int, Piece> Products { get; } = [];
+    internal List<ModelChange> Changes { get; } = [];
+    internal CategoryModel Categories { get; }
+    internal int Step { get; private set; }
+
+    internal IEnumerable<int> Ids => _versions.Keys.Order();
+    internal List<int> Deleted => [.. Ids.Except(Products.Keys)];
+
+    internal IReadOnlyList<(int Step, Piece Piece)> GetVersions(int id) => _versions[id];
+
+    /// <summary>Ends an action, and returns its change if that can be undone.</summary>
+    internal ModelChange? EndStep()
+    {
+        var change = _current;
+        _current = null;
+        Categories.EndStep();
+        Step++;
+        return change;
+    }
+
+    /// <summary>Adds or replaces a product. Saving the same values makes a version too.</summary>
+    internal void Save(int id, Piece piece)
+    {
+        if (_current is null)
+            Changes.Add(_current = new ModelChange(Step, []));
+        _current.Products.Add(new Written(id, Products.GetValueOrDefault(id), piece));
+        AddVersion(id, Products[id] = piece);
+    }
+
+    /// <summary>Changes the products whose field has another value.</summary>
+    internal void Set(IEnumerable<int> ids, string field, Func<string, string> change)
+    {
+        foreach (var id in ids.Where(id => change(Products[id][field]) != Products[id][field]).ToList())
+            Save(id, Products[id].With(field, change(Products[id][field])));
+    }
+
+    internal void Delete(int id)
+    {
+        AddVersion(id, Products[id]);
+        Products.Remove(id);
+    }
+
+    internal bool IsSkuTaken(string sku, int by) => sku != "" && Products.Any(other => other.Key != by && other.Value["sku"] == sku);
+
+    internal void Rename(string from, string to)
+    {
+        Set(Products.Keys.Where(id => Products[id]["category"] == from), "category", _ => to);
+        _current!.IsRename = true;
+        Categories.Rename(from, to);
+    }
+
+    /// <param name="shown">The product's category in the dashboard. See <see cref="CategoryModel.Follow"/>.</param>
+    internal void Restore(int id, string? shown)
+    {
+        var (step, piece) = _versions[id][^1];
+        piece = piece.With("category", Categories.Follow(piece["category"], step, shown));
+        AddVersion(id, Products[id] = IsSkuTaken(piece["sku"], id) ? piece.With("sku", "") : piece);
+    }
+
+    /// <summary>The owner accepts what the page proposes, so a sold product stays sold unless nothing else would change.</summary>
+    internal void Revert(int id, int version, string? shown)
+    {
+        var current = Products[id];
+        var (step, piece) = _versions[id][version - 1];
+        piece = piece.With("visible", current["visible"]).With("category", Categories.Follow(piece["category"], step, shown));
+        if (current["soldOut"] == "true" && piece.FindDifferences(current).Count > 1)
+            piece = piece.With("soldOut", "true");
+        if (piece.FindDifferences(current).Count > 0 && !IsSkuTaken(piece["sku"], id))
+            Save(id, piece);
+    }
+
+    /// <returns>The products that keep a part of the change, and whether the undo has changed anything.</returns>
+    internal (List<int> Kept, bool HasChanged) Undo(ModelChange change, Func<int, string?> shown)
+    {
+        var plans = change.Products.ConvertAll(written => (written.Id, Plan: PlanUndo(change, written, shown(written.Id))));
+        var hasChanged = false;
+        foreach (var (id, (piece, _)) in plans.Where(plan => Products.ContainsKey(plan.Id)))
+        {
+            if (piece is not null && piece.FindDifferences(Products[id]).Count == 0)
+                continue;
+
+            hasChanged = true;
+            if (piece is null)
+                Delete(id);
+            else
+                Save(id, piece);
+        }
+
+        if (change.IsRename && _current is { Products: [var first, ..] })
+        {
+            _current.IsRename = true;
+            Categories.Rename(first.Before!["category"], first.After["category"]);
+        }
+
+        return ([.. plans.Where(plan => plan.Plan.IsKept).Select(plan => plan.Id)], hasChanged);
+    }
+
+    /// <returns>The product after the undo; null if it doesn't exist then.</returns>
+    private (Piece? Piece, bool IsKept) PlanUndo(ModelChange change, Written written, string? shown)
+    {
+        if (!Products.TryGetValue(written.Id, out var piece))
+            return (null, IsKept: written.Before is not null);
+        if (written.Before is null)
+            return piece.FindDifferences(written.After).Count == 0 ? (null, false) : (piece, true);
+
+        var isKept = false;
+        foreach (var field in written.Before.FindDifferences(written.After))
+        {
+            var wanted = written.Before[field];
+            if (field == "category")
+                wanted = Categories.FollowForUndo(change, wanted, written.After[field], shown);
+
+            if (piece[field] == written.After[field] && !(field == "sku" && IsSkuTaken(wanted, written.Id)))
+                piece = piece.With(field, wanted);
+            isKept |= piece[field] != wanted;
+        }
+
+        return (piece, isKept);
+    }
+
+    private void AddVersion(int id, Piece piece)
+    {
+        _versions.TryAdd(id, []);
+        _versions[id].Add((Step, piece));
+    }
+}
