@@ -1,3 +1,4 @@
+using Admin.Data.Products;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -131,6 +132,36 @@ public sealed class ProductFormTests(BrowserFixture dashboard) : IClassFixture<B
             (product.Title, 3L),
             ((await dashboard.FindAsync(product.Id))!.Title, (await dashboard.FindAsync(product.Id))!.Version)
         );
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Reverting_a_sold_product_asks_first_and_keeps_it_sold(bool script)
+    {
+        var product = await dashboard.AddAsync(BrowserFixture.Word());
+        var sold = new ProductUpdate(
+            content =>
+                content with
+                {
+                    Title = "Sold",
+                    Display = new() { SoldOut = true },
+                },
+            "barbara"
+        );
+        await dashboard.WithAsync((ProductStore store) => store.UpdateAsync(product.Id, sold, null, default));
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
+        await tab.GoAsync($"/admin/products/{product.Id}/history");
+        await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Revert to this: version 1," }).ClickAsync();
+
+        await Expect(tab.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Sold out" })).Not.ToBeCheckedAsync();
+        if (script)
+            await tab.AssertAccessibleAsync();
+        await tab.Button("Revert the ticked fields").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync($"The product {product.Title} was changed.");
+        Assert.True((await dashboard.FindAsync(product.Id))!.SoldOut);
+        tab.AssertNoErrors();
     }
 
     [Fact]
