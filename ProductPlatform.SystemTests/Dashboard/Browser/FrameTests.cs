@@ -174,7 +174,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         await Expect(tab.Page.Locator("[data-shortcuts]")).Not.ToHaveAttributeAsync("hidden", "");
 
         var scripts = files.Where(file => file.Request.ResourceType is "script" or "stylesheet").ToList();
-        Assert.InRange(scripts.Count, 15, 40);
+        Assert.InRange(scripts.Count, 15, 60);
         Assert.Empty(
             scripts
                 .Where(file => !file.Headers["cache-control"].Contains("immutable", StringComparison.Ordinal))

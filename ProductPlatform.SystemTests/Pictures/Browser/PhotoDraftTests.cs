@@ -85,6 +85,31 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
         Assert.Equal(1, await dashboard.CountAsync(_word));
     }
 
+    [Fact]
+    public async Task Products_whose_answer_was_lost_are_added_once()
+    {
+        await using var tab = await OpenWithPhotosAsync(1);
+        await tab.Field("Title IMG_1.png").FillAsync(_word);
+        await tab.Page.RouteAsync(
+            "**/*handler=Add",
+            async route =>
+            {
+                await route.FetchAsync();
+                await route.AbortAsync();
+            },
+            new() { Times = 1 }
+        );
+        await tab.Button("Publish").ClickAsync();
+        await Expect(tab.Page.Locator("[data-photo-status]")).ToContainTextAsync("wasn’t confirmed");
+        await tab.Page.ReloadAsync();
+        await Expect(tab.Page.Locator(".draft")).ToContainTextAsync("Saving it wasn’t confirmed");
+
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Page.Locator(".flashes")).ToContainTextAsync("Nothing was done twice.");
+        Assert.Equal(1, await dashboard.CountAsync(_word));
+    }
+
     private static Task<string[]> ReadAsync(Tab tab, string selector) =>
         tab.Page.Locator(selector).EvaluateAllAsync<string[]>("all => all.map(field => field.value)");
 

@@ -160,6 +160,32 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
     }
 
     [Fact]
+    public async Task A_new_product_whose_answer_was_lost_is_added_once()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products/add");
+        await tab.Page.FillAsync("#id_title", _word);
+        await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
+        // The server gets the form, and the browser gets neither the next page nor the cookie with its message.
+        await tab.Page.EvaluateAsync(
+            """
+            () => {
+                const form = document.querySelector('[data-draft]');
+                return fetch(form.action, { method: 'POST', body: new FormData(form) }).then(response => response.text());
+            }
+            """
+        );
+        await tab.Page.ReloadAsync();
+
+        await tab.Button("Save").ClickAsync();
+
+        await Expect(tab.Page.Locator(".flashes")).ToContainTextAsync("Nothing was done twice.");
+        Assert.Equal(1, await dashboard.CountAsync(_word));
+        await tab.GoAsync("/admin/products/add");
+        await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("");
+    }
+
+    [Fact]
     public async Task A_draft_expires_after_a_week()
     {
         await using var tab = await dashboard.OpenAsync();
