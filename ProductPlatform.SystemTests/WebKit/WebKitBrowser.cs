@@ -43,8 +43,6 @@ internal sealed class WebKitBrowser : IAsyncDisposable
 
     internal Task ReloadAsync() => Driver.Navigate().RefreshAsync();
 
-    internal object? Run(string script, params object[] arguments) => Driver.ExecuteScript(script, arguments);
-
     internal async Task ClickAsync(string selector)
     {
         var element = await FindAsync(selector);
@@ -95,6 +93,8 @@ internal sealed class WebKitBrowser : IAsyncDisposable
             Directory.Delete(Folder, recursive: true);
         }
     }
+
+    private object? Run(string script, params object[] arguments) => Driver.ExecuteScript(script, arguments);
 
     private Task<string?> ReadAsync(string selector, string property) =>
         Task.FromResult(Run("return document.querySelector(arguments[0])?.[arguments[1]]", selector, property) as string);

@@ -1,4 +1,8 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 using OpenQA.Selenium;
 using ProductPlatform.TestEnvironment;
 
@@ -7,22 +11,19 @@ namespace ProductPlatform.SystemTests.WebKit;
 /// <summary>Follows an owner with Safari's engine.</summary>
 public sealed class WebKitOwnerTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
-    /// <summary>The page is gone when the import has ended, so the tab keeps whether a request for the progress was answered.</summary>
-    private const string RecordProgress = """
-        const send = fetch;
-        window.fetch = (...request) => send(...request).then(response => {
-            sessionStorage.progress = response.ok;
-            return response;
-        });
-        """;
-
+    private readonly ImportGate _gate = new();
     private readonly string _word = BrowserFixture.Word();
 
     [Fact]
     public async Task An_owner_adds_changes_and_imports_products_and_loses_nothing_on_the_way()
     {
         var owner = await dashboard.AddUserAsync(user => user.IsSuperuser = true);
-        await using var browser = await WebKitBrowser.StartAsync(dashboard.App.ClientOptions.BaseAddress);
+        await using var app = AdminApp.Start(
+            dashboard.Database,
+            dashboard.Broker,
+            services => services.AddSingleton<IStartupFilter>(_gate)
+        );
+        await using var browser = await WebKitBrowser.StartAsync(app.ClientOptions.BaseAddress);
         await browser.GoAsync("/admin/login");
         await browser.TypeAsync("[name=username]", owner.UserName!);
         await browser.TypeAsync("[name=password]", TestPassword.Text + Keys.Enter);
@@ -72,16 +73,39 @@ public sealed class WebKitOwnerTests(DashboardFixture dashboard) : IClassFixture
 
     private async Task ImportAsync(WebKitBrowser browser)
     {
-        const int Rows = 5000;
         var file = Path.Combine(browser.Folder, "products.csv");
-        await File.WriteAllLinesAsync(file, ["Title,Price", .. Enumerable.Range(1, Rows).Select(number => $"{_word} cup {number},12")]);
+        await File.WriteAllLinesAsync(file, ["Title,Price", $"{_word} cup,12"]);
         await browser.GoAsync("/admin/products/import");
         await browser.ChooseFilesAsync("#id_file", file);
         await browser.ClickAsync("[data-guard] .primary");
         await browser.ExpectTextAsync("[data-progress]", "Import");
-        browser.Run(RecordProgress);
+        _gate.IsClosed = true;
         await browser.ClickAsync("[data-progress]");
-        await browser.ExpectTextAsync(".flashes", "products added");
-        Assert.Equal("true", browser.Run("return sessionStorage.progress"));
+        await browser.ExpectTextAsync(".flashes", "1 product added");
+    }
+
+    /// <summary>While it is closed, a form waits until the browser has asked for the progress of its import.</summary>
+    private sealed class ImportGate : IStartupFilter
+    {
+        private readonly TaskCompletionSource _asked = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        internal bool IsClosed { get; set; }
+
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
+            app =>
+            {
+                app.Use(PassAsync);
+                next(app);
+            };
+
+        private async Task PassAsync(HttpContext context, RequestDelegate next)
+        {
+            if (context.Request.Query["handler"] == "Progress")
+                _asked.TrySetResult();
+            else if (IsClosed && HttpMethods.IsPost(context.Request.Method))
+                await _asked.Task.WaitAsync(Eventually.Timeout, context.RequestAborted);
+
+            await next(context);
+        }
     }
 }
