@@ -34,10 +34,12 @@ internal static class IdempotentCreation
     )
     {
         if (key.Length is 0 or > MaxKeyLength)
+        {
             return TypedResults.Problem(
                 $"Send an {Header} of 1 to {MaxKeyLength} characters, such as a UUID.",
                 statusCode: StatusCodes.Status400BadRequest
             );
+        }
 
         var actions = context.RequestServices.GetRequiredService<ConfirmedActions>();
         var store = context.RequestServices.GetRequiredService<ProductStore>();

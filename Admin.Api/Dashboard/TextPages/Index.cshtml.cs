@@ -44,7 +44,9 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
                 cancellationToken
             )
         )
+        {
             TempData.Add(Flash.Warn(T("The shop was changed at the same time. Try again.")));
+        }
         return Moving.Return(this, id, up: to < pages.IndexOf(moved));
     }
 

@@ -18,9 +18,11 @@ internal static class InnerTransaction
     {
         var transaction = db.Database.CurrentTransaction!;
         if (transaction.GetDbTransaction().IsolationLevel != options.Isolation)
+        {
             throw new InvalidOperationException(
                 "The current transaction has another isolation level. Run this operation before or after it."
             );
+        }
 
         var savepoint = $"s{Guid.NewGuid():N}";
         var hadSavepoints = db.Database.AutoSavepointsEnabled;
