@@ -183,23 +183,8 @@ namespace Main.Data.Migrations
                     b.HasIndex("DeletedAt")
                         .HasDatabaseName("ix_product_deleted_at");
 
-                    b.HasIndex("DeletedAt", "Category")
-                        .HasDatabaseName("ix_product_category");
-
-                    b.HasIndex("DeletedAt", "Featured")
-                        .HasDatabaseName("ix_product_featured");
-
                     b.HasIndex("DeletedAt", "Likes")
                         .HasDatabaseName("ix_product_likes");
-
-                    b.HasIndex("DeletedAt", "Price")
-                        .HasDatabaseName("ix_product_price");
-
-                    b.HasIndex("DeletedAt", "Category", "Likes")
-                        .HasDatabaseName("ix_product_category_likes");
-
-                    b.HasIndex("DeletedAt", "Category", "Price")
-                        .HasDatabaseName("ix_product_category_price");
 
                     b.ToTable("product", (string)null);
                 });

@@ -37,26 +37,7 @@ internal sealed class ProductModel : IEntityTypeConfiguration<Product>
         product.HasIndex(p => p.DeletedAt).HasDatabaseName("ix_product_deleted_at");
         product.HasIndex(p => p.ChangedAt).HasDatabaseName("ix_product_changed_at");
 
-        // Earlier versions name the following indexes in their queries, and must be able to run with this schema.
+        // Covers the sum of the totals.
         product.HasIndex(p => new { p.DeletedAt, p.Likes }).HasDatabaseName("ix_product_likes");
-        product.HasIndex(p => new { p.DeletedAt, p.Featured }).HasDatabaseName("ix_product_featured");
-        product.HasIndex(p => new { p.DeletedAt, p.Price }).HasDatabaseName("ix_product_price");
-        product.HasIndex(p => new { p.DeletedAt, p.Category }).HasDatabaseName("ix_product_category");
-        product
-            .HasIndex(p => new
-            {
-                p.DeletedAt,
-                p.Category,
-                p.Price,
-            })
-            .HasDatabaseName("ix_product_category_price");
-        product
-            .HasIndex(p => new
-            {
-                p.DeletedAt,
-                p.Category,
-                p.Likes,
-            })
-            .HasDatabaseName("ix_product_category_likes");
     }
 }
