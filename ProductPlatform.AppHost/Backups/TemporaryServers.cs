@@ -29,7 +29,13 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         // A start in Development would otherwise continue with a second folder.
         DataFolder.Acquire(folder).Dispose();
         var ports = Ports.ForServersOnly(builder);
-        var servers = await PlatformServers.AddAsync(builder, ports);
+        var (mysql, messaging) = await PlatformServers.AddMySqlAndRabbitMqAsync(builder, ports);
+        IResourceWithConnectionString[] servers =
+        [
+            mysql.AddDatabase(PlatformServers.MainDbName).Resource,
+            mysql.AddDatabase(PlatformServers.AdminDbName).Resource,
+            messaging.Resource,
+        ];
         builder.AddFastReadiness();
         builder.AddOrderedStop();
 
@@ -59,11 +65,15 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         await app.DisposeAsync();
     }
 
-    private async Task RunAsync(IDistributedApplicationBuilder builder, PlatformServers servers, CancellationToken cancellationToken)
+    private async Task RunAsync(
+        IDistributedApplicationBuilder builder,
+        IResourceWithConnectionString[] servers,
+        CancellationToken cancellationToken
+    )
     {
         await app.StartAsync(cancellationToken);
         await WaitAsync([.. builder.Resources.Where(resource => resource.HasAnnotationOfType<HealthCheckAnnotation>())], cancellationToken);
-        foreach (var server in new[] { servers.MainDb.Resource, servers.AdminDb.Resource, servers.Messaging.Resource })
+        foreach (var server in servers)
             _variables[$"ConnectionStrings__{server.Name}"] = await server.GetConnectionStringAsync(cancellationToken);
 
         var settings = builder.Configuration;
@@ -78,7 +88,7 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         _variables["Storefront__Address"] = settings["Storefront:Address"] ?? $"http://localhost:{settings["Ports:MainApi"] ?? "5000"}";
         _variables["services__admin_api__http__0"] = _addresses[Service.AdminApi];
         _variables["services__main_worker__http__0"] = _addresses[Service.MainWorker];
-        if (servers.Messaging.Resource is NativeRabbitMqResource)
+        if (servers.OfType<NativeRabbitMqResource>().Any())
             _variables["Messaging__DeliveryLimitPolicy"] = "true";
     }
 

@@ -5,20 +5,20 @@ using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.AppHost.Servers;
 
-/// <summary>The two databases and the broker, which can be containers, native programs or external servers.</summary>
-internal sealed record PlatformServers(
-    IResourceBuilder<IResourceWithConnectionString> MainDb,
-    IResourceBuilder<IResourceWithConnectionString> AdminDb,
-    IResourceBuilder<IResourceWithConnectionString> Messaging
-)
+/// <summary>The database server. Aspire's container and the native program have different types.</summary>
+internal sealed record DatabaseServer(Func<string, IResourceBuilder<IResourceWithConnectionString>> AddDatabase);
+
+/// <summary>The database server and the broker, which can be containers, native programs or external servers.</summary>
+internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IResourceWithConnectionString> Messaging)
 {
     // The versions are fixed, because the stored data must remain usable after an update of the Aspire packages.
     internal const string MySqlImageTag = "9.7";
     internal const string RabbitMqImageTag = "4.3";
 
+    internal const string MainDbName = "maindb";
+    internal const string AdminDbName = "admindb";
+
     private const string MySqlName = "mysql";
-    private const string MainDbName = "maindb";
-    private const string AdminDbName = "admindb";
     private const string MessagingName = "messaging";
     private const string MySqlPort = "Ports:MySql";
     private const string RabbitMqPort = "Ports:RabbitMQ";
@@ -27,7 +27,7 @@ internal sealed record PlatformServers(
 
     /// <summary>Adds the servers of the configured or detected kind, with the data that the settings select.</summary>
     /// <exception cref="DistributedApplicationException">The servers can't be used. The message says what to do.</exception>
-    public static async Task<PlatformServers> AddAsync(IDistributedApplicationBuilder builder, Ports ports)
+    public static async Task<PlatformServers> AddMySqlAndRabbitMqAsync(IDistributedApplicationBuilder builder, Ports ports)
     {
         // The published application runs on other machines, which may not have the native programs.
         if (builder.ExecutionContext.IsPublishMode)
@@ -85,11 +85,7 @@ internal sealed record PlatformServers(
             // External servers need no writable folder, and several runs can share one.
         }
 
-        return new(
-            builder.AddConnectionString(MainDbName),
-            builder.AddConnectionString(AdminDbName),
-            builder.AddConnectionString(MessagingName)
-        );
+        return new(new DatabaseServer(name => builder.AddConnectionString(name)), builder.AddConnectionString(MessagingName));
     }
 
     private static async Task<PlatformServers> AddPublishedAsync(IDistributedApplicationBuilder builder, Ports ports)
@@ -102,7 +98,7 @@ internal sealed record PlatformServers(
                 "RABBITMQ_NODENAME",
                 builder.AddParameter("messaging-node-name", "messaging@localhost", publishValueAsDefault: true)
             );
-        return new(mysql.AddDatabase(MainDbName), mysql.AddDatabase(AdminDbName), messaging);
+        return new(new DatabaseServer(name => mysql.AddDatabase(name)), messaging);
     }
 
     private static async Task<PlatformServers> AddContainersAsync(
@@ -133,7 +129,7 @@ internal sealed record PlatformServers(
             messaging.WithPasswordReset();
         }
 
-        return new(mysql.AddDatabase(MainDbName), mysql.AddDatabase(AdminDbName), messaging);
+        return new(new DatabaseServer(name => mysql.AddDatabase(name)), messaging);
     }
 
     private static async Task<IResourceBuilder<MySqlServerResource>> AddMySqlAsync(IDistributedApplicationBuilder builder, Ports ports) =>
@@ -176,7 +172,7 @@ internal sealed record PlatformServers(
             rabbitMqPort
         );
         (installation with { Folders = [databaseFolder, MessagingName] }).Save(builder.Environment, ServerKind.Native);
-        return new(mysql.AddDatabase(MainDbName), mysql.AddDatabase(AdminDbName), messaging);
+        return new(new DatabaseServer(name => mysql.AddDatabase(name)), messaging);
     }
 }
 
@@ -186,11 +182,12 @@ internal static class PlatformServersExtensions
     /// Adds the connection string of the broker to a service. The native broker has a policy without a delivery limit, and the service must
     /// know this.
     /// </summary>
-    public static IResourceBuilder<ProjectResource> WithBroker(this IResourceBuilder<ProjectResource> service, PlatformServers servers)
+    public static IResourceBuilder<ProjectResource> WithBroker(
+        this IResourceBuilder<ProjectResource> service,
+        IResourceBuilder<IResourceWithConnectionString> messaging
+    )
     {
-        service.WithReference(servers.Messaging);
-        return servers.Messaging.Resource is NativeRabbitMqResource
-            ? service.WithEnvironment("Messaging__DeliveryLimitPolicy", "true")
-            : service;
+        service.WithReference(messaging);
+        return messaging.Resource is NativeRabbitMqResource ? service.WithEnvironment("Messaging__DeliveryLimitPolicy", "true") : service;
     }
 }

@@ -33,8 +33,8 @@ internal static class OperatorServer
         {
             var exitCode = await (
                 request.Worker == "Admin.Worker"
-                    ? Admin.Worker.AdminWorker.Main(request.Arguments)
-                    : global::Main.Worker.MainWorker.Main(request.Arguments)
+                    ? Admin.Worker.Program.Main(request.Arguments)
+                    : global::Main.Worker.Program.Main(request.Arguments)
             );
             return new Response(exitCode, output.ToString(), error.ToString());
         }

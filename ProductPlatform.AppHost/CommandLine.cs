@@ -1,0 +1,36 @@
+using ProductPlatform.AppHost.Backups;
+using ProductPlatform.AppHost.Commands;
+using ProductPlatform.AppHost.Lifecycle;
+using ProductPlatform.ServiceDefaults;
+
+namespace ProductPlatform.AppHost;
+
+internal static class CommandLine
+{
+    /// <summary>Runs the command in the arguments, such as <c>backup</c>. Without one, it runs the application. Returns the exit code.</summary>
+    internal static async Task<int> RunAsync(string[] args, Func<IDistributedApplicationBuilder, Task> addResources)
+    {
+        if (args is [PlatformVersion.Argument])
+            return PlatformVersion.Print();
+
+        IDistributedApplicationBuilder builder;
+        try
+        {
+            if (WorkerCommand.Parse(args) is { } command)
+                return await command.RunAsync();
+            if (BackupCommand.Parse(args) is { } backup)
+                return await backup.RunAsync();
+
+            builder = HostSettings.CreateBuilder(args);
+            await addResources(builder);
+        }
+        catch (DistributedApplicationException exception)
+        {
+            await Console.Error.WriteLineAsync(exception.Message);
+            return 1;
+        }
+
+        await builder.Build().RunAsync();
+        return 0;
+    }
+}
