@@ -1,5 +1,6 @@
 // Each step is a script that you can also run yourself. The agent needs Debian or Ubuntu, root or sudo, the .NET SDK, git, node, Java 17, trivy, docker, kubectl
-// and the AWS CLI. Jenkins needs the credentials 'kubeconfig-staging' and 'kubeconfig-production' (files) and 'notify-url' (text). The agent's role gives access
+// and the AWS CLI. For the branch main, it needs Debian, root and micromamba.
+// Jenkins needs the credentials 'kubeconfig-staging' and 'kubeconfig-production' (files) and 'notify-url' (text). The agent's role gives access
 // to AWS.
 pipeline {
     // Don't occupy an agent while the pipeline waits for the approval.
@@ -29,7 +30,7 @@ pipeline {
         stage('Build') {
             agent any
             options {
-                timeout(time: 6, unit: 'HOURS')
+                timeout(time: 12, unit: 'HOURS')
             }
             environment {
                 VERSION = "${env.GIT_COMMIT}"
@@ -42,6 +43,7 @@ pipeline {
                     }
                 }
                 stage('Test') {
+                    when { not { branch 'main' } }
                     steps {
                         sh 'TEST_RESULTS=artifacts/test-results ./test coverage'
                     }
@@ -55,7 +57,6 @@ pipeline {
                 stage('Dependencies') {
                     steps {
                         sh 'deploy/ci/audit-dependencies'
-                        sh 'eng/check-without-offline'
                     }
                 }
                 stage('Secrets') {
@@ -64,22 +65,21 @@ pipeline {
                     }
                 }
                 stage('Deployment files') {
+                    when { not { branch 'main' } }
                     steps {
                         sh './test deploy'
                     }
                 }
-                stage('Upgrade') {
+                // Its parts include the two stages that main leaves out.
+                stage('Release') {
                     when { branch 'main' }
                     steps {
-                        sh './test upgrade'
+                        sh './test release'
                     }
-                }
-                stage('Faults') {
-                    when { branch 'main' }
-                    steps {
-                        sh './test long'
-                        sh './test chaos'
-                        sh './test bench'
+                    post {
+                        always {
+                            archiveArtifacts artifacts: 'artifacts/release.md, artifacts/release/*.log, artifacts/test-logs/**', allowEmptyArchive: true
+                        }
                     }
                 }
                 stage('Images') {

@@ -35,7 +35,7 @@ jobs:
       - name: Install Git and what the SDK needs
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends ca-certificates curl git libicu72 openssl perl procps tzdata
+          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git libicu72 openssl perl procps tzdata
           # The workspace belongs to the user of the runner, but the container runs as root.
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -45,7 +45,10 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
-      - run: .ci/run
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: ./test release ci
       - name: Keep the logs of failed tests
         if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

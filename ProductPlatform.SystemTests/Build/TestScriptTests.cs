@@ -10,7 +10,7 @@ public sealed class TestScriptTests : IDisposable
 {
     private const string Solution = "ProductPlatform.sln";
 
-    // Each test project writes its own result file. One test is skipped until the installer has been asked for the program in NEEDS.
+    // Each test project writes its own result file. If NEEDS names a program, one test is skipped.
     private const string Sdk = """
         [ "$1" = tool ] || echo "$1 $2" >>steps
         echo "$*" >"$1-arguments"
@@ -19,7 +19,7 @@ public sealed class TestScriptTests : IDisposable
         report unit 0 '' 0
         if [[ $* = *Nothing* ]]; then
             report other 0 '' 0
-        elif [ -n "$NEEDS" ] && ! grep -q "install tests $NEEDS" steps; then
+        elif [ -n "$NEEDS" ]; then
             report other 1 "<Message>$SKIP_REASON</Message>" 2
         else
             report other 2 '' 2
@@ -34,17 +34,13 @@ public sealed class TestScriptTests : IDisposable
         Requires.Linux("shell scripts");
         _root = Directory.CreateTempSubdirectory("productplatform-test-script-").FullName;
         _programs = new FakePrograms(_root).Add("dotnet", Sdk);
-        _programs.Add("installer", "[ \"$1\" != check ] || exit 0; [ \"$2\" != unavailable ] && echo install $* >>steps");
+        _programs.Add("installer", "[ \"$1\" != check ] || exit 0; echo install $* >>steps").Add("lint", "echo lint >>steps");
 
         Directory.CreateDirectory(Path.Combine(_root, "eng"));
         foreach (var script in (string[])["test", "eng/dotnet", "eng/test-report.sh"])
             File.Copy(Path.Combine(Repository.Root, script), Path.Combine(_root, script));
         File.Move(Path.Combine(_programs.Folder, "installer"), Path.Combine(_root, "eng/install-servers"));
-
-        var tests = Directory.CreateDirectory(Path.Combine(_root, "ProductPlatform.Tests"));
-        File.WriteAllText(Path.Combine(tests.FullName, "Likes.cs"), "class LikeTests;");
-        var systemTests = Directory.CreateDirectory(Path.Combine(_root, "ProductPlatform.SystemTests"));
-        File.WriteAllText(Path.Combine(systemTests.FullName, "Faults.cs"), "class FaultTests;");
+        File.Move(Path.Combine(_programs.Folder, "lint"), Path.Combine(_root, "eng/lint"));
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -52,7 +48,6 @@ public sealed class TestScriptTests : IDisposable
     [Theory]
     [InlineData("./test unit")]
     [InlineData("./test unit --filter Like")]
-    [InlineData("./test --filter 'OfUnitTests|OfOtherUnitTests'")]
     public async Task Unit_tests_install_nothing_and_build_only_their_project(string command)
     {
         await RunAsync(command);
@@ -65,31 +60,21 @@ public sealed class TestScriptTests : IDisposable
     [InlineData("./test all", "install tests", Solution, true)]
     [InlineData("./test long", "install tests", "ProductPlatform.SystemTests", false)]
     [InlineData("./test chaos", "install tests", "ProductPlatform.SystemTests", false)]
-    [InlineData("./test --filter liketests", "install", Solution, false)]
-    [InlineData("./test --filter FaultTests", "install", Solution, false)]
-    [InlineData("./test --filter='OfUnitTests|LikeTests'", "install", Solution, false)]
-    [InlineData("./test --filter Category=Long", "install", Solution, false)]
-    [InlineData("REQUIRE_ALL_TESTS=1 ./test --filter LikeTests", "install tests", Solution, false)]
+    [InlineData("./test --filter LikeTests", "install tests", Solution, false)]
+    [InlineData("./test --filter='OfUnitTests|LikeTests'", "install tests", Solution, false)]
     public async Task The_command_decides_what_is_installed_built_and_checked(string command, string install, string project, bool checks)
     {
         var result = await RunAsync(command);
 
         Assert.Equal([install], ReadSteps().Where(step => step.StartsWith("install", StringComparison.Ordinal)));
         Assert.Equal(checks, ReadSteps().Contains("csharpier check"));
+        Assert.Equal(checks, ReadSteps().Contains("lint"));
+        Assert.Equal(checks, ReadSteps().Contains("build deploy/tests"));
         Assert.Equal(checks, !Read("build-arguments").Contains("RunAnalyzers=false", StringComparison.Ordinal));
         Assert.Contains($"build {project}", ReadSteps());
         Assert.Equal($"test {project}", ReadSteps()[^1]);
         Assert.EndsWith("\n2 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
         Assert.Equal(0, result.ExitCode);
-    }
-
-    [Fact]
-    public async Task A_program_that_a_filtered_test_lacks_is_installed_and_the_test_runs()
-    {
-        var result = await RunAsync("./test --filter LikeTests", needs: "nginx");
-
-        Assert.Equal(["test ProductPlatform.sln", "install tests nginx", "test ProductPlatform.sln"], ReadSteps()[^3..]);
-        Assert.EndsWith("were missing\n2 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,120 @@
+using CliWrap;
+using CliWrap.Buffered;
+using ProductPlatform.TestEnvironment;
+
+namespace ProductPlatform.SystemTests.Build;
+
+/// <summary>Tests which checks <c>./test release</c> and <c>.ci/run</c> start, and what they report. The checks only record their calls.</summary>
+public sealed class ReleaseScriptTests : IAsyncLifetime
+{
+    private const int Parts = 13;
+
+    // FAIL and STOP name the call that fails, and the one during which the run is killed.
+    private const string Recorder = """
+        #!/bin/bash
+        mkdir -p artifacts
+        echo "$0 $*" >>artifacts/calls
+        [[ $0 != *build ]] || touch artifacts/productplatform-second-linux-x64.tar.gz
+        [[ $1 != install ]] || test -e "$ARCHIVE" || exit 1
+        [[ "$0 $*" != "$STOP" ]] || kill -KILL "$RUN"
+        echo "2 passed, 0 failed"
+        [[ "$0 $*" != "$FAIL" ]]
+        """;
+
+    private readonly string _root = Directory.CreateTempSubdirectory("productplatform-release-").FullName;
+
+    public async Task InitializeAsync()
+    {
+        Requires.Linux("shell scripts");
+        await File.WriteAllTextAsync(Path.Combine(_root, "recorder"), Recorder);
+        var setUp = await RunAsync(
+            """
+            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE/eng/release" eng && cp "$SOURCE/.ci/run" .ci/real
+            for script in test .ci/run eng/mutations eng/conda-servers deploy/archive/build; do install recorder $script; done
+            git init -q && git config user.name test && git config user.email test@example.org && git add . && git commit -qm first
+            """
+        );
+        Assert.True(setUp.IsSuccess, setUp.StandardError);
+    }
+
+    public Task DisposeAsync()
+    {
+        Directory.Delete(_root, recursive: true);
+        return Task.CompletedTask;
+    }
+
+    [Fact]
+    public async Task A_killed_run_continues_with_the_parts_that_have_not_passed_and_builds_one_archive()
+    {
+        await RunAsync("export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
+        Assert.Matches(
+            @"(?s)\| ci \| \w{12} \| passed \| \d+ .*\| chaos \| \w+ \| failed .*\| install \| \w+ \| interrupted .*\| deploy \| - \| not run",
+            ReadReport()
+        );
+
+        var result = await RunAsync("eng/release");
+
+        Assert.True(result.IsSuccess, result.StandardError);
+        Assert.Equal(
+            ["./test chaos", "./test install"],
+            ReadCalls().CountBy(call => call).Where(call => call.Value > 1).Select(call => call.Key)
+        );
+        Assert.Equal(Parts + 1, ReadCalls().Distinct().Count());
+        Assert.Equal(Parts, ReadReport().Split("| passed |").Length - 1);
+    }
+
+    [Fact]
+    public async Task A_release_fails_with_a_failed_or_missing_part_and_with_results_of_another_commit()
+    {
+        Assert.Equal(0, (await RunAsync("eng/release deploy")).ExitCode);
+        Assert.Equal(1, (await RunAsync("eng/release report")).ExitCode);
+        Assert.Equal(1, (await RunAsync("FAIL='./test upgrade' eng/release")).ExitCode);
+        Assert.Equal(0, (await RunAsync("eng/release upgrade && eng/release report")).ExitCode);
+
+        Assert.Equal(1, (await RunAsync("git commit -q --allow-empty -m second && eng/release report")).ExitCode);
+        Assert.Equal(Parts, ReadReport().Split("| passed on another commit |").Length - 1);
+    }
+
+    [Theory]
+    [InlineData("touch new-file; eng/release", "Commit your changes")]
+    [InlineData("eng/release everything", "The parts are: ci ")]
+    public async Task Uncommitted_files_and_unknown_parts_are_refused(string command, string advice)
+    {
+        var result = await RunAsync(command);
+
+        Assert.False(result.IsSuccess);
+        Assert.Contains(advice, result.StandardError, StringComparison.Ordinal);
+        Assert.False(File.Exists(Path.Combine(_root, "artifacts/calls")));
+    }
+
+    [Fact]
+    public async Task CI_runs_the_same_tests_after_any_time_and_any_failure_and_none_without_MySQL()
+    {
+        Assert.Equal(1, (await RunAsync("FAIL='eng/conda-servers ' .ci/real")).ExitCode);
+        Assert.Single(ReadCalls());
+
+        var result = await RunAsync("SECONDS=100000 FAIL='./test all' .ci/real");
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.EndsWith("\n4 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
+        Assert.StartsWith("./test --servers conda-forge ", ReadCalls()[^1], StringComparison.Ordinal);
+    }
+
+    private string ReadReport() => File.ReadAllText(Path.Combine(_root, "artifacts/release.md"));
+
+    private string[] ReadCalls() => File.ReadAllLines(Path.Combine(_root, "artifacts/calls"));
+
+    private async Task<BufferedCommandResult> RunAsync(string command) =>
+        await Cli.Wrap("env")
+            .WithArguments([
+                "-i",
+                $"PATH={Path.GetDirectoryName(Requires.Program("git"))}:/usr/bin:/bin",
+                $"SOURCE={Repository.Root}",
+                "bash",
+                "-c",
+                command,
+            ])
+            .WithWorkingDirectory(_root)
+            .WithValidation(CommandResultValidation.None)
+            .ExecuteBufferedAsync();
+}
