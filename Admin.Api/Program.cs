@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard;
 using Admin.Api.Dashboard.SignIn;
+using Admin.Api.Dashboard.WeeklyMail;
 using Admin.Api.OpenApi;
 using Admin.Api.Pictures.Copying;
 using Admin.Api.PythonPair.Products;
@@ -37,6 +38,7 @@ builder.AddRateLimits();
 
 // Dashboard
 builder.AddDashboard();
+builder.AddWeeklyMail();
 
 // Routes of the Django service
 builder.AddProducts();

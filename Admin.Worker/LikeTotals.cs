@@ -1,16 +1,16 @@
 using System.Diagnostics.Metrics;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Database;
+using ProductPlatform.Database.Jobs;
 
 namespace Admin.Worker;
 
-/// <summary>Reports the gauge <c>likes.total</c>.</summary>
-internal sealed class LikeTotals : DatabaseMonitor<AdminDbContext>
+/// <summary>Reports the gauge <c>likes.total</c>. All replicas report the same value.</summary>
+internal sealed class LikeTotals : PeriodicJob
 {
     private long _total;
 
-    public LikeTotals(IServiceScopeFactory scopes, TimeProvider time, IMeterFactory meters)
-        : base(scopes, time, TimeSpan.FromSeconds(15)) =>
+    public LikeTotals(IServiceProvider services, IMeterFactory meters)
+        : base(services, "like-totals", firstRun: TimeSpan.Zero, interval: TimeSpan.FromSeconds(15)) =>
         meters
             .Create("ProductPlatform.Likes")
             .CreateObservableGauge(
@@ -20,6 +20,10 @@ internal sealed class LikeTotals : DatabaseMonitor<AdminDbContext>
                 "The number of likes of all existing products, without initial likes."
             );
 
-    protected override async Task MeasureAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
+    {
+        var db = scope.GetRequiredService<AdminDbContext>();
         _total = await db.Products.SumAsync(product => (long)(product.Likes - product.InitialLikes), cancellationToken);
+        return 0;
+    }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using Main.Data.Likes;
-using ProductPlatform.Database;
+using ProductPlatform.Database.Jobs;
 
 namespace Main.Worker;
 
@@ -8,7 +8,7 @@ namespace Main.Worker;
 /// Counts the likes for the gauge <c>likes.stored</c>, to compare with <c>likes.total</c> of Admin. If the totals of the products have
 /// another sum, it corrects them. This happens during an upgrade, while a version without totals still stores likes.
 /// </summary>
-internal sealed partial class LikeTotals : DatabaseMonitor<MainDbContext>
+internal sealed partial class LikeTotals : PeriodicJob
 {
     private const int PageSize = 10_000;
 
@@ -16,8 +16,8 @@ internal sealed partial class LikeTotals : DatabaseMonitor<MainDbContext>
     private long _stored;
 
     // Counting reads a complete index, so the interval is longer than that of Admin, which only adds one number per product.
-    public LikeTotals(IServiceScopeFactory scopes, TimeProvider time, IMeterFactory meters, ILogger<LikeTotals> logger)
-        : base(scopes, time, TimeSpan.FromSeconds(60))
+    public LikeTotals(IServiceProvider services, IMeterFactory meters, ILogger<LikeTotals> logger)
+        : base(services, "like-totals", firstRun: TimeSpan.Zero, interval: TimeSpan.FromSeconds(60))
     {
         _logger = logger;
         meters
@@ -30,27 +30,31 @@ internal sealed partial class LikeTotals : DatabaseMonitor<MainDbContext>
             );
     }
 
-    protected override async Task MeasureAsync(MainDbContext db, CancellationToken cancellationToken)
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
+        var db = scope.GetRequiredService<MainDbContext>();
         var sums = await ProductTotals.SumAsync(db, cancellationToken);
         _stored = sums.Likes;
-        if (sums.Totals != sums.Likes)
-            await CorrectAsync(db, cancellationToken);
+        return sums.Totals == sums.Likes ? 0 : await CorrectAsync(db, cancellationToken);
     }
 
-    private async Task CorrectAsync(MainDbContext db, CancellationToken cancellationToken)
+    private async Task<int> CorrectAsync(MainDbContext db, CancellationToken cancellationToken)
     {
         var after = 0;
+        var corrected = 0;
         while (await ProductTotals.CompareAsync(db, after, PageSize, cancellationToken) is [.., var last] page)
         {
             foreach (var product in page.Where(product => product.Total != product.Likes))
             {
                 await ProductTotals.RecountAsync(db, product.ProductId, cancellationToken);
                 Log.Corrected(_logger, product.ProductId, product.Total, product.Likes);
+                corrected++;
             }
 
             after = last.ProductId;
         }
+
+        return corrected;
     }
 
     private static partial class Log

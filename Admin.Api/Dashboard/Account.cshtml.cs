@@ -1,10 +1,17 @@
 using Admin.Api.Dashboard.SignIn;
+using Admin.Data.Sending;
 
 namespace Admin.Api.Dashboard;
 
 /// <summary>The account of the signed-in user, who needs no permission for it.</summary>
-internal sealed class AccountModel(AdminDbContext db, UserManager<User> users, Sessions sessions, ProviderLogins logins, AuditLog audit)
-    : PageModel
+internal sealed class AccountModel(
+    AdminDbContext db,
+    WeeklySubscriptions subscriptions,
+    UserManager<User> users,
+    Sessions sessions,
+    ProviderLogins logins,
+    AuditLog audit
+) : PageModel
 {
     internal User Account { get; private set; } = null!;
     internal IReadOnlyList<UserSession> Open { get; private set; } = [];
@@ -77,13 +84,7 @@ internal sealed class AccountModel(AdminDbContext db, UserManager<User> users, S
             await audit.WriteAsync(HttpContext, AuditKind.SettingsChanged, AuditText.FromUser(User.Name()), AuditText.FromList(changes));
         // The message and the weekly mail are in the chosen language.
         CultureInfo.CurrentUICulture = (Language.Find(language) ?? Language.From(Request)).Culture;
-        var code = Language.Current.Code;
-        await db
-            .WeeklySubscriptions.Where(row => row.UserId == User.Id() && row.Language != code)
-            .ExecuteUpdateAsync(
-                set => set.SetProperty(row => row.Language, code).SetProperty(row => row.Culture, code),
-                HttpContext.RequestAborted
-            );
+        await subscriptions.SetLanguageAsync(User.Id(), Language.Current.Code, HttpContext.RequestAborted);
         TempData.Add(Flash.Done(T("Your settings were saved.")));
         return RedirectToPage();
 

@@ -5,7 +5,6 @@ using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.SignIn;
-using Admin.Api.Dashboard.WeeklyMail;
 using Admin.Api.Importing;
 using Admin.Api.Mail;
 using Admin.Data.DeadLetters;
@@ -29,6 +28,7 @@ internal static class DashboardExtensions
             })
             .RejectInvalidRequests()
             .RunFormsOnce()
+            .ConfigureApplicationPartManager(parts => parts.FeatureProviders.Add(new InternalViewComponents()))
             .AddMvcOptions(mvc =>
             {
                 mvc.Filters.Add<OutdatedFormFilter>();
@@ -41,7 +41,6 @@ internal static class DashboardExtensions
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
         builder.Services.AddSingleton<BackupStatusFile>();
         builder.AddMail();
-        builder.Services.AddHostedService<WeeklySender>();
         builder.Services.AddSingleton<ProductCounter>();
         builder.Services.AddSingleton<CategoryChoices>();
         builder.Services.AddSingleton<LastSeen>();

@@ -1,29 +1,29 @@
 using Admin.Data.Pictures;
+using ProductPlatform.Database.Jobs;
 using ProductPlatform.Pictures;
 
 namespace Admin.Api.Pictures;
 
 /// <summary>Creates the preview files that pictures lack if an earlier version has stored them. It checks all pictures once after the start.</summary>
 internal sealed partial class MissingPreviews(
-    IServiceScopeFactory scopes,
+    IServiceProvider services,
     IPictureStorage storage,
     PictureConverter converter,
-    TimeProvider time,
     ILogger<MissingPreviews> logger
-) : BackgroundService
+) : PeriodicJob(services, "missing-previews", FirstRun, interval: TimeSpan.FromMinutes(15))
 {
     private const int NamesPerQuery = 500;
 
     /// <summary>Leaves the processor to the start, and lets replicas of the earlier version end first.</summary>
     private static readonly TimeSpan FirstRun = TimeSpan.FromMinutes(5);
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromHours(1);
+    protected override TimeSpan GetPause(int items) => Timeout.InfiniteTimeSpan;
 
-    /// <summary>Creates all missing previews and returns their number.</summary>
-    internal async Task<int> CreateAsync(CancellationToken cancellationToken)
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
+        var pictures = scope.GetRequiredService<StoredPictures>();
         var created = 0;
-        for (var last = ""; await ListNamesAsync(last, cancellationToken) is { Count: > 0 } names; last = names[^1])
+        for (var last = ""; await pictures.ListNamesAsync(last, NamesPerQuery, cancellationToken) is { Count: > 0 } names; last = names[^1])
         {
             foreach (var name in names)
             {
@@ -35,30 +35,6 @@ internal sealed partial class MissingPreviews(
         if (created > 0)
             Log.Created(logger, created);
         return created;
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        for (var wait = FirstRun; ; wait = RetryInterval)
-        {
-            await Task.Delay(wait, time, stoppingToken);
-            try
-            {
-                await CreateAsync(stoppingToken);
-                return;
-            }
-            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Catch everything: the next run tries again.
-                Log.Failed(logger, exception.GetType().Name, exception.Message);
-            }
-        }
-    }
-
-    private async Task<List<string>> ListNamesAsync(string after, CancellationToken cancellationToken)
-    {
-        await using var scope = scopes.CreateAsyncScope();
-        return await scope.ServiceProvider.GetRequiredService<StoredPictures>().ListNamesAsync(after, NamesPerQuery, cancellationToken);
     }
 
     private async Task<bool> TryCreateAsync(string name, CancellationToken cancellationToken)
@@ -104,11 +80,5 @@ internal sealed partial class MissingPreviews(
             "The picture {File} is damaged and has no link preview. Upload it again, or restore it from a backup."
         )]
         internal static partial void Damaged(ILogger logger, string file);
-
-        [LoggerMessage(
-            LogLevel.Information,
-            "Pictures could not be checked for link previews. The next attempt is in an hour. {Failure}: {Message}"
-        )]
-        internal static partial void Failed(ILogger logger, string failure, string message);
     }
 }

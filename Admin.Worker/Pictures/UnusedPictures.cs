@@ -1,32 +1,29 @@
 using Admin.Data.Pictures;
 using Admin.Data.Retention;
 using Microsoft.Extensions.Options;
+using ProductPlatform.Database.Jobs;
 using ProductPlatform.Pictures;
 
 namespace Admin.Worker.Pictures;
 
 /// <summary>Deletes pictures that no product, history entry or page has used for some time (<c>Retention:UnusedPictures</c>).</summary>
 internal sealed partial class UnusedPictures(
-    IServiceScopeFactory scopes,
+    IServiceProvider services,
     IPictureStorage storage,
     IOptions<RetentionOptions> retention,
     TimeProvider time,
     ILogger<UnusedPictures> logger
-) : BackgroundService
+) : PeriodicJob(services, "unused-pictures", firstRun: TimeSpan.FromMinutes(10), Interval)
 {
     private const int MaxFailuresInARow = 10;
-
-    private static readonly TimeSpan FirstRun = TimeSpan.FromMinutes(10);
 
     /// <summary>A run reads all products and their history.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromHours(6);
 
-    /// <summary>Deletes all unused pictures once and returns their number.</summary>
-    internal async Task<int> DeleteAsync(CancellationToken cancellationToken)
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
         var oldest = time.GetUtcNow().UtcDateTime - retention.Value.UnusedPictures;
-        await using var scope = scopes.CreateAsyncScope();
-        var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
+        var pictures = scope.GetRequiredService<StoredPictures>();
         await pictures.RenewGalleriesAsync(oldest + retention.Value.UnusedPictures / 2, cancellationToken);
         await pictures.RenewShopPicturesAsync(cancellationToken);
         var deleted = 0;
@@ -51,23 +48,6 @@ internal sealed partial class UnusedPictures(
         return deleted;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        for (var wait = FirstRun; ; wait = Interval)
-        {
-            await Task.Delay(wait, time, stoppingToken);
-            try
-            {
-                await DeleteAsync(stoppingToken);
-            }
-            catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Catch everything: the next run tries again.
-                Log.Failed(logger, exception.GetType().Name, exception.Message);
-            }
-        }
-    }
-
     private async Task DeleteFilesAsync(string name, CancellationToken cancellationToken)
     {
         await storage.DeleteAsync(PictureName.LargeFile(name), cancellationToken);
@@ -80,8 +60,5 @@ internal sealed partial class UnusedPictures(
     {
         [LoggerMessage(LogLevel.Information, "Deleted {Count} unused pictures")]
         internal static partial void Deleted(ILogger logger, int count);
-
-        [LoggerMessage(LogLevel.Warning, "Unused pictures could not be deleted. The next attempt is in six hours. {Failure}: {Message}")]
-        internal static partial void Failed(ILogger logger, string failure, string message);
     }
 }

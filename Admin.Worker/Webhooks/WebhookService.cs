@@ -1,43 +1,32 @@
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Transactions;
+using ProductPlatform.Database.Jobs;
 
 namespace Admin.Worker.Webhooks;
 
 /// <summary>Watches the endpoints and the version of the products. Each endpoint with work gets a task, so it delays only itself.</summary>
-internal sealed partial class WebhookService(
-    IServiceProvider services,
-    WebhookMetrics metrics,
-    TimeProvider time,
-    ILogger<WebhookService> logger
-) : BackgroundService
+internal sealed class WebhookService(IServiceProvider services, WebhookMetrics metrics)
+    : PeriodicJob(services, "webhooks", firstRun: TimeSpan.Zero, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan IntervalWithoutEndpoints = TimeSpan.FromSeconds(15);
 
+    // A delivery lasts longer than the scope of the run that starts it.
+    private readonly IServiceProvider _services = services;
     private readonly Dictionary<int, WebhookDelivery> _deliveries = [];
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await using var scope = services.CreateAsyncScope();
-                await StartDeliveriesAsync(scope.ServiceProvider.GetRequiredService<AdminDbContext>(), stoppingToken);
-            }
-            catch (Exception exception)
-            {
-                // Catch everything: the next round asks again. The health check reports an unavailable database.
-                if (!stoppingToken.IsCancellationRequested && !DatabaseFailure.IsUnusable(exception))
-                    Log.NotRead(logger, exception);
-            }
-
-            var pause = _deliveries.Count == 0 ? IntervalWithoutEndpoints : Interval;
-            await Task.Delay(pause, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
+        await base.ExecuteAsync(stoppingToken);
         await Task.WhenAll(_deliveries.Values.Select(delivery => delivery.Running));
+    }
+
+    protected override TimeSpan GetPause(int items) => _deliveries.Count == 0 ? IntervalWithoutEndpoints : Interval;
+
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
+    {
+        await StartDeliveriesAsync(scope.GetRequiredService<AdminDbContext>(), cancellationToken);
+        return 0;
     }
 
     private async Task StartDeliveriesAsync(AdminDbContext db, CancellationToken stopping)
@@ -62,18 +51,12 @@ internal sealed partial class WebhookService(
         {
             if (!_deliveries.TryGetValue(webhook.Id, out var delivery))
             {
-                delivery = ActivatorUtilities.CreateInstance<WebhookDelivery>(services, webhook.Id);
+                delivery = ActivatorUtilities.CreateInstance<WebhookDelivery>(_services, webhook.Id);
                 _deliveries.Add(webhook.Id, delivery);
             }
 
             if (delivery.Running.IsCompleted && (requested.Contains(webhook.Id) || delivery.MayHaveEvents(webhook, version)))
                 delivery.Start(version, stopping);
         }
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Warning, "The endpoints of webhooks could not be read.")]
-        internal static partial void NotRead(ILogger logger, Exception failure);
     }
 }

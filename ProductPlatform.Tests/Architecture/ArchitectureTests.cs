@@ -107,6 +107,10 @@ public sealed class ArchitectureTests
         Assert.DoesNotContain(views, view => File.ReadAllText(view).Contains("PythonPair", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void No_view_gets_a_database_context() =>
+        Assert.DoesNotContain(Repository.Files("*.cshtml"), view => File.ReadAllText(view).Contains("DbContext", StringComparison.Ordinal));
+
     [Theory]
     [MemberData(nameof(Forbidden))]
     public void A_project_has_no_forbidden_references(string project, string forbidden) =>

@@ -61,6 +61,21 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
     }
 
     [Fact]
+    public async Task A_mail_that_the_server_has_not_confirmed_is_never_repeated()
+    {
+        var monday = new DateOnly(2093, 3, 2);
+        using var reader = await SubscribeAsync();
+        await CountAsync(monday.AddDays(-1), views: 1);
+
+        Server.FallsSilent = true;
+        await SendDueAsync(monday);
+        Server.FallsSilent = false;
+        await SendDueAsync(monday.AddDays(1));
+
+        Assert.Single(ListMails(reader));
+    }
+
+    [Fact]
     public async Task No_mail_is_sent_for_a_quiet_week_without_the_permission_or_from_a_restored_copy()
     {
         var monday = new DateOnly(2092, 3, 3);
@@ -118,7 +133,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
     {
         TimeProvider time = new FakeTimeProvider(new DateTimeOffset(day, new TimeOnly(6, 0), TimeSpan.Zero));
         using var sender = ActivatorUtilities.CreateInstance<WeeklySender>(_app.Services, time);
-        await sender.SendDueAsync(default);
+        await sender.RunOnceAsync(default);
     }
 
     private async Task<Visitor> SubscribeAsync(string language = "en")

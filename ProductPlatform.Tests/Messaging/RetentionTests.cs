@@ -170,7 +170,7 @@ public sealed class RetentionTests : IAsyncLifetime
             .Services.GetServices<IHostedService>()
             .OfType<RetentionService<TContext>>()
             .Single()
-            .DeleteExpiredAsync(CancellationToken.None);
+            .RunOnceAsync(CancellationToken.None);
         return deleted;
     }
 

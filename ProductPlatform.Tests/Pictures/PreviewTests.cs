@@ -50,8 +50,8 @@ public sealed class PreviewTests(AdminApiFixture admin) : IDisposable, IClassFix
         Assert.Equal("image/webp", before.Content.Headers.ContentType?.MediaType);
 
         var previews = app.Services.GetServices<IHostedService>().OfType<MissingPreviews>().Single();
-        Assert.Equal(1, await previews.CreateAsync(CancellationToken.None));
-        Assert.Equal(0, await previews.CreateAsync(CancellationToken.None));
+        Assert.Equal(1, await previews.RunOnceAsync(CancellationToken.None));
+        Assert.Equal(0, await previews.RunOnceAsync(CancellationToken.None));
 
         using var after = await http.GetAsync($"/pictures/{file}");
         Assert.Equal("image/jpeg", after.Content.Headers.ContentType?.MediaType);

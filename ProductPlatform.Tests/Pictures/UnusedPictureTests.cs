@@ -155,13 +155,13 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
     private async Task<int> DeleteUnusedAsync(TimeSpan later)
     {
         using var worker = new UnusedPictures(
-            _app.Services.GetRequiredService<IServiceScopeFactory>(),
+            _app.Services,
             _app.Services.GetRequiredService<IPictureStorage>(),
             Options.Create(new RetentionOptions()),
             new FakeTimeProvider(DateTimeOffset.UtcNow + later),
             NullLogger<UnusedPictures>.Instance
         );
-        return await worker.DeleteAsync(CancellationToken.None);
+        return await worker.RunOnceAsync(CancellationToken.None);
     }
 
     private async Task<HttpStatusCode> GetStatusAsync(string image)

@@ -5,7 +5,6 @@ using Admin.Api.Dashboard.Products.Editing;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Products;
@@ -87,14 +86,10 @@ public sealed class HiddenProductTests : IAsyncLifetime
         await _platform.WaitUntilProductsMatchAsync();
         await _platform.AdminSqlAsync($"UPDATE product SET hidden_at = UTC_TIMESTAMP() - INTERVAL 181 DAY");
         await _platform.MainSqlAsync($"UPDATE product SET deleted_at = UTC_TIMESTAMP() - INTERVAL 181 DAY");
-        var announcer = new HiddenProductAnnouncer(
-            _platform.AdminWorker.Services.GetRequiredService<IServiceScopeFactory>(),
-            TimeProvider.System,
-            NullLogger<HiddenProductAnnouncer>.Instance
-        );
+        using var announcer = new HiddenProductAnnouncer(_platform.AdminWorker.Services, TimeProvider.System);
 
-        Assert.Equal(1, await announcer.AnnounceAsync(CancellationToken.None));
-        Assert.Equal(0, await announcer.AnnounceAsync(CancellationToken.None));
+        Assert.Equal(1, await announcer.RunOnceAsync(CancellationToken.None));
+        Assert.Equal(0, await announcer.RunOnceAsync(CancellationToken.None));
 
         await Eventually.IsTrueAsync(
             async () =>

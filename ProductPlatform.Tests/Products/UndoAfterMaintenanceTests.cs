@@ -24,7 +24,7 @@ public sealed class UndoAfterMaintenanceTests
         var past = new ProductStore(db, new FakeTimeProvider(DateTimeOffset.UtcNow.AddYears(-2)));
         var product = await past.CreateAsync(new("First", "i"), 0, "ann", CancellationToken.None);
         await past.UpdateAsync(product.Id, new(_ => new("Right", "i"), "ann"), null, CancellationToken.None);
-        await retention.DeleteExpiredAsync(CancellationToken.None);
+        await retention.RunOnceAsync(CancellationToken.None);
         Assert.Equal("Right", (await db.ProductHistory.SingleAsync()).Title);
         if (hasLostHistory)
             await db.ProductHistory.ExecuteDeleteAsync();
@@ -34,7 +34,7 @@ public sealed class UndoAfterMaintenanceTests
             "ann",
             CancellationToken.None
         );
-        await retention.DeleteExpiredAsync(CancellationToken.None);
+        await retention.RunOnceAsync(CancellationToken.None);
 
         await undo.UndoAsync(import!.At, "ann", mayDelete: true, CancellationToken.None);
 
@@ -58,7 +58,7 @@ public sealed class UndoAfterMaintenanceTests
         var expire = $"UPDATE product_history SET changed_at = '2000-01-01', {column} = IF(version > 2, 0, 1)";
         await db.Database.ExecuteSqlRawAsync(expire);
 
-        await retention.DeleteExpiredAsync(CancellationToken.None);
+        await retention.RunOnceAsync(CancellationToken.None);
 
         Assert.Equal([2L, 4L], await db.ProductHistory.Select(entry => entry.Version).Order().ToListAsync());
     }

@@ -85,7 +85,7 @@ public sealed class ChangeFeedTests(VersionedApiFixture apis) : IClassFixture<Ve
             .Services.GetServices<IHostedService>()
             .OfType<RetentionService<AdminDbContext>>()
             .Single()
-            .DeleteExpiredAsync(CancellationToken.None);
+            .RunOnceAsync(CancellationToken.None);
 
         await apis.Admin.ExpectAsync(status, "GET", reader.Path);
         Assert.DoesNotContain(id, (await new Reader(apis.Admin).ReadAsync()).Select(GetId));

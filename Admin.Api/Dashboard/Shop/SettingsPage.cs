@@ -44,6 +44,9 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
     }
 
+    internal async Task<RegionQuestion> ProposeRegionAsync() =>
+        (await RegionQuestion.ReadAsync(db, HttpContext) with { Shop = Shop }).WithProposal(Request);
+
     private async Task<ShopPicture?> ReadPictureAsync(PictureFields fields, ShopPicture? stored, CancellationToken cancellationToken)
     {
         if (await uploads.TakeShopPictureAsync(this, fields.File) is { } uploaded)

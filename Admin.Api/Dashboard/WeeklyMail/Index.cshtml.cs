@@ -9,12 +9,16 @@ namespace Admin.Api.Dashboard.WeeklyMail;
 /// <summary>Previews and sends the mail of the past seven days, and turns the weekly one on or off.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class IndexModel(AdminDbContext db, Mailer mailer, IOptions<StorefrontOptions> storefront, TimeProvider time) : PageModel
+internal sealed class IndexModel(
+    AdminDbContext db,
+    WeeklySubscriptions subscriptions,
+    Mailer mailer,
+    IOptions<StorefrontOptions> storefront,
+    TimeProvider time
+) : PageModel
 {
     /// <summary>Only the user gets links to this host, so it may be the one that her browser has named.</summary>
     private string Dashboard => AbsoluteUrl.Create(Request, Request.PathBase + "/").TrimEnd('/');
-
-    private IQueryable<WeeklySubscription> Own => db.WeeklySubscriptions.Where(row => row.UserId == User.Id());
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellationToken)
     {
@@ -28,7 +32,9 @@ internal sealed class IndexModel(AdminDbContext db, Mailer mailer, IOptions<Stor
         if (Dashboard.Length > WeeklySubscription.MaxAddressLength)
             return BadRequest();
 
-        await db.InTransactionAsync(token => on ? SubscribeAsync(token) : Own.ExecuteDeleteAsync(token), cancellationToken);
+        await (
+            on ? subscriptions.AddAsync(CreateSubscription(), cancellationToken) : subscriptions.RemoveAsync(User.Id(), cancellationToken)
+        );
         return Return(Flash.Done(on ? T("You get the mail on Mondays.") : T("You no longer get the weekly mail.")));
     }
 
@@ -46,24 +52,15 @@ internal sealed class IndexModel(AdminDbContext db, Mailer mailer, IOptions<Stor
         return Return(failure is null ? Flash.Done(T("The mail was sent to {0}."), user.Email) : Flash.Fail(failure.Reason));
     }
 
-    private async Task<int> SubscribeAsync(CancellationToken cancellationToken)
-    {
-        await Accounts.LockAsync(db, cancellationToken);
-        if (await Own.AnyAsync(cancellationToken))
-            return 0;
-
-        db.WeeklySubscriptions.Add(
-            new WeeklySubscription
-            {
-                UserId = User.Id(),
-                Language = Language.Current.Code,
-                Culture = PageCulture.Current.Name,
-                Dashboard = Dashboard,
-                DoneUntil = WeeklySubscription.GetLastWeek(time).To,
-            }
-        );
-        return await db.SaveChangesAsync(cancellationToken);
-    }
+    private WeeklySubscription CreateSubscription() =>
+        new()
+        {
+            UserId = User.Id(),
+            Language = Language.Current.Code,
+            Culture = PageCulture.Current.Name,
+            Dashboard = Dashboard,
+            DoneUntil = WeeklySubscription.GetLastWeek(time).To,
+        };
 
     private async Task<ReportMail> CreateMailAsync(CancellationToken cancellationToken)
     {
@@ -75,7 +72,7 @@ internal sealed class IndexModel(AdminDbContext db, Mailer mailer, IOptions<Stor
             today,
             cancellationToken
         );
-        return new ReportMail(report, Dashboard, await Own.Select(row => row.Key).SingleOrDefaultAsync(cancellationToken));
+        return new ReportMail(report, Dashboard, (await subscriptions.FindAsync(User.Id(), cancellationToken))?.Key);
     }
 
     /// <summary>An error is at the top of the page, and a success is in view everywhere.</summary>

@@ -1,3 +1,5 @@
+using Admin.Data.Sending;
+
 namespace Admin.Api.Dashboard.WeeklyMail;
 
 /// <summary>
@@ -6,16 +8,16 @@ namespace Admin.Api.Dashboard.WeeklyMail;
 /// </summary>
 [AllowAnonymous]
 [IgnoreAntiforgeryToken]
-internal sealed class UnsubscribeModel(AdminDbContext db) : PageModel
+internal sealed class UnsubscribeModel(WeeklySubscriptions subscriptions) : PageModel
 {
     internal bool IsKnown { get; private set; }
 
     internal bool HasEnded { get; private set; }
 
     public async Task OnGetAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
-        IsKnown = await db.WeeklySubscriptions.AnyAsync(row => row.Key == key, cancellationToken);
+        IsKnown = await subscriptions.HasKeyAsync(key, cancellationToken);
 
     [SafeToRepeat]
     public async Task OnPostAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
-        HasEnded = await db.WeeklySubscriptions.Where(row => row.Key == key).ExecuteDeleteAsync(cancellationToken) > 0;
+        HasEnded = await subscriptions.RemoveByKeyAsync(key, cancellationToken);
 }

@@ -1,9 +1,11 @@
 using Admin.Data.Pictures;
+using ProductPlatform.Database.Jobs;
 
 namespace Admin.Api.Pictures.Copying;
 
 /// <summary>Works on the pictures to copy. It runs in Admin.Api, which has the libraries that convert pictures.</summary>
-internal sealed partial class CopyService(IServiceScopeFactory scopes, ILogger<CopyService> logger) : BackgroundService
+internal sealed partial class CopyService(IServiceProvider services, ILogger<CopyService> logger)
+    : PeriodicJob(services, "picture-copies", firstRun: TimeSpan.Zero, PollInterval)
 {
     /// <summary>Downloads mostly wait. The converter has its own limit, and must keep room for uploads.</summary>
     private const int Parallelism = 3;
@@ -13,44 +15,17 @@ internal sealed partial class CopyService(IServiceScopeFactory scopes, ILogger<C
 
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly SemaphoreSlim _ordered = new(0);
+    protected override TimeSpan GetPause(int items) => items > 0 ? TimeSpan.Zero : PollInterval;
 
-    /// <summary>Starts on new orders at once.</summary>
-    internal void Wake() => _ordered.Release();
-
-    public override void Dispose()
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
-        base.Dispose();
-        _ordered.Dispose();
+        var orders = await scope.GetRequiredService<PictureCopies>().TakeAsync(Parallelism, cancellationToken);
+        var scopes = scope.GetRequiredService<IServiceScopeFactory>();
+        await Task.WhenAll(orders.Select(order => CopyAsync(scopes, order, cancellationToken)));
+        return orders.Count;
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            var orders = await TakeAsync(stoppingToken);
-            await Task.WhenAll(orders.Select(order => CopyAsync(order, stoppingToken)));
-            if (orders.Count == 0)
-                await ((Task)_ordered.WaitAsync(PollInterval, stoppingToken)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private async Task<List<PictureCopy>> TakeAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            await using var scope = scopes.CreateAsyncScope();
-            return await scope.ServiceProvider.GetRequiredService<PictureCopies>().TakeAsync(Parallelism, cancellationToken);
-        }
-        catch (Exception exception)
-        {
-            // Catch everything: the next round asks again. The health check reports an unavailable database.
-            Log.NotRead(logger, exception);
-            return [];
-        }
-    }
-
-    private async Task CopyAsync(PictureCopy order, CancellationToken stopping)
+    private async Task CopyAsync(IServiceScopeFactory scopes, PictureCopy order, CancellationToken stopping)
     {
         try
         {
@@ -76,9 +51,6 @@ internal sealed partial class CopyService(IServiceScopeFactory scopes, ILogger<C
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "The pictures to copy could not be read.")]
-        internal static partial void NotRead(ILogger logger, Exception failure);
-
         [LoggerMessage(LogLevel.Warning, "Copying a picture of product {ProductId} was interrupted. It is tried again.")]
         internal static partial void NotCopied(ILogger logger, int productId, Exception failure);
     }

@@ -107,6 +107,12 @@ spec:
           annotations:
             summary: "failing endpoints of webhooks: {{ $value }}"
             runbook_url: docs/deploy/monitoring.md#platformwebhookfailing
+        - alert: PlatformJobOverdue
+          expr: max by (job, name) (jobs_overdue_seconds) > 3600
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.name }} in {{ $labels.job }} has not succeeded for more than an hour"
+            runbook_url: docs/deploy/monitoring.md#platformjoboverdue
         # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
         - alert: PlatformLikeDrift
           expr: >-

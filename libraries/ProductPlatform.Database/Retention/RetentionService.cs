@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using ProductPlatform.Database.Jobs;
 
 namespace ProductPlatform.Database.Retention;
 
@@ -15,62 +16,49 @@ public static class RetentionExtensions
 }
 
 /// <summary>Deletes expired rows every ten minutes.</summary>
-public sealed partial class RetentionService<TContext>(
-    IServiceProvider services,
-    IMeterFactory meters,
-    TimeProvider time,
-    ILogger<RetentionService<TContext>> logger
-) : BackgroundService
+public sealed class RetentionService<TContext>(IServiceProvider services, IMeterFactory meters, TimeProvider time)
+    : PeriodicJob(services, "retention", firstRun: TimeSpan.FromMinutes(10), interval: TimeSpan.FromMinutes(10))
     where TContext : DbContext
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
-
     private readonly Counter<long> _deleted = meters
         .Create("ProductPlatform.Retention")
         .CreateCounter<long>("retention.deleted", "{row}", "Rows deleted because they were older than configured.");
 
-    /// <summary>Applies every rule once.</summary>
-    public async Task DeleteExpiredAsync(CancellationToken cancellationToken)
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
-        foreach (var rule in services.GetServices<RetentionRule<TContext>>())
+        var total = 0;
+        List<(string Table, Exception Cause)> failures = [];
+        foreach (var rule in scope.GetServices<RetentionRule<TContext>>())
         {
             try
             {
-                await DeleteExpiredAsync(rule, cancellationToken);
+                total += await DeleteExpiredAsync(scope, rule, cancellationToken);
             }
-            catch (Exception exception) when (exception is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
+            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
             {
                 // Catch everything: one failing table must not prevent the cleanup of the others.
-                Log.Failed(logger, rule.Table, exception.GetType().Name, exception.Message);
+                failures.Add((rule.Table, exception));
             }
         }
+
+        var tables = string.Join(", ", failures.Select(failure => failure.Table));
+        return failures is []
+            ? total
+            : throw new InvalidOperationException($"Expired rows of {tables} could not be deleted.", failures[0].Cause);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private async Task<int> DeleteExpiredAsync(IServiceProvider scope, RetentionRule<TContext> rule, CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-            await DeleteExpiredAsync(stoppingToken);
-    }
-
-    private async Task DeleteExpiredAsync(RetentionRule<TContext> rule, CancellationToken cancellationToken)
-    {
-        var oldest = time.GetUtcNow().UtcDateTime - rule.Keep(services);
+        var oldest = time.GetUtcNow().UtcDateTime - rule.Keep(scope);
+        var total = 0;
         int deleted;
         do
         {
-            await using var scope = services.CreateAsyncScope();
-            deleted = await rule.DeleteAsync(scope.ServiceProvider.GetRequiredService<TContext>(), oldest, cancellationToken);
+            deleted = await rule.DeleteAsync(scope.GetRequiredService<TContext>(), oldest, cancellationToken);
             _deleted.Add(deleted, new KeyValuePair<string, object?>("table", rule.Table));
+            total += deleted;
         } while (deleted > 0);
-    }
 
-    private static partial class Log
-    {
-        [LoggerMessage(
-            LogLevel.Warning,
-            "Expired rows of {Table} could not be deleted. The next attempt is in ten minutes. {Failure}: {Message}"
-        )]
-        internal static partial void Failed(ILogger logger, string table, string failure, string message);
+        return total;
     }
 }

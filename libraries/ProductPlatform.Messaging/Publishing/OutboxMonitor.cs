@@ -1,18 +1,18 @@
 using System.Diagnostics.Metrics;
-using ProductPlatform.Database;
+using ProductPlatform.Database.Jobs;
 
 namespace ProductPlatform.Messaging.Publishing;
 
-/// <summary>Reports the number of events in the outbox and the age of the oldest one.</summary>
-internal sealed class OutboxMonitor<TContext> : DatabaseMonitor<TContext>
+/// <summary>Reports the number of events in the outbox and the age of the oldest one. All replicas report the same values.</summary>
+internal sealed class OutboxMonitor<TContext> : PeriodicJob
     where TContext : DbContext
 {
     private readonly TimeProvider _time;
     private long _depth;
     private DateTime? _oldest;
 
-    public OutboxMonitor(IServiceScopeFactory scopes, TimeProvider time, IMeterFactory meters)
-        : base(scopes, time, TimeSpan.FromSeconds(15))
+    public OutboxMonitor(IServiceProvider services, TimeProvider time, IMeterFactory meters)
+        : base(services, "outbox-metrics", firstRun: TimeSpan.Zero, interval: TimeSpan.FromSeconds(15))
     {
         _time = time;
         var meter = meters.Create(MessagingMetrics.Name);
@@ -30,8 +30,9 @@ internal sealed class OutboxMonitor<TContext> : DatabaseMonitor<TContext>
         );
     }
 
-    protected override async Task MeasureAsync(TContext db, CancellationToken cancellationToken)
+    protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
+        var db = scope.GetRequiredService<TContext>();
         var outbox = db.Set<OutboxMessage>();
         _depth = await outbox.LongCountAsync(cancellationToken);
 
@@ -43,5 +44,6 @@ internal sealed class OutboxMonitor<TContext> : DatabaseMonitor<TContext>
                     .OrderBy(message => message.Id)
                     .Select(message => (DateTime?)message.OccurredAt)
                     .FirstOrDefaultAsync(cancellationToken);
+        return 0;
     }
 }

@@ -50,6 +50,9 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     /// <summary>The reply codes of commands that fail.</summary>
     internal ConcurrentDictionary<string, int> Errors { get; } = new();
 
+    /// <summary>Whether the server keeps a mail, and then never confirms it.</summary>
+    internal bool FallsSilent { get; set; }
+
     internal int Port { get; private set; }
 
     /// <summary>The settings with which the dashboard uses this server.</summary>
@@ -82,6 +85,8 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     {
         using var stream = new MemoryStream(buffer.ToArray());
         _received.Add(await MimeMessage.LoadAsync(stream, cancellationToken));
+        if (FallsSilent)
+            await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return SmtpResponse.Ok;
     }
 

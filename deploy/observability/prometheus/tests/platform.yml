@@ -194,3 +194,16 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations: { summary: "failing endpoints of webhooks: 1", runbook_url: "docs/deploy/monitoring.md#platformwebhookfailing" }
+
+  - name: an alert fires if a background job is overdue for an hour
+    interval: 1m
+    input_series:
+      - { series: 'jobs_overdue_seconds{job="admin-worker", instance="a", name="retention"}', values: "0+60x70" }
+      - { series: 'jobs_overdue_seconds{job="admin-worker", instance="a", name="webhooks"}', values: "0x70" }
+    alert_rule_test:
+      - { eval_time: 55m, alertname: PlatformJobOverdue, exp_alerts: [] }
+      - eval_time: 65m
+        alertname: PlatformJobOverdue
+        exp_alerts:
+          - exp_labels: { severity: warning, job: admin-worker, name: retention }
+            exp_annotations: { summary: "retention in admin-worker has not succeeded for more than an hour", runbook_url: "docs/deploy/monitoring.md#platformjoboverdue" }
