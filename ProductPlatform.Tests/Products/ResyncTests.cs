@@ -38,6 +38,18 @@ public sealed class ResyncTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_resync_tells_each_webhook_to_read_all_products_again()
+    {
+        await using var receiver = await WebhookReceiver.StartAsync();
+        await receiver.SubscribeAsync(_platform.Scenario);
+
+        await ResyncAsync();
+
+        await _platform.Scenario.StartWebhooksAsync();
+        Assert.Equal("catalogue.reset", (await receiver.WaitForAsync(1))[0].Type);
+    }
+
+    [Fact]
     public async Task A_resync_replaces_an_identity_with_a_higher_version()
     {
         await using var admin = _platform.Scenario.OpenAdmin();

@@ -19,15 +19,18 @@ public sealed class QuietShopTests(MainApiFixture main) : IClassFixture<MainApiF
         await http.GetStringAsync("/ready");
 
         Assert.Superset(new HashSet<string> { "/", $"/products/{id}", "/categories", "/likes" }, app.Pages.Paths);
-        var queries = await app.Queries.RecordAsync(async () =>
+        var columns = await app.Queries.RecordColumnsAsync(async () =>
         {
             foreach (var path in (string[])["/", $"/products/{id}", "/?q=glazed", "/storefront/v1/products?search=tea"])
                 Assert.Contains("Teapot", await http.GetStringAsync(path), StringComparison.Ordinal);
         });
-        Assert.DoesNotContain(queries, query => query.Contains("title", StringComparison.Ordinal));
+        Assert.DoesNotContain("title", columns, StringComparer.OrdinalIgnoreCase);
 
-        queries = await app.Queries.RecordAsync(async () => (await http.PostAsync($"/products/{id}/like", null)).EnsureSuccessStatusCode());
-        Assert.DoesNotContain(queries, query => query.Contains("product.*", StringComparison.Ordinal));
+        columns = await app.Queries.RecordColumnsAsync(async () =>
+            (await http.PostAsync($"/products/{id}/like", null)).EnsureSuccessStatusCode()
+        );
+        Assert.NotEmpty(columns);
+        Assert.DoesNotContain("description", columns, StringComparer.OrdinalIgnoreCase);
     }
 
     [Fact]

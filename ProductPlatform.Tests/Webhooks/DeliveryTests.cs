@@ -84,6 +84,20 @@ public sealed class DeliveryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_next_attempt_waits_for_the_time_in_Retry_After()
+    {
+        await _receiver.SubscribeAsync(_scenario);
+        _receiver.Status = _ => StatusCodes.Status429TooManyRequests;
+        _receiver.Complete = context => Task.FromResult(context.Response.Headers.RetryAfter = "600");
+        await _scenario.AddMugsAsync();
+
+        await _scenario.StartWebhooksAsync();
+
+        var failed = await Eventually.GetAsync(() => _db.Webhooks.AsNoTracking().SingleAsync(), webhook => webhook.Failures > 0);
+        Assert.Equal(TimeSpan.FromMinutes(10), failed.RetryAt - failed.FailingSince);
+    }
+
+    [Fact]
     public async Task Likes_arrive_as_one_total_and_so_does_their_removal()
     {
         var mugs = await _scenario.AddMugsAsync(3);

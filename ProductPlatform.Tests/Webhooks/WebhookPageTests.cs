@@ -27,15 +27,26 @@ public sealed class WebhookPageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_administrator_adds_tests_repairs_and_deletes_an_endpoint()
+    public async Task An_endpoint_needs_a_new_web_address_shows_its_secret_once_and_can_be_deleted()
     {
         using var owner = await SignInAsync();
         foreach (var wrong in (string[])["ftp://example.org", "example.org", "https://ann:key@example.org"])
             Assert.Contains("Enter an address", await AddAsync(owner, wrong), StringComparison.Ordinal);
-        var first = ReadSecret(await AddAsync(owner, _receiver.Url));
+        Assert.StartsWith(Webhook.SecretPrefix, ReadSecret(await AddAsync(owner, _receiver.Url)), StringComparison.Ordinal);
         Assert.Contains("Another webhook", await AddAsync(owner, _receiver.Url), StringComparison.Ordinal);
         var page = $"/admin/webhooks/{(await ReadWebhookAsync()).Id}";
         Assert.DoesNotContain(Webhook.SecretPrefix, await owner.ReadAsync(page), StringComparison.Ordinal);
+
+        await owner.PostStatusAsync(page + "?handler=Delete");
+        Assert.Equal(404, await owner.StatusAsync(page));
+    }
+
+    [Fact]
+    public async Task A_replaced_secret_also_signs_for_another_day()
+    {
+        using var owner = await SignInAsync();
+        var first = ReadSecret(await AddAsync(owner, _receiver.Url));
+        var page = $"/admin/webhooks/{(await ReadWebhookAsync()).Id}";
         await _scenario.StartWebhooksAsync();
 
         using var replaced = await owner.PostAsync(page + "?handler=Secret");
@@ -52,6 +63,15 @@ public sealed class WebhookPageTests : IAsyncLifetime
         }
 
         Assert.Equal([second], (await ReadWebhookAsync()).GetSecrets(DateTime.UtcNow + Webhook.SecretOverlap));
+    }
+
+    [Fact]
+    public async Task A_paused_endpoint_gets_its_waiting_event_when_it_is_resumed_and_again_on_request()
+    {
+        using var owner = await SignInAsync();
+        await AddAsync(owner, _receiver.Url);
+        var page = $"/admin/webhooks/{(await ReadWebhookAsync()).Id}";
+        await _scenario.StartWebhooksAsync();
 
         _receiver.Status = _ => 410;
         await _scenario.AddMugsAsync();
@@ -61,13 +81,10 @@ public sealed class WebhookPageTests : IAsyncLifetime
 
         _receiver.Status = _ => 200;
         await owner.PostStatusAsync(page + "?handler=State", ("paused", "false"));
-        var delivered = (await _receiver.WaitForAsync(3))[2];
+        var delivered = (await _receiver.WaitForAsync(2))[1];
         await owner.PostStatusAsync(page + "?handler=Repeat", ("message", delivered.Id));
-        var repeated = (await _receiver.WaitForAsync(4))[3];
+        var repeated = (await _receiver.WaitForAsync(3))[2];
         Assert.Equal((delivered.Id, delivered.Body), (repeated.Id, repeated.Body));
-
-        await owner.PostStatusAsync(page + "?handler=Delete");
-        Assert.Equal(404, await owner.StatusAsync(page));
     }
 
     [Fact]

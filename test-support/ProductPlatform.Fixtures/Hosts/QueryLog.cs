@@ -7,15 +7,13 @@ namespace ProductPlatform.Fixtures.Hosts;
 /// <summary>Records the queries of a service during an action, including those of its background work.</summary>
 internal sealed class QueryLog : DbCommandInterceptor
 {
-    private volatile ConcurrentQueue<string>? _recorded;
+    private volatile ConcurrentQueue<(string Text, string[] Columns)>? _recorded;
 
-    internal async Task<List<string>> RecordAsync(Func<Task> action)
-    {
-        var recorded = _recorded = new ConcurrentQueue<string>();
-        await action();
-        _recorded = null;
-        return [.. recorded];
-    }
+    internal async Task<List<string>> RecordAsync(Func<Task> action) => (await RunAsync(action)).ConvertAll(query => query.Text);
+
+    /// <summary>Returns the names of the columns that the server has sent, however the queries name them.</summary>
+    internal async Task<List<string>> RecordColumnsAsync(Func<Task> action) =>
+        [.. (await RunAsync(action)).SelectMany(query => query.Columns)];
 
     public override ValueTask<DbDataReader> ReaderExecutedAsync(
         DbCommand command,
@@ -24,7 +22,15 @@ internal sealed class QueryLog : DbCommandInterceptor
         CancellationToken cancellationToken = default
     )
     {
-        _recorded?.Enqueue(command.CommandText);
+        _recorded?.Enqueue((command.CommandText, [.. Enumerable.Range(0, result.FieldCount).Select(result.GetName)]));
         return ValueTask.FromResult(result);
+    }
+
+    private async Task<List<(string Text, string[] Columns)>> RunAsync(Func<Task> action)
+    {
+        var recorded = _recorded = new();
+        await action();
+        _recorded = null;
+        return [.. recorded];
     }
 }
