@@ -75,6 +75,9 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase NotSet = Define("not-set", "not set");
     public static readonly AuditPhrase On = Define("on", "turned on");
     public static readonly AuditPhrase Off = Define("off", "turned off");
+    public static readonly AuditPhrase Square = Define("square", "Square");
+    public static readonly AuditPhrase Portrait = Define("portrait", "Portrait");
+    public static readonly AuditPhrase Landscape = Define("landscape", "Landscape");
 
     // Text pages and categories
     public static readonly AuditPhrase PageAdded = Define("page-added", "page {0} added");

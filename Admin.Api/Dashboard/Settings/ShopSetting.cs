@@ -33,7 +33,8 @@ internal sealed class ShopSetting
         Text(
             ShopRules.TileShape,
             Translatable("Shape of pictures in lists"),
-            field => field.ReadRequiredChoice(T("Choose a shape from the list."))
+            field => field.ReadRequiredChoice(T("Choose a shape from the list.")),
+            DescribeShape
         ),
         Text(ShopRules.DefaultLink, Translatable("Default link"), field => field.ReadLink()),
         new(
@@ -96,12 +97,33 @@ internal sealed class ShopSetting
             select AuditPhrase.Labeled.With(AuditPhrase.Setting.With(Rule.Name), AuditPhrase.Replaced.With(was, now));
     }
 
-    private static ShopSetting Text(TextSettingRule rule, string label, Func<TypedSetting, string?> read) =>
-        new(rule, label, shop => rule.Read(shop) is { } text ? [text] : [], (form, shop) => form.ApplyText(rule, T(label), shop, read));
+    private static ShopSetting Text(
+        TextSettingRule rule,
+        string label,
+        Func<TypedSetting, string?> read,
+        Func<ShopIdentity, AuditText[]>? describe = null
+    ) =>
+        new(
+            rule,
+            label,
+            describe ?? (shop => rule.Read(shop) is { } text ? [text] : []),
+            (form, shop) => form.ApplyText(rule, T(label), shop, read)
+        );
 
     /// <summary>The page stores an uploaded picture itself.</summary>
     private static ShopSetting Picture(SettingRule<ShopPicture?> rule, string label) =>
         new(rule, label, shop => rule.Read(shop) is { } picture ? [PictureAddress.Find(picture)] : [], (_, shop) => shop);
+
+    /// <summary>A shop without a choice shows squares.</summary>
+    private static AuditText[] DescribeShape(ShopIdentity shop) =>
+        [
+            shop.TileShape switch
+            {
+                "portrait" => AuditPhrase.Portrait,
+                "landscape" => AuditPhrase.Landscape,
+                _ => AuditPhrase.Square,
+            },
+        ];
 
     private static AuditText Switch(bool isOn) => isOn ? AuditPhrase.On : AuditPhrase.Off;
 }
