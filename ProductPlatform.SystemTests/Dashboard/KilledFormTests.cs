@@ -23,15 +23,15 @@ public sealed class KilledFormTests(DashboardFixture dashboard) : IClassFixture<
 
         await using (var held = await HeldLock.TakeAsync(dashboard.Database, $"SELECT id FROM product WHERE id = {last} FOR UPDATE"))
         {
-            var request = form.PostAsync(doomed);
-            await held.WaitForBlockedAsync($"{last}]");
+            var request = form.SendAsync(doomed);
+            Assert.NotNull(await held.WaitAtAsync($"{last}]", request));
             process.Kill();
             await Assert.ThrowsAsync<HttpRequestException>(() => request);
         }
 
         Assert.Equal(count, await dashboard.QueryAsync(db => db.Products.CountAsync(product => product.Price == 20)));
-        Assert.Contains("1,000 products were changed.", await form.SendAsync(owner), StringComparison.Ordinal);
-        Assert.Contains("1,000 products were changed.", await form.SendAsync(owner), StringComparison.Ordinal);
+        Assert.Contains("1,000 products were changed.", await form.FollowAsync(owner), StringComparison.Ordinal);
+        Assert.Contains("1,000 products were changed.", await form.FollowAsync(owner), StringComparison.Ordinal);
         Assert.Equal(count, await dashboard.QueryAsync(db => db.Products.CountAsync(product => product.Price == 22)));
     }
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using Admin.Data.Actions;
-using AngleSharp.Html.Parser;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
@@ -35,12 +34,12 @@ public sealed class RepeatedFormTests : IAsyncLifetime
     {
         var form = await FillProductAsync("Vase");
 
-        await form.SendAsync(_owner);
-        var repeated = await form.With(("then", "add")).SendAsync(_owner);
-        await form.With(("title", "Jug")).SendAsync(_owner);
-        await (await FillProductAsync("Vase")).SendAsync(_owner);
+        await form.FollowAsync(_owner);
+        var repeated = await form.With(("then", "add")).FollowAsync(_owner);
+        await form.With(("title", "Jug")).FollowAsync(_owner);
+        await (await FillProductAsync("Vase")).FollowAsync(_owner);
 
-        Assert.Equal(["The product Vase was added.", Notice], Select(repeated, ".flash p"));
+        Assert.Equal(["The product Vase was added.", Notice], PageForm.ReadTexts(repeated, ".flash p"));
         Assert.Equal(["Vase", "Jug", "Vase"], await ListTitlesAsync());
     }
 
@@ -50,8 +49,8 @@ public sealed class RepeatedFormTests : IAsyncLifetime
         var form = await FillProductAsync("Vase");
         using var colleague = await _dashboard.VisitAsSuperuserAsync();
 
-        await form.SendAsync(_owner);
-        await form.With(("__RequestVerificationToken", await colleague.TokenAsync())).SendAsync(colleague);
+        await form.FollowAsync(_owner);
+        await form.With(("__RequestVerificationToken", await colleague.TokenAsync())).FollowAsync(colleague);
 
         Assert.Equal(["Vase", "Vase"], await ListTitlesAsync());
     }
@@ -59,12 +58,12 @@ public sealed class RepeatedFormTests : IAsyncLifetime
     [Fact]
     public async Task A_refused_form_works_when_its_obstacle_is_gone()
     {
-        await (await FillProductAsync("Vase")).With(("sku", "A1")).SendAsync(_owner);
+        await (await FillProductAsync("Vase")).With(("sku", "A1")).FollowAsync(_owner);
         var form = (await FillProductAsync("Jug")).With(("sku", "A1"));
 
-        Assert.NotEmpty(Select(await form.SendAsync(_owner), ".flash.error"));
+        Assert.NotEmpty(PageForm.ReadTexts(await form.FollowAsync(_owner), ".flash.error"));
         await _dashboard.QueryAsync(db => db.Products.ExecuteDeleteAsync());
-        await form.SendAsync(_owner);
+        await form.FollowAsync(_owner);
 
         Assert.Equal(["Jug"], await ListTitlesAsync());
     }
@@ -75,24 +74,22 @@ public sealed class RepeatedFormTests : IAsyncLifetime
         var form = await PreviewRiseAsync();
         await using var replica = _dashboard.Start();
         using var elsewhere = replica.NewVisitor(cookies: _cookies);
-        Task<HttpResponseMessage> first;
-        Task<HttpResponseMessage> second;
+        Task<FormAnswer> first;
+        Task<FormAnswer> second;
 
-        await using (var held = await LockProductsAsync())
+        await using (var held = await HeldLock.TakeCounterAsync(_dashboard.Database))
         {
-            first = form.PostAsync(_owner);
-            await held.WaitForBlockedAsync("FOR UPDATE");
-            second = form.PostAsync(elsewhere);
-            await held.WaitForBlockedAsync("confirmed_actions");
+            first = form.SendAsync(_owner);
+            Assert.NotNull(await held.WaitAtCounterAsync(first));
+            second = form.SendAsync(elsewhere);
+            Assert.NotNull(await held.WaitAtAsync("confirmed_actions", second));
         }
 
-        using var original = await first;
-        using var repeated = await second;
-        Assert.Equal(original.Headers.Location, repeated.Headers.Location);
+        Assert.Equal((await first).Location, (await second).Location);
         Assert.Equal([22m, 55m], await ListPricesAsync());
-        var page = await form.SendAsync(_owner);
-        Assert.Equal(["2 products were changed. Show the changes", Notice], Select(page, ".flash p"));
-        await FilledForm.Parse(page, "", ".flash form").SendAsync(_owner);
+        var page = await form.FollowAsync(_owner);
+        Assert.Equal(["2 products were changed. Show the changes", Notice], PageForm.ReadTexts(page, ".flash p"));
+        await PageForm.FindUndo(page).FollowAsync(_owner);
         Assert.Equal([20m, 50m], await ListPricesAsync());
     }
 
@@ -101,10 +98,10 @@ public sealed class RepeatedFormTests : IAsyncLifetime
     {
         var form = await PreviewRiseAsync();
 
-        await using (var held = await LockProductsAsync())
+        await using (var held = await HeldLock.TakeCounterAsync(_dashboard.Database))
         {
-            var request = form.PostAsync(_owner);
-            await held.WaitForBlockedAsync("FOR UPDATE");
+            var request = form.SendAsync(_owner);
+            Assert.NotNull(await held.WaitAtCounterAsync(request));
             _owner.Http.CancelPendingRequests();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => request);
         }
@@ -118,69 +115,72 @@ public sealed class RepeatedFormTests : IAsyncLifetime
         var form = await PreviewRiseAsync();
         Task<string> request;
 
-        await using (var held = await LockProductsAsync())
+        await using (var held = await HeldLock.TakeCounterAsync(_dashboard.Database))
         {
-            request = form.SendAsync(_owner);
-            await held.ExecuteAsync($"KILL {await held.WaitForBlockedAsync("FOR UPDATE")}");
+            request = form.FollowAsync(_owner);
+            await held.KillAsync((await held.WaitAtCounterAsync(request))!.Value);
         }
 
-        Assert.Equal(["2 products were changed. Show the changes"], Select(await request, ".flash p"));
+        Assert.Equal(["2 products were changed. Show the changes"], PageForm.ReadTexts(await request, ".flash p"));
         Assert.Equal([22m, 55m], await ListPricesAsync());
     }
 
     [Fact]
     public async Task A_repetition_shows_the_secret_of_a_webhook_again_and_repeats_no_deletion()
     {
-        var add = (await FilledForm.OpenAsync(_owner, "/admin/webhooks/add")).With(
+        var add = (await PageForm.OpenAsync(_owner, "/admin/webhooks/add")).With(
             ("url", "https://hooks.example/in"),
             ("events", "product.created")
         );
-        var first = Assert.Single(Select(await add.SendAsync(_owner), "#secret"));
-        Assert.Equal([first], Select(await add.SendAsync(_owner), "#secret"));
+        var first = Assert.Single(PageForm.ReadTexts(await add.FollowAsync(_owner), "#secret"));
+        Assert.Equal([first], PageForm.ReadTexts(await add.FollowAsync(_owner), "#secret"));
         var path = $"/admin/webhooks/{(await _dashboard.QueryAsync(db => db.Webhooks.SingleAsync())).Id}";
-        var replace = await FilledForm.OpenAsync(_owner, path, "form[action$=Secret]");
+        var replace = await PageForm.OpenAsync(_owner, path, "[action$=Secret]");
 
-        var second = Assert.Single(Select(await replace.SendAsync(_owner), "#secret"));
+        var second = Assert.Single(PageForm.ReadTexts(await replace.FollowAsync(_owner), "#secret"));
 
-        Assert.Equal([second], Select(await replace.SendAsync(_owner), "#secret"));
-        Assert.Empty(Select(await add.SendAsync(_owner), "#secret"));
-        Assert.Empty(Select(await _owner.ReadAsync(path), "#secret"));
+        Assert.Equal([second], PageForm.ReadTexts(await replace.FollowAsync(_owner), "#secret"));
+        Assert.Empty(PageForm.ReadTexts(await add.FollowAsync(_owner), "#secret"));
+        Assert.Empty(PageForm.ReadTexts(await _owner.ReadAsync(path), "#secret"));
         Assert.Equal([second, first], (await _dashboard.QueryAsync(db => db.Webhooks.SingleAsync())).GetSecrets(DateTime.UtcNow));
         Assert.DoesNotContain("whsec_", await ReadRecordsAsync(), StringComparison.Ordinal);
 
-        var delete = replace with { Address = path + "?handler=Delete" };
-        await delete.SendAsync(_owner);
-        Assert.Equal(["The webhook was deleted.", Notice], Select(await delete.SendAsync(_owner), ".flash p"));
+        var delete = replace with { Action = path + "?handler=Delete" };
+        await delete.FollowAsync(_owner);
+        Assert.Equal(["The webhook was deleted.", Notice], PageForm.ReadTexts(await delete.FollowAsync(_owner), ".flash p"));
     }
 
     [Fact]
     public async Task A_repetition_adds_no_second_token_and_no_record_has_a_key_or_a_password()
     {
         const string password = "Another-long-2-for-tests";
-        var token = (await FilledForm.OpenAsync(_owner, "/admin/tokens/add")).With(
+        var token = (await PageForm.OpenAsync(_owner, "/admin/tokens/add")).With(
             ("name", "Till"),
             ("scope", "products:read"),
             ("days", "30")
         );
-        var change = (await FilledForm.OpenAsync(_owner, "/admin/password")).With(
+        var change = (await PageForm.OpenAsync(_owner, "/admin/password")).With(
             ("current", TestPassword.Text),
             ("password", password),
             ("again", password)
         );
 
-        var key = Assert.Single(Select(await token.SendAsync(_owner), "#token"));
+        var key = Assert.Single(PageForm.ReadTexts(await token.FollowAsync(_owner), "#token"));
         Assert.StartsWith(
             "The token Till was added. It was shown only once.",
-            Select(await token.SendAsync(_owner), ".flash p")[0],
+            PageForm.ReadTexts(await token.FollowAsync(_owner), ".flash p")[0],
             StringComparison.Ordinal
         );
-        await change.SendAsync(_owner);
-        Assert.Contains("Your password was changed. Your other sessions have ended.", Select(await change.SendAsync(_owner), ".flash p"));
+        await change.FollowAsync(_owner);
+        Assert.Contains(
+            "Your password was changed. Your other sessions have ended.",
+            PageForm.ReadTexts(await change.FollowAsync(_owner), ".flash p")
+        );
 
         Assert.Equal(1, await _dashboard.QueryAsync(db => db.ApiTokens.CountAsync()));
         var records = await ReadRecordsAsync();
         Assert.All(
-            [key, password, TestPassword.Text, change["action-id"]],
+            [key, password, TestPassword.Text, change.Fields.Single(field => field.Name == "action-id").Value],
             secret => Assert.DoesNotContain(secret, records, StringComparison.Ordinal)
         );
     }
@@ -191,19 +191,22 @@ public sealed class RepeatedFormTests : IAsyncLifetime
         await using var mail = new MailServer();
         await using var app = _dashboard.Start(mail.Settings);
         using var owner = app.NewVisitor(cookies: _cookies);
-        var form = (await FilledForm.OpenAsync(owner, "/admin/tokens/add")).With(("test", "true")) with
+        var form = (await PageForm.OpenAsync(owner, "/admin/tokens/add")).With(("test", "true")) with
         {
-            Address = "/admin/weekly-mail?handler=Send",
+            Action = "/admin/weekly-mail?handler=Send",
         };
 
-        await Task.WhenAll(form.PostAsync(owner), form.PostAsync(owner));
+        await Task.WhenAll(form.SendAsync(owner), form.SendAsync(owner));
         await _dashboard.QueryAsync(db =>
             db.Database.ExecuteSqlAsync($"UPDATE confirmed_actions SET result = NULL, started_at = started_at - INTERVAL 1 HOUR")
         );
-        var page = await form.SendAsync(owner);
+        var page = await form.FollowAsync(owner);
 
         Assert.Single(mail.SentTo(_owner.User!.Email!));
-        Assert.Contains("This form was sent before, but its result isn’t known yet. Check before you try again.", Select(page, ".flash p"));
+        Assert.Contains(
+            "This form was sent before, but its result isn’t known yet. Check before you try again.",
+            PageForm.ReadTexts(page, ".flash p")
+        );
     }
 
     [Fact]
@@ -226,7 +229,7 @@ public sealed class RepeatedFormTests : IAsyncLifetime
 
         foreach (var path in paths)
         {
-            var page = new HtmlParser().ParseDocument(await _owner.ReadAsync("/admin" + path));
+            var page = PageForm.Parse(await _owner.ReadAsync("/admin" + path));
             ids.AddRange(
                 page.QuerySelectorAll("form[method=post]")
                     .Select(form => Assert.Single(form.QuerySelectorAll("[name=action-id]")).GetAttribute("value"))
@@ -237,21 +240,16 @@ public sealed class RepeatedFormTests : IAsyncLifetime
         Assert.Distinct(ids);
     }
 
-    private static string[] Select(string html, string selector) =>
-        [.. new HtmlParser().ParseDocument(html).QuerySelectorAll(selector).Select(element => element.TextContent)];
-
-    private async Task<FilledForm> FillProductAsync(string title) =>
-        (await FilledForm.OpenAsync(_owner, "/admin/products/add")).With(("title", title), ("image", "/pictures/mug.svg"));
+    private async Task<PageForm> FillProductAsync(string title) =>
+        (await PageForm.OpenAsync(_owner, "/admin/products/add")).With(("title", title), ("image", "/pictures/mug.svg"));
 
     /// <summary>Adds products for 20 and 50, and returns the confirmation of a rise by 10 %.</summary>
-    private async Task<FilledForm> PreviewRiseAsync()
+    private async Task<PageForm> PreviewRiseAsync()
     {
         foreach (var price in (string[])["20", "50"])
-            await (await FillProductAsync("Vase")).With(("price", price)).SendAsync(_owner);
+            await (await FillProductAsync("Vase")).With(("price", price)).FollowAsync(_owner);
         return await PriceRise.PreviewAsync(_owner);
     }
-
-    private Task<HeldLock> LockProductsAsync() => HeldLock.TakeAsync(_dashboard.Database, "SELECT id FROM product FOR UPDATE");
 
     private Task<List<string>> ListTitlesAsync() =>
         _dashboard.QueryAsync(db => db.Products.OrderBy(product => product.Id).Select(product => product.Title).ToListAsync());

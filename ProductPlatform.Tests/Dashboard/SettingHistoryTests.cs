@@ -1,5 +1,4 @@
 using Admin.Data.Shop;
-using AngleSharp.Html.Parser;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
@@ -56,21 +55,32 @@ public sealed class SettingHistoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Saving_the_form_of_the_settings_names_only_what_the_owner_has_changed()
+    {
+        var form = await PageForm.OpenAsync(_owner, "/admin/shop");
+
+        Assert.Equal(302, (await form.SendAsync(_owner)).Status);
+        await (await PageForm.OpenAsync(_owner, "/admin/shop")).With(("tileShape", "portrait")).SendAsync(_owner);
+
+        Assert.Equal(["Shape of pictures in lists: Square → Portrait"], await ListChangesAsync());
+    }
+
+    [Fact]
     public async Task Undo_brings_back_an_overwritten_page_unless_it_has_changed_again()
     {
         await PostAsync("/admin/pages/edit", ("title", "Terms"), ("text", "Pay first"));
-        var first = await SavePageAsync(("title", "Legal"), ("text", "Pay later"), ("footerOnly", "true"));
+        var first = await SavePageAsync(("title", "Legal"), ("slug", ""), ("text", "Pay later"), ("footerOnly", "true"));
         var second = await SavePageAsync(("title", "Legal"), ("text", "Pay never"));
         Assert.Equal(
             "page Legal changed, Terms → Legal, /pages/terms → /pages/legal, now only in the footer",
             (await ListChangesAsync())[1]
         );
 
-        var refused = await FilledForm.Parse(first, "", ".flash form").SendAsync(_owner);
-        Assert.Contains("The page was changed again meanwhile, so nothing was undone.", Select(refused, ".flash p"));
+        var refused = await PageForm.FindUndo(first).FollowAsync(_owner);
+        Assert.Contains("The page was changed again meanwhile, so nothing was undone.", PageForm.ReadTexts(refused, ".flash p"));
         Assert.Equal("Pay never", await ReadTextAsync());
 
-        await FilledForm.Parse(second, "", ".flash form").SendAsync(_owner);
+        await PageForm.FindUndo(second).FollowAsync(_owner);
         Assert.Equal("Pay later", await ReadTextAsync());
     }
 
@@ -86,8 +96,7 @@ public sealed class SettingHistoryTests : IAsyncLifetime
         await PostAsync($"/admin/pages?handler=Restore&id={(await _dashboard.QueryAsync(db => db.DeletedPages.SingleAsync())).Id}");
 
         var earlier = await _owner.ReadAsync(Assert.Single(await ListEarlierAsync("/admin/pages/edit?id=2")));
-        var text = Assert.Single(Select(earlier, "textarea"));
-        await FilledForm.Parse(earlier, "", "form:has(textarea)").With(("title", "Terms"), ("text", text)).SendAsync(_owner);
+        await PageForm.Find(earlier, "", ":has(textarea)")!.FollowAsync(_owner);
         Assert.Equal("Pay first", await ReadTextAsync(id: 2));
         Assert.Equal(2, (await ListEarlierAsync("/admin/pages/edit?id=2")).Length);
     }
@@ -106,22 +115,19 @@ public sealed class SettingHistoryTests : IAsyncLifetime
         );
     }
 
-    private static string[] Select(string html, string selector) =>
-        [.. new HtmlParser().ParseDocument(html).QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
-
     private async Task PostAsync(string path, params (string, string)[] fields) =>
         Assert.Equal(302, await _owner.PostStatusAsync(path, fields));
 
     private async Task<string> SavePageAsync(params (string, string)[] fields) =>
-        await (await FilledForm.OpenAsync(_owner, Edit, "form:has(textarea)")).With(fields).SendAsync(_owner);
+        await (await PageForm.OpenAsync(_owner, Edit, ":has(textarea)")).With(fields).FollowAsync(_owner);
 
     private async Task<string[]> ListChangesAsync() =>
-        Select(await _owner.ReadAsync("/admin/changes?kind=SettingsChanged"), "tbody td:last-child");
+        PageForm.ReadTexts(await _owner.ReadAsync("/admin/changes?kind=SettingsChanged"), "tbody td:last-child");
 
     private async Task<string[]> ListEarlierAsync(string path) =>
         [
-            .. new HtmlParser()
-                .ParseDocument(await _owner.ReadAsync(path))
+            .. PageForm
+                .Parse(await _owner.ReadAsync(path))
                 .QuerySelectorAll("#earlier-title + ul a")
                 .Select(link => link.GetAttribute("href")!),
         ];

@@ -29,11 +29,11 @@ public sealed class WholeChangeTests
         var operation = await PrepareAsync(db, name);
         var before = await CountRowsAsync(other);
 
-        await using (var held = await HeldCommit.StartAsync(scenario.AdminDatabase))
+        await using (var held = await HeldLock.TakeCounterAsync(scenario.AdminDatabase))
         {
             using var cancellation = new CancellationTokenSource();
             var running = operation(cancellation.Token);
-            await held.WaitAsync(running);
+            await held.WaitAtCounterAsync(running);
 
             // The counter is the last lock: all rows are written, and few are tracked.
             var options = new TransactionOptions { Isolation = System.Data.IsolationLevel.ReadUncommitted, Retry = false };

@@ -66,10 +66,10 @@ internal sealed class OwnerBrowser(Visitor visitor, string database)
     {
         using var abort = new CancellationTokenSource();
         List<Task<FormAnswer>> requests = [];
-        await using (var held = await HeldCommit.StartAsync(database))
+        await using (var held = await HeldLock.TakeCounterAsync(database))
         {
             requests.Add(form.SendAsync(visitor, abort.Token));
-            var connection = await held.WaitAsync(requests[0]);
+            var connection = await held.WaitAtCounterAsync(requests[0]);
             if (Delivery == Delivery.DoubleClick)
                 requests.Add(form.SendAsync(visitor));
             else if (Delivery == Delivery.Aborted)

@@ -19,28 +19,40 @@ internal sealed class HeldLock : IAsyncDisposable
     {
         var held = new HeldLock(database);
         await held._connection.OpenAsync();
-        await held.ExecuteAsync($"BEGIN; {statement}");
+        await held.ExecuteAsync($"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; BEGIN; {statement}");
         return held;
     }
 
-    /// <summary>Waits until another session has run a statement with this text for a second, and returns the session.</summary>
-    internal async Task<long> WaitForBlockedAsync(string text)
-    {
-        var sessions = await Eventually.GetAsync(() => ServerSession.ListOfDatabaseAsync(_database), all => all.Exists(IsBlocked));
-        return sessions.Find(IsBlocked)!.Id;
+    /// <summary>Holds changes of products before their commit. It locks the change counter, which they increment last.</summary>
+    internal static Task<HeldLock> TakeCounterAsync(string database) =>
+        TakeAsync(database, "SELECT COUNT(*) FROM product_changes FOR UPDATE");
 
-        bool IsBlocked(ServerSession session) => session.Seconds >= 1 && session.Statement.Contains(text, StringComparison.Ordinal);
+    /// <summary>Returns the session that waits for the counter; null if the work has ended without changing a product.</summary>
+    internal Task<long?> WaitAtCounterAsync(Task work) => WaitAtAsync("INSERT INTO product_changes", work);
+
+    /// <summary>Returns the session that runs a statement with this text; null if the work has ended first.</summary>
+    internal async Task<long?> WaitAtAsync(string text, Task work)
+    {
+        var sessions = await Eventually.GetAsync(
+            () => ServerSession.ListOfDatabaseAsync(_database),
+            all => all.Exists(IsWaiting) || work.IsCompleted
+        );
+        return sessions.Find(IsWaiting)?.Id;
+
+        bool IsWaiting(ServerSession session) => session.Statement.Contains(text, StringComparison.Ordinal);
     }
 
-    internal async Task ExecuteAsync(string statement)
-    {
-        await using var command = new MySqlCommand(statement, _connection);
-        await command.ExecuteNonQueryAsync();
-    }
+    internal Task KillAsync(long session) => ExecuteAsync(FormattableString.Invariant($"KILL CONNECTION {session}"));
 
     public async ValueTask DisposeAsync()
     {
         await ExecuteAsync("ROLLBACK");
         await _connection.DisposeAsync();
+    }
+
+    private async Task ExecuteAsync(string statement)
+    {
+        await using var command = new MySqlCommand(statement, _connection);
+        await command.ExecuteNonQueryAsync();
     }
 }

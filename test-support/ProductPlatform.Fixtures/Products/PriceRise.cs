@@ -8,12 +8,10 @@ internal static class PriceRise
     private const string Address = "/admin/products/change";
 
     /// <summary>Returns the form that confirms a rise of all prices by 10 %.</summary>
-    internal static async Task<FilledForm> PreviewAsync(Visitor owner)
+    internal static async Task<PageForm> PreviewAsync(Visitor owner)
     {
         (string, string)[] rise = [("everything", "true"), ("priceDirection", "raise"), ("priceBy", "10")];
         using var preview = await owner.PostAsync(Address, [.. rise, ("step", "preview")]);
-        return FilledForm
-            .Parse(await preview.Content.ReadAsStringAsync(), Address, "form:has([name=seen])")
-            .With([.. rise, ("step", "apply")]);
+        return PageForm.Find(await preview.Content.ReadAsStringAsync(), Address, ":has([name=seen])")!.With([.. rise, ("step", "apply")]);
     }
 }
