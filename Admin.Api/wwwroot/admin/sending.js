@@ -4,7 +4,7 @@
 const navigation = Reflect.get(window, 'navigation');
 
 // Only the Navigation API reports a stopped request. The server recognizes a form that is sent again after this time.
-const patience = navigation ? 30_000 : 5_000;
+const maxWait = navigation ? 30_000 : 5_000;
 
 let timer = 0;
 
@@ -31,7 +31,7 @@ addEventListener('submit', event => {
   // The page stays after a download, and no event tells when that has begun.
   if (event.submitter?.hasAttribute('data-download')) return;
   form.classList.add('sending');
-  timer = setTimeout(release, patience);
+  timer = setTimeout(release, maxWait);
 });
 
 navigation?.addEventListener('navigateerror', release);
