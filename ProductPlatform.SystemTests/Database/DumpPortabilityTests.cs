@@ -39,7 +39,12 @@ public sealed class DumpPortabilityTests : IDisposable
         // The format of deploy/backup.
         var backup = await BackupScript.CreateAsync(original, _files.Folder);
         Assert.Equal(rows, await ReadRowsAsync(await LoadAsync(backup, shared)));
-        Assert.Equal(rows, await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared)));
+        // The script also stops the webhooks and weekly mails of the restored shop.
+        var held = rows.Select(row => row.Replace("is_held=False", "is_held=True", StringComparison.Ordinal));
+        Assert.Equal(
+            held.Order(StringComparer.Ordinal),
+            (await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared))).Order(StringComparer.Ordinal)
+        );
 
         // The moved schema is the one that the migrations create on that server.
         Assert.Equal(await ReadSchemasAsync(await CreateAsync(shared)), await ReadSchemasAsync(there));
