@@ -22,6 +22,7 @@ internal static class DashboardRoutes
         "/admin/front/categories",
         "/admin/pages",
         "/admin/pages/edit",
+        "/admin/pages/revert",
         "/admin/products/featured",
         "/admin/products/sold-out",
         "/admin/products/category",
