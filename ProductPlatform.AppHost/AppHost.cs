@@ -53,7 +53,7 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
 
     var mainWorker = builder
         .AddService<Projects.Main_Worker>("main-worker")
-        .WithHttpEndpoint()
+        .WithWorkerEndpoint()
         .WithHttpHealthCheck("/health")
         .WithoutLinks()
         .WithReference(mainDb)
@@ -66,7 +66,7 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
 
     builder
         .AddService<Projects.Admin_Worker>("admin-worker")
-        .WithHttpEndpoint()
+        .WithWorkerEndpoint()
         .WithHttpHealthCheck("/health")
         .WithoutLinks()
         .WithReference(adminDb)

@@ -46,6 +46,10 @@ internal static class PlatformService
             );
     }
 
+    /// <summary>Adds an endpoint without the orchestrator's proxy, which can lose a program that is started again.</summary>
+    public static IResourceBuilder<ProjectResource> WithWorkerEndpoint(this IResourceBuilder<ProjectResource> worker) =>
+        worker.WithHttpEndpoint(isProxied: worker.ApplicationBuilder.ExecutionContext.IsPublishMode);
+
     /// <summary>Sets the data directory of this run, in which the services store their files.</summary>
     public static void UseDataFolder(this IDistributedApplicationBuilder builder, string folder) =>
         builder.Configuration[FolderKey] = folder;

@@ -21,9 +21,10 @@ internal static partial class ErrorLine
             await foreach (var batch in logs.GetAllAsync(resource).WithCancellation(timeout.Token))
                 lines.AddRange(batch);
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
         {
-            // The orchestrator doesn't respond. Use the lines that have arrived.
+            // Catch everything, because an exception would stop the AppHost. The orchestrator can fail to respond, and it refuses the log
+            // of a program that is being started again. Use the lines that have arrived.
         }
 
         // The services write only the reason for their exit to standard error. The servers write their whole log to one stream.
