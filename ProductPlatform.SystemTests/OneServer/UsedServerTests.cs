@@ -91,12 +91,13 @@ public sealed class UsedServerTests
     {
         await using var host = await TestHost.StartAsync();
         await host.InstallPackagesAsync("mariadb-server rabbitmq-server nginx python3-certbot-nginx");
-        await InstallUnitsAsync(host);
+        await UnitSteps.InstallAsync(host);
         Uri admin = new($"http://{host.Address}:8000");
         using var staff = new Visitor(admin);
         Assert.Equal("/admin", await staff.SignInAsync("owner", Owner.Password));
         var product = await ShownProduct.AddAsync(staff, new Uri($"http://{host.Address}:5000"));
         await product.LikeAsync(new Uri($"http://{host.Address}:5000"), visitors: 2);
+        await UnitSteps.MoveWorkerAndRebootAsync(host);
         await host.RunAsync("rm -r /etc/systemd/system/productplatform-*.d && systemctl daemon-reload");
 
         Assert.Contains(
@@ -183,29 +184,6 @@ public sealed class UsedServerTests
         await PublicShop.AssertRedirectAsync($"{TestNetwork.Shop}products/1?a=b", $"{shop.Address}products/1?a=b");
         await PublicShop.AssertRedirectAsync($"{TestNetwork.Dashboard}admin", $"{shop.Dashboard}admin");
         await PublicShop.AssertRedirectAsync($"http://www.{NewHost}/", $"{shop.Address}");
-    }
-
-    /// <summary>Follows "Install only the systemd units" in docs/server/install.md. The APIs are public, without a proxy.</summary>
-    private static async Task InstallUnitsAsync(TestHost host)
-    {
-        await host.RunAsync(
-            $$"""
-            mariadb --execute "CREATE DATABASE maindb; CREATE DATABASE admindb; GRANT ALL ON *.* TO platform@'127.0.0.1' IDENTIFIED BY 'test'"
-            /shared/first/productplatform --production
-            sed -Ei /etc/productplatform.env -e 's/^ConnectionStrings__(maindb|admindb)=/&Server=127.0.0.1;User ID=platform;Password=test;Database=\1/' \
-                -e 's|^ConnectionStrings__messaging=|&amqp://guest:guest@127.0.0.1|' -e 's|//localhost:5000|//{{host.Address}}:5000|'
-            for unit in admin-api:8000 main-api:5000; do
-                mkdir /etc/systemd/system/productplatform-${unit%:*}.service.d
-                printf '[Service]\nEnvironment=ASPNETCORE_URLS=http://*:%s\n' ${unit#*:} >/etc/systemd/system/productplatform-${unit%:*}.service.d/public.conf
-            done
-            /shared/first/productplatform --production
-            printf '{{Owner.Password}}\n{{Owner.Password}}\n' |
-                /shared/first/productplatform --production admin-worker create-superuser --username owner --email {{TestNetwork.Email}}
-            """
-        );
-        await host.WaitUntilAsync(
-            "for port in 8000 8001 5000 5001; do curl --silent localhost:$port/health | grep -q '^{.status.:.healthy'; done"
-        );
     }
 
     private static async Task<(ShownProduct Product, string Backup)> CreateOnLaptopAsync()
