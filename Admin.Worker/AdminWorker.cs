@@ -9,6 +9,7 @@ using Admin.Worker.Webhooks;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Pictures;
+using ProductPlatform.ServiceDefaults.InternalApi;
 
 namespace Admin.Worker;
 
@@ -38,6 +39,8 @@ internal sealed class AdminWorker : IWorker
         builder.Services.AddHostedService<UnusedPictures>();
         builder.AddWebhooks();
     }
+
+    public static void Map(WebApplication app) => app.MapInternal().MapSending();
 
     public static Task AdaptRestoredAsync(DbConnection connection, CancellationToken cancellationToken) =>
         SendingHold.BeginAsync(connection, cancellationToken);

@@ -1,11 +1,13 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 using Command = System.CommandLine.Command;
+using CommandResult = System.CommandLine.Parsing.CommandResult;
 
 namespace ProductPlatform.Server;
 
@@ -53,11 +55,10 @@ internal static class ServerCommands
                 "Repairs the broker and the accounts, ends an interrupted command, and brings the shop and the dashboard into agreement."
             ).Changing((_, token) => Repair.RunAsync(token)),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
-                (_, token) => ServerBackup.RunAsync(InstalledPlatform.Open(), token)
+                (_, token) => ServerBackup.RunAsync(InstalledPlatform.OpenRunning(), token)
             ),
-            RestoreOptions
-                .CreateCommand("Restores a backup. On a new server, it also installs the shop.")
-                .Changing((parse, token) => ServerRestore.RunAsync(RestoreOptions.From(parse), token)),
+            CopyCommands.Create(),
+            RestoreCommand.Create(),
             CreateUpgrade(),
             new Command("rollback", "Returns to the version before the last upgrade, and keeps all data.").Changing(
                 (_, token) => Upgrade.RollBackAsync(token)
@@ -65,14 +66,18 @@ internal static class ServerCommands
             new Command("uninstall", "Removes the services and programs, and keeps the data.").Changing(
                 (_, token) => Uninstaller.RunAsync(token)
             ),
-            new Command("watch", "Sends a mail about each new problem, and restarts a stuck broker. A timer runs it every minute.").Reading(
-                Alerts.WatchAsync
-            ),
+            new Command(
+                "watch",
+                "Reports problems, sends the heartbeat, and restarts a stuck broker. A timer runs it every minute."
+            ).Reading(Alerts.WatchAsync),
             // An upgrade, which has the lock, calls this command of the other version.
             new Command(Release.ConfigureCommand, "Writes the units and Caddy's configuration for this version.")
             {
                 Hidden = true,
             }.Reading(Upgrade.ConfigureAsync),
+            new Command(AppliedSettings.Command, "Lets the services read the settings, if these are valid.") { Hidden = true }.Reading(
+                AppliedSettings.TakeOverAsync
+            ),
             CreateWriteUnits(),
         };
         foreach (var worker in Workers)
@@ -129,13 +134,16 @@ internal static class ServerCommands
         return command;
     }
 
-    private static Command Reading(this Command command, Func<CancellationToken, Task<int>> run)
+    private static Command Reading(this Command command, Func<CancellationToken, Task<int>> run) =>
+        command.Reading((_, cancellationToken) => run(cancellationToken));
+
+    internal static Command Reading(this Command command, Func<ParseResult, CancellationToken, Task<int>> run)
     {
         command.SetAction(
-            (_, cancellationToken) =>
+            (parse, cancellationToken) =>
             {
                 RequireRoot();
-                return run(cancellationToken);
+                return run(parse, cancellationToken);
             }
         );
         return command;
@@ -148,9 +156,10 @@ internal static class ServerCommands
             async (parse, cancellationToken) =>
             {
                 RequireRoot();
-                using var held = await OperationLock.AcquireAsync(command.Name, cancellationToken);
                 try
                 {
+                    var name = parse.RootCommandResult.Children.OfType<CommandResult>().Single().Command.Name;
+                    using var held = await OperationLock.AcquireAsync(name, cancellationToken);
                     await run(parse, cancellationToken);
                 }
                 catch (Exception)
@@ -163,6 +172,8 @@ internal static class ServerCommands
                 finally
                 {
                     Progress.End();
+                    // A failure of the report is no failure of the command.
+                    await DashboardReport.RefreshAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 }
             }
         );

@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.DeadLetters;
+using Admin.Api.Dashboard.Installation;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
@@ -40,6 +41,8 @@ internal static class DashboardExtensions
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
         builder.Services.AddSingleton<BackupStatusFile>();
+        builder.AddSettings<ServerReportOptions>(ServerReportOptions.SectionName);
+        builder.Services.AddSingleton<ServerReportFile>();
         builder.AddMail();
         builder.Services.AddSingleton<ProductCounter>();
         builder.Services.AddSingleton<CategoryChoices>();

@@ -1,6 +1,7 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.Insights;
+using Admin.Api.Dashboard.Installation;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.SignIn;
@@ -23,6 +24,7 @@ internal sealed class IndexModel(
     SampleRemoval samples,
     AccessWarnings warnings,
     BackupStatusFile backups,
+    ServerReportFile reports,
     LastSeen seen,
     TimeProvider time
 ) : PageModel
@@ -51,6 +53,9 @@ internal sealed class IndexModel(
 
     /// <summary>Null unless the user is an administrator and the server records its backups.</summary>
     internal BackupStatus? Backup { get; private set; }
+
+    /// <summary>Null unless the user is an administrator and the server checks itself.</summary>
+    internal ServerReport? Server { get; private set; }
 
     /// <summary>Null without permission for dead letters.</summary>
     internal HealthReport? Health { get; private set; }
@@ -98,6 +103,10 @@ internal sealed class IndexModel(
         if (User.Can(Permissions.ChangeGroups))
         {
             Backup = await backups.ReadAsync(cancellationToken);
+            Server = await reports.ReadAsync(cancellationToken);
+            // The backup has a warning of its own.
+            if (Backup is { NeedsAttention: true })
+                Server = Server?.Without("Backup");
             FailingWebhooks = await db.Webhooks.AsNoTracking().Where(row => row.Failures > 0 && !row.IsHeld).ToListAsync(cancellationToken);
         }
 

@@ -1,5 +1,6 @@
 using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
+using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Users;
 

@@ -35,6 +35,8 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
     public string? PictureFolder =>
         Read(Service.AdminWorker, "Pictures__Bucket") is null ? Read(Service.AdminWorker, "Pictures__Folder") : null;
 
+    public string Version => PlatformVersion.Text;
+
     public string CommandPrefix => Read(Service.AdminWorker, PrintedCommands.PrefixVariable) ?? "./run";
 
     public string RestoreMarker => Path.Combine(Folder, Installation.RestoreMarker);

@@ -22,15 +22,9 @@ internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
     {
         // All users can read the file, so it doesn't get the output of programs, which follows the first line.
         var line = Problem?.Split('\n')[0].TrimEnd(':');
-        var json = Files.ToJson(this with { Problem = line?[..Math.Min(line.Length, MaxProblemLength)] });
-        try
-        {
-            AtomicFile.Write(Paths.BackupStatus, json);
-        }
-        catch (IOException)
-        {
-            // On a full disk, only the block that the file already has is writable.
-            Files.Overwrite(Paths.BackupStatus, json);
-        }
+        Files.WriteDespiteFullDisk(
+            Paths.BackupStatus,
+            Files.ToJson(this with { Problem = line?[..Math.Min(line.Length, MaxProblemLength)] })
+        );
     }
 }

@@ -1,3 +1,4 @@
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 
@@ -8,17 +9,20 @@ internal static class ServerBackup
 {
     private static readonly TimeSpan CopyTimeout = TimeSpan.FromHours(6);
 
-    /// <summary>Creates a backup, deletes expired ones, runs the owner's copy command, and records the outcome.</summary>
+    /// <summary>Creates a backup, deletes expired ones, copies it, and records the outcome.</summary>
     public static async Task RunAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
+        Backup? backup = null;
+        var hasAllPictures = false;
         try
         {
             var options = platform.Options;
-            var backup = await CreateIfWholeAsync(platform, cancellationToken);
+            backup = await CreateIfWholeAsync(platform, cancellationToken);
             Console.WriteLine(backup.Folder);
             try
             {
                 await PictureLoss.CheckAsync(platform, backup, cancellationToken);
+                hasAllPictures = true;
                 var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
                 foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => earlier.Time < oldest))
                     Disk.DeleteFolder(expired.Folder);
@@ -37,6 +41,12 @@ internal static class ServerBackup
             // Catch everything: the owner must learn of every failure.
             (BackupStatus.Read() with { Problem = exception.Message }).Save();
             throw;
+        }
+        finally
+        {
+            // This has a status of its own, so its failure doesn't count as one of the backup.
+            if (backup is not null)
+                await Copier.RunAsync(platform, backup, prunes: hasAllPictures, cancellationToken);
         }
     }
 
@@ -83,6 +93,7 @@ internal static class ServerBackup
                 .WithArguments(["-c", "eval \"$COPY_COMMAND\"", "sh", backup.Folder])
                 .WithEnvironmentVariables(variables => variables.Set("COPY_COMMAND", command))
                 .RunAsync(timeout.Token);
+            (CopyStatus.Read() with { LastCommand = backup.Time }).Save();
         }
         catch (OperationException exception)
         {

@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
@@ -8,6 +9,8 @@ namespace ProductPlatform.Server.Installing;
 /// <summary>The command <c>install</c>. Each step does only what is missing, so that it can be interrupted and repeated.</summary>
 internal static class Installer
 {
+    private const string CopyAdvice = "to survive the loss of this server, run: sudo productplatform copies set <repository>";
+
     public static async Task RunAsync(Site site, bool skipsDns, CancellationToken cancellationToken)
     {
         UnfinishedRestore.Refuse();
@@ -85,6 +88,10 @@ internal static class Installer
         {
             var backup = await ServerBackup.CreateAsync(platform, cancellationToken);
             Console.WriteLine($"  Taking over the existing data. It is saved in {backup.Folder}");
+        }
+        else if (Release.Current is null)
+        {
+            CopySetup.BeginNewShop();
         }
 
         Progress.Step("Preparing the databases");
@@ -182,8 +189,10 @@ internal static class Installer
 
               Shop       {site.Shop}{DescribeAliases(site.ShopAliases)}
               Dashboard  {site.Dashboard}/admin{DescribeAliases(site.AdminAliases)}
-              Settings   {Paths.Settings}; add a mail server for alerts, and a command that copies the backups
               Status     sudo productplatform status
+              Copies     {(CopySettings.Find()?.Keys.Repository ?? CopyAdvice)}
+              Alerts     set Smtp__Host and Server__HeartbeatUrl in {Paths.Settings}
+              Steps      {site.Dashboard}/admin/help/server
 
             {(
                 link.Length > 0

@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 
@@ -7,12 +8,11 @@ namespace ProductPlatform.Server.Installing;
 /// <summary>The command <c>restore</c>. On a new server, it also installs the site of the backup.</summary>
 internal static class ServerRestore
 {
-    public static async Task RunAsync(RestoreOptions options, CancellationToken cancellationToken)
+    /// <param name="backup">A backup that is verified.</param>
+    public static async Task RunAsync(Backup backup, RestoreOptions options, CancellationToken cancellationToken)
     {
-        Progress.Step("Verifying the backup");
-        var backup = await Backup.OpenAsync(options.Folder, cancellationToken);
         var isInstalled = Release.Current is not null;
-        var found = await RecoverServersAsync(isInstalled, options with { Folder = backup.Folder }, cancellationToken);
+        var found = await RecoverServersAsync(isInstalled, options, cancellationToken);
         // The data can be restored while the names still lead to the old server.
         var platform = isInstalled
             ? InstalledPlatform.Open()
@@ -21,16 +21,8 @@ internal static class ServerRestore
         Progress.Step("Checking the current data");
         var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
-        var checkedSettings = platform.Settings.Text;
-        restoration.Undo = await BackupSecrets.RestoreAsync(
-            backup,
-            platform.Settings,
-            isNew: !isInstalled,
-            InstalledPlatform.User,
-            cancellationToken
-        );
-        if (platform.Settings.Text != checkedSettings)
-            await SettingsCheck.RequireValidAsync(platform, cancellationToken);
+        var target = await FindTargetAsync(platform, backup, isInstalled, found, cancellationToken);
+        restoration.Undo = await RestoredSettings.WriteAsync(backup, platform, target, cancellationToken);
 
         // The password of a laptop must stop working before the dashboard starts.
         var isFromServer = BackupSecrets.FindSite(backup) is not null;
@@ -76,11 +68,55 @@ internal static class ServerRestore
             new BackupStatus((await ServerBackup.CreateAsync(platform, cancellationToken)).Time, Problem: null).Save();
         }
 
+        if (CopySettings.Find() is { WaitsFor: not null })
+            await ContinueCopiesAsync(platform, cancellationToken);
+
         Progress.End();
         // Only the latest link works, so it is created last.
         if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
             Console.WriteLine($"\n{instructions}");
         restoration.Complete();
+    }
+
+    private static async Task<RestoreTarget> FindTargetAsync(
+        InstalledPlatform platform,
+        Backup backup,
+        bool isInstalled,
+        DatabaseState found,
+        CancellationToken cancellationToken
+    )
+    {
+        // Each installation generates this secret, and no restore takes it over.
+        var isOwnBackup = BackupSecrets.ReadSettings(backup)["Internal__Secret"] == platform.Settings["Internal__Secret"];
+        var hasLostData = isInstalled && found != DatabaseState.Working;
+        if (isOwnBackup || hasLostData || File.Exists(platform.RestoreMarker))
+            return RestoreTarget.UsedServer;
+
+        try
+        {
+            return await platform.HasDataAsync(cancellationToken) ? RestoreTarget.UsedServer
+                : isInstalled ? RestoreTarget.NewInstallation
+                : RestoreTarget.EmptyServer;
+        }
+        catch (OperationException)
+        {
+            // Only a server that has been in use has tables that can't be read.
+            return RestoreTarget.UsedServer;
+        }
+    }
+
+    /// <summary>The shop is back, so a failure is only a warning. <c>status</c> keeps reporting it.</summary>
+    private static async Task ContinueCopiesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        Progress.Step("Continuing the copies");
+        try
+        {
+            await Copier.RunAsync(platform, await ServerBackup.CreateAsync(platform, cancellationToken), prunes: false, cancellationToken);
+        }
+        catch (OperationException exception)
+        {
+            Console.WriteLine($"  Warning: {exception.Message}");
+        }
     }
 
     /// <returns>The state in which it has found the databases.</returns>

@@ -34,6 +34,8 @@ internal static class Uninstaller
             Console.WriteLine("Remove productplatform.conf from the configuration of your web server.");
 
         WorkingSettings.Forget();
+        Files.Delete(Paths.AppliedSettings);
+        Files.Delete(Paths.Report);
         // This is last, because the folder contains this program.
         File.Delete(Paths.Command);
         Files.Delete(Paths.UpgradeMarker);

@@ -83,7 +83,7 @@ internal static class Upgrade
         {
             await Release.Own.SetPreviousAsync(installed.Release);
             // The installed version may keep no copy.
-            await WorkingSettings.ObserveAsync(installed, cancellationToken);
+            await WorkingSettings.ObserveAsync(installed, Paths.Settings, cancellationToken);
         }
 
         var platform = installed with { Release = Release.Own };

@@ -47,6 +47,20 @@ internal static class Files
         file.Flush(flushToDisk: true);
     }
 
+    /// <summary>Writes a small file that all users can read.</summary>
+    public static void WriteDespiteFullDisk(string path, string text)
+    {
+        try
+        {
+            AtomicFile.Write(path, text);
+        }
+        catch (IOException)
+        {
+            // On a full disk, only the block that the file already has is writable.
+            Overwrite(path, text);
+        }
+    }
+
     /// <inheritdoc cref="Overwrite"/>
     public static void AppendLine(string path, string line) => Overwrite(path, Lines.Append(Read(path), line));
 

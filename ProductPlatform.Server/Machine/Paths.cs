@@ -26,6 +26,10 @@ internal static class Paths
     /// <summary>Root doesn't write to <see cref="Home"/>, where a service could have replaced a file with a link.</summary>
     public const string State = "/var/lib/productplatform-server";
     public const string BackupStatus = $"{State}/backup.json";
+
+    /// <summary>The checked copy of <see cref="Settings"/> that the units read.</summary>
+    public const string AppliedSettings = $"{State}/applied.env";
+
     public const string RestoreMarker = $"{State}/restore-unfinished";
 
     /// <summary>Exists while the units may run another version than <see cref="Current"/>. It can have the name of the command.</summary>
@@ -38,6 +42,9 @@ internal static class Paths
 
     /// <summary>This folder is in memory, so it is writable while the disk is full.</summary>
     public const string Runtime = "/run/productplatform";
+
+    /// <summary>The findings of the last check. This folder is in memory too, and the dashboard can read it.</summary>
+    public const string Report = "/run/productplatform-report/report.json";
 
     public const string Units = "/etc/systemd/system";
 }

@@ -2,19 +2,23 @@ namespace ProductPlatform.Server.Monitoring;
 
 /// <param name="Since">When the problem began.</param>
 /// <param name="LastSeen">When the problem was last found.</param>
-internal sealed record OpenAlert(DateTimeOffset Since, DateTimeOffset LastSeen, bool IsSent);
+/// <param name="Sent">When the last mail about it was sent.</param>
+internal sealed record OpenAlert(DateTimeOffset Since, DateTimeOffset LastSeen, DateTimeOffset? Sent);
 
 internal sealed record MailFailure(DateTimeOffset Time, string Reason);
 
 /// <summary>
-/// Remembers the problems between two checks, so that each gets one mail. It is kept in memory, where a full disk can't prevent that.
+/// Remembers the problems between two checks, so that each gets one mail a week. It is kept in memory, where a full disk can't prevent that.
 /// A problem that outlasts a reboot therefore gets another mail.
 /// </summary>
 internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, MailFailure? Failure)
 {
     public static readonly AlertState Empty = new(new Dictionary<Alert, OpenAlert>(), null);
 
-    private const string File = $"{Paths.Runtime}/alerts.json";
+    /// <summary>Version 1.2.0 has a file of its own, because it can't read this one after a rollback.</summary>
+    private const string File = $"{Paths.Runtime}/open-alerts.json";
+
+    private static readonly TimeSpan ReminderInterval = TimeSpan.FromDays(7);
 
     /// <summary>A problem that returns within this time is the same one, so a service that keeps crashing causes one mail.</summary>
     private static readonly TimeSpan QuietTime = TimeSpan.FromHours(1);
@@ -41,12 +45,12 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
             found = [.. found.Except([Alert.Degraded, Alert.Certificate])];
 
         var open = Open.Where(alert =>
-                now - alert.Value.LastSeen < (alert.Value.IsSent ? QuietTime : ShortQuietTime) || found.Contains(alert.Key)
+                now - alert.Value.LastSeen < (alert.Value.Sent is null ? ShortQuietTime : QuietTime) || found.Contains(alert.Key)
             )
             .ToDictionary();
         foreach (var alert in found)
-            open[alert] = (open.GetValueOrDefault(alert) ?? new OpenAlert(now, now, IsSent: false)) with { LastSeen = now };
-        return new AlertState(open, open.Values.Any(alert => !alert.IsSent) ? Failure : null);
+            open[alert] = (open.GetValueOrDefault(alert) ?? new OpenAlert(now, now, Sent: null)) with { LastSeen = now };
+        return new AlertState(open, open.Values.Any(alert => NeedsMail(alert, now)) ? Failure : null);
     }
 
     /// <summary>Returns the problems about which a mail must be sent now.</summary>
@@ -56,14 +60,13 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
         if (now - Failure?.Time < RetryDelay)
             return [];
 
-        var unsent = Open.Where(alert => !alert.Value.IsSent && alert.Value.LastSeen == now);
-        var due = unsent.Where(alert => alert.Key is Alert.Backup or Alert.Disk || now - alert.Value.Since >= healthDelay);
+        var unsent = Open.Where(alert => NeedsMail(alert.Value, now) && alert.Value.LastSeen == now);
+        var due = unsent.Where(alert => alert.Key is Alert.Backup or Alert.Copy or Alert.Disk || now - alert.Value.Since >= healthDelay);
         return [.. due.Select(alert => alert.Key).Order()];
     }
 
-    public AlertState MarkSent(IReadOnlyCollection<Alert> sent) =>
-        new(
-            Open.ToDictionary(alert => alert.Key, alert => sent.Contains(alert.Key) ? alert.Value with { IsSent = true } : alert.Value),
-            null
-        );
+    public AlertState MarkSent(IReadOnlyCollection<Alert> sent, DateTimeOffset now) =>
+        new(Open.ToDictionary(alert => alert.Key, alert => sent.Contains(alert.Key) ? alert.Value with { Sent = now } : alert.Value), null);
+
+    private static bool NeedsMail(OpenAlert alert, DateTimeOffset now) => alert.Sent is not { } sent || now - sent >= ReminderInterval;
 }

@@ -8,30 +8,40 @@ internal static class Alerts
 {
     public static async Task<int> WatchAsync(CancellationToken cancellationToken)
     {
-        var platform = InstalledPlatform.Open();
-        await BrokerWatch.RunAsync(platform, cancellationToken);
+        await BrokerWatch.RunAsync(InstalledPlatform.OpenRunning(), cancellationToken);
         if (!OperationLock.IsHeld())
-            await WorkingSettings.ObserveAsync(platform, cancellationToken);
+            await AppliedSettings.WatchAsync(InstalledPlatform.Open(), cancellationToken);
 
+        var platform = InstalledPlatform.OpenRunning();
+        var findings = await StatusReport.CollectAsync(platform, cancellationToken);
+        await DashboardReport.SaveAsync(findings, cancellationToken);
+        if (findings.TrueForAll(finding => finding.Alert is null))
+            await Heartbeat.SendAsync(StatusReport.ReadOptions(platform).Options, cancellationToken);
+
+        // A failed mail is no reason for another one.
+        await MailAsync(platform, findings.FindAll(finding => finding.Subject != "Alerts"), cancellationToken);
+        return 0;
+    }
+
+    private static async Task MailAsync(InstalledPlatform platform, List<Finding> findings, CancellationToken cancellationToken)
+    {
         // A mistake in the settings of the mail server must not prevent the alert about it.
         var hasMistake = platform.Settings.FindMistake<SmtpOptions>(SmtpOptions.SectionName) is not null;
         var mailSettings = hasMistake && WorkingSettings.Find() is { } working ? working : platform.Settings;
         if (!ServerMail.Read(mailSettings).IsConfigured())
-            return 0;
+            return;
 
-        // A failed mail is no reason for another one.
-        var findings = (await StatusReport.CollectAsync(platform, cancellationToken)).FindAll(finding => finding.Subject != "Alerts");
         var now = TimeProvider.System.GetUtcNow();
         var state = AlertState.Read().Observe([.. findings.Select(finding => finding.Alert).OfType<Alert>().Distinct()], now);
         state.Save();
         if (state.FindDue(StatusReport.ReadOptions(platform).Options.AlertAfter, now) is not [_, ..] due)
-            return 0;
+            return;
 
         var subject = $"{platform.Site.Host}: {string.Join(", ", due.Select(Describe))}";
         var text = $"""
             {string.Join('\n', findings.OrderBy(finding => finding.Alert is null))}
 
-            'sudo productplatform status' on the server shows the current state. You get no further mail while this problem lasts.
+            'sudo productplatform status' on the server shows the current state. While this problem lasts, you get one mail a week.
             """;
         try
         {
@@ -44,15 +54,15 @@ internal static class Alerts
             throw new OperationException($"The mail '{subject}' cannot be sent: {exception.Message}", exception);
         }
 
-        state.MarkSent(due).Save();
+        state.MarkSent(due, now).Save();
         Console.WriteLine($"Sent the mail '{subject}' to {platform.Site.Email}.");
-        return 0;
     }
 
     private static string Describe(Alert alert) =>
         alert switch
         {
             Alert.Backup => "the backup has failed",
+            Alert.Copy => "the copy of the backup has failed",
             Alert.Disk => "the disk is nearly full",
             Alert.Certificate => "a certificate is missing or ends soon",
             Alert.Degraded => "the shop is degraded",

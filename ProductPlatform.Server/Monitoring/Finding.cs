@@ -1,6 +1,6 @@
 namespace ProductPlatform.Server.Monitoring;
 
-/// <summary>A kind of problem. The owner gets one mail for each.</summary>
+/// <summary>A kind of problem. The owner gets one mail a week for each.</summary>
 internal enum Alert
 {
     /// <summary>A service or a server doesn't work.</summary>
@@ -11,6 +11,7 @@ internal enum Alert
     Certificate,
     Backup,
     Disk,
+    Copy,
 }
 
 /// <summary>One line of <c>status</c>.</summary>

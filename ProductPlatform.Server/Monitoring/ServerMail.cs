@@ -35,6 +35,7 @@ internal static class ServerMail
         }
         catch (OperationException exception)
         {
+            SettingsVerdict.Refuse(settings, exception.Message);
             throw new OperationException($"No service was stopped. {exception.Message}", exception);
         }
 

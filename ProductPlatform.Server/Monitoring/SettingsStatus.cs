@@ -15,7 +15,11 @@ internal static class SettingsStatus
             problems = SettingsCheck.FindOwnMistakes(settings);
 
         if (problems is [var first, ..])
-            return new(Subject, $"{first} Correct {Paths.Settings}, and run: sudo productplatform restart", Alert.Degraded);
+        {
+            var remedy = $"Correct {Paths.Settings}, and run: sudo productplatform restart";
+            return new(Subject, $"{first} The services use the last working settings. {remedy}", Alert.Degraded);
+        }
+
         if (WorkingSettings.DifferFrom(settings))
             return new(Subject, $"{Paths.Settings} has changed. To apply it, run: sudo productplatform restart") { IsNote = true };
         return verdict is { Warnings: [_, ..] warnings }

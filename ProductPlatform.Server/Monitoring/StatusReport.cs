@@ -11,11 +11,10 @@ internal static class StatusReport
 {
     private const long Gibibyte = 1024 * Disk.Mebibyte;
 
-    private static readonly TimeSpan MaxBackupAge = TimeSpan.FromHours(36);
-
     public static async Task<int> PrintAsync(CancellationToken cancellationToken)
     {
-        var findings = await CollectAsync(InstalledPlatform.Open(), cancellationToken);
+        var findings = await CollectAsync(InstalledPlatform.OpenRunning(), cancellationToken);
+        await DashboardReport.SaveAsync(findings, cancellationToken);
         var problems = findings.Count(finding => finding.Alert is not null);
         findings.ForEach(Console.WriteLine);
         Console.WriteLine(
@@ -38,7 +37,9 @@ internal static class StatusReport
             .ToList();
         var backup = BackupStatus.Read();
         var hasTimer = await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken);
-        var failures = await platform.FindFailuresAsync(cancellationToken);
+        using var health = new Health(platform.Site, platform.Settings);
+        var failures = await health.FindFailuresAsync(Service.All, cancellationToken);
+        var sending = failures.Exists(failure => failure.IsOutage) ? null : await health.FindSendingAsync(cancellationToken);
         return
         [
             DescribeVersion(platform.Release),
@@ -48,11 +49,14 @@ internal static class StatusReport
             await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
             DescribePorts(platform),
             hasTimer
-                ? DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
+                ? BackupFindings.DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
                 : new("Backup", "Its timer is stopped. Run: sudo productplatform restart", Alert.Backup),
+            BackupFindings.DescribeCopy(options, now),
             disks.Find(disk => disk.Alert is not null) ?? disks[0],
             DescribeAlerts(platform, failures),
-            SettingsStatus.Describe(platform.Settings),
+            Heartbeat.Describe(options),
+            .. DescribeSending(sending),
+            SettingsStatus.Describe(SettingsFile.Read()),
             UpdateStatus.DescribeBuild(platform.Release.Built, platform.Release.RuntimeVersion, DateOnly.FromDateTime(now.UtcDateTime)),
             await UpdateStatus.DescribeSystemAsync(cancellationToken),
         ];
@@ -80,29 +84,17 @@ internal static class StatusReport
             : new("Disk", text);
     }
 
-    internal static Finding DescribeBackup(BackupStatus status, ServerOptions options, DateTimeOffset now)
+    private static IEnumerable<Finding> DescribeSending(SendingState? sending)
     {
-        const string subject = "Backup";
-        var last = status.LastGood is { } time ? $"{DescribeAge(now - time)} in {options.BackupFolder}" : "none";
-        if (status.Problem is not null || !(now - status.LastGood < MaxBackupAge))
+        var text = sending switch
         {
-            return new(
-                subject,
-                $"{status.Problem ?? "No recent backup."} Last good one: {last}. Run: sudo productplatform backup",
-                Alert.Backup
-            );
-        }
-
-        return new(subject, string.IsNullOrEmpty(options.CopyCommand) ? $"{last}; only on this server (Server__CopyCommand)" : last);
-    }
-
-    private static string DescribeAge(TimeSpan age) =>
-        age switch
-        {
-            { TotalHours: < 2 } => $"{(int)age.TotalMinutes} min ago",
-            { TotalDays: < 2 } => $"{(int)age.TotalHours} hours ago",
-            _ => $"{(int)age.TotalDays} days ago",
+            { IsHeld: true } =>
+                "Webhooks and weekly mails are off since a restore. If this is the real shop, turn them on in the overview.",
+            { PausedWebhooks: > 0 and var count } => $"Paused: {count}. See Webhooks in the dashboard.",
+            _ => null,
         };
+        return text is null ? [] : [new("Webhooks", text) { IsNote = true }];
+    }
 
     private static Finding DescribeVersion(Release release)
     {
@@ -165,7 +157,7 @@ internal static class StatusReport
         if (platform.Settings.FindMistake<SmtpOptions>(SmtpOptions.SectionName) is not null)
             return new(subject, "The settings of the mail server are invalid.", Alert.Degraded);
         if (!ServerMail.Read(platform.Settings).IsConfigured())
-            return new(subject, $"off; set Smtp__Host in {Paths.Settings}");
+            return new(subject, $"off; for a mail about each problem, set Smtp__Host in {Paths.Settings}") { IsNote = true };
         if (AlertState.Read().Failure is { } failure)
             return new(subject, $"The mail to {platform.Site.Email} has failed: {failure.Reason}", Alert.Degraded);
         if (failures.Exists(found => found.Check == "mail"))

@@ -12,11 +12,16 @@ internal sealed record HealthFailure(Service Service, string Check, string Descr
     public override string ToString() => $"{Service.Name}: {Check} {Description}";
 }
 
+/// <param name="IsHeld">Whether a restore has turned off the webhooks and the weekly mails.</param>
+internal sealed record SendingState(bool IsHeld, int PausedWebhooks);
+
 /// <summary>Asks the services of this machine for their health, and both APIs for a page.</summary>
 internal sealed class Health(Site site, SettingsFile settings) : IDisposable
 {
     private const string HealthPath = "/health";
+    private const string SendingPath = "/internal/sending";
     private const string Healthy = "healthy";
+    private const string NoAnswer = "does not answer";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
 
@@ -59,8 +64,7 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
             failures = [.. (await FindFailuresAsync(services, cancellationToken)).Where(counts)];
             foreach (var failure in failures.Where(failure => failure.IsOutage))
             {
-                var restarts = await Systemd.ShowAsync(Units.GetName(failure.Service), "NRestarts", cancellationToken);
-                if (int.TryParse(restarts, CultureInfo.InvariantCulture, out var count) && count >= MaxRestarts)
+                if (await HasRestartedOftenAsync(failure.Service, cancellationToken))
                     throw await ExplainAsync(failure, cancellationToken);
             }
 
@@ -68,7 +72,44 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
         }
     }
 
+    /// <summary>Returns a service that systemd keeps restarting in vain; null if there is none.</summary>
+    public async Task<Service?> FindCrashingAsync(CancellationToken cancellationToken)
+    {
+        foreach (var failure in await FindFailuresAsync(Service.All, cancellationToken))
+        {
+            if (failure.Description == NoAnswer && await HasRestartedOftenAsync(failure.Service, cancellationToken))
+                return failure.Service;
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns null if Admin.Worker doesn't say it.</summary>
+    public async Task<SendingState?> FindSendingAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var response = await GetAsync(Service.AdminWorker, SendingPath, cancellationToken);
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<SendingState>(cancellationToken) : null;
+        }
+        catch (Exception exception) when (IsMissingAnswer(exception, cancellationToken))
+        {
+            return null;
+        }
+    }
+
     public void Dispose() => _http.Dispose();
+
+    private static async Task<bool> HasRestartedOftenAsync(Service service, CancellationToken cancellationToken) =>
+        int.TryParse(
+            await Systemd.ShowAsync(Units.GetName(service), "NRestarts", cancellationToken),
+            CultureInfo.InvariantCulture,
+            out var count
+        )
+        && count >= MaxRestarts;
+
+    private static bool IsMissingAnswer(Exception exception, CancellationToken cancellationToken) =>
+        exception is HttpRequestException or JsonException or OperationCanceledException && !cancellationToken.IsCancellationRequested;
 
     private async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
     {
@@ -102,12 +143,9 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
             using var page = await GetAsync(service, path = pagePath, cancellationToken);
             return page.IsSuccessStatusCode ? failures : [new(service, path, $"has status {(int)page.StatusCode}", IsOutage: true)];
         }
-        catch (Exception exception)
-            when (exception is HttpRequestException or JsonException or OperationCanceledException
-                && !cancellationToken.IsCancellationRequested
-            )
+        catch (Exception exception) when (IsMissingAnswer(exception, cancellationToken))
         {
-            return [new(service, path, "does not answer", IsOutage: true)];
+            return [new(service, path, NoAnswer, IsOutage: true)];
         }
     }
 
@@ -121,7 +159,7 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
         using var request = new HttpRequestMessage(HttpMethod.Get, site.GetLocalAddress(service) + path);
         // The setting AllowedHosts also applies to these requests.
         request.Headers.Host = service == Service.AdminApi ? site.AdminHost : site.Host;
-        if (path == HealthPath && settings["Management__Key"] is { } key)
+        if (settings[path == SendingPath ? "Internal__Secret" : "Management__Key"] is { } key && path is HealthPath or SendingPath)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
         return await _http.SendAsync(request, cancellationToken);
     }

@@ -9,13 +9,21 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
 
+    public string Version => Release.Version;
+
     public string RestoreMarker => Paths.RestoreMarker;
 
     public string CommandPrefix => PrintedCommands.ServerPrefix;
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 
-    public ServiceUnit Unit => new(Release, Site.Ports) { PictureFolder = PictureFolder, WithSocket = SocketUnit.ListServices(Site) };
+    public ServiceUnit Unit =>
+        new(Release, Site.Ports)
+        {
+            IsOfInstallation = true,
+            PictureFolder = PictureFolder,
+            WithSocket = SocketUnit.ListServices(Site),
+        };
 
     /// <exception cref="OperationException">The platform isn't installed.</exception>
     public static InstalledPlatform Open() =>
@@ -24,6 +32,17 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
             : throw new OperationException(
                 "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>"
             );
+
+    /// <summary>Like <see cref="Open"/>, but if the owner's file is refused, it has the settings with which the services run.</summary>
+    public static InstalledPlatform OpenRunning()
+    {
+        var platform = Open();
+        if (SettingsVerdict.Find(platform.Settings) is not { Problems: [_, ..] } || AppliedSettings.Find() is not { } applied)
+            return platform;
+
+        var hasValidOptions = platform.Settings.FindMistake<ServerOptions>(ServerOptions.SectionName) is null;
+        return platform with { Settings = hasValidOptions ? applied.WithServerOptionsOf(platform.Settings) : applied };
+    }
 
     /// <summary>Returns the program with the user and the variables of its unit, and without the variables of the operator's shell.</summary>
     public Command GetProgram(Service service) =>
@@ -38,7 +57,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
                 foreach (
                     var (name, value) in Unit
                         .Defaults.Concat(Settings.Variables)
-                        .ExceptBy([ServerOptions.CopyVariable], variable => variable.Key)
+                        .ExceptBy(ServerOptions.PrivateVariables, variable => variable.Key)
                 )
                 {
                     variables.Set(name, value);

@@ -15,7 +15,10 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             [Service.MainWorker.Name] = 5001,
         };
 
-    public string SettingsFile { get; init; } = Paths.Settings;
+    public string SettingsFile { get; init; } = Paths.AppliedSettings;
+
+    /// <summary>Whether <c>install</c> has set up the server. It then checks the settings and itself.</summary>
+    public bool IsOfInstallation { get; init; }
 
     /// <summary>The services can write only to this folder and to <see cref="Paths.Home"/>.</summary>
     public string? PictureFolder { get; init; }
@@ -48,6 +51,15 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
     private string WritableFolder =>
         PictureFolder is { } folder && !folder.StartsWith($"{Paths.Home}/", StringComparison.Ordinal) ? Quote(folder) : Paths.Home;
 
+    /// <summary>With the prefixes - and +, the check runs as root, and the service starts even if the check fails.</summary>
+    private string InstallationLines =>
+        $"""
+            Environment=ServerReport__File={Paths.Report}
+            TimeoutStartSec=5min
+            ExecStartPre=-+/bin/sh -c 'cmp --silent {Paths.Settings} {SettingsFile} || exec {Release.Launcher} {AppliedSettings.Command}'
+
+            """;
+
     public string Create(Service service) =>
         $"""
             [Unit]
@@ -60,7 +72,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             [Service]
             User={InstalledPlatform.User}
             EnvironmentFile={Escape(SettingsFile)}
-            UnsetEnvironment={ServerOptions.CopyVariable}
+            UnsetEnvironment={string.Join(' ', ServerOptions.PrivateVariables)}
             Environment=ASPNETCORE_URLS={GetAddress(service)}
             Environment={string.Join(' ', Defaults.Select(variable => Quote($"{variable.Key}={variable.Value}")))}
             # Large uploads go to the disk. /tmp can be in memory.
@@ -70,7 +82,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             # Otherwise, .NET keeps its compiler's buffers, compiles methods again that only the start uses, and profiles the first load.
             Environment={RuntimeSettings.Compiler}
             WorkingDirectory={Escape(Path.GetDirectoryName(Release.GetProgram(service))!)}
-            {CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
+            {(IsOfInstallation ? InstallationLines : "")}{CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
             {(WithSocket.Contains(service) ? $"Sockets={SocketUnit.GetName(service)}\n" : "")}StateDirectory=productplatform
             Restart=always
             RestartSec=2

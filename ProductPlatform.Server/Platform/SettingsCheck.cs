@@ -30,7 +30,7 @@ internal static class SettingsCheck
         return verdict.Problems is []
             ? verdict
             : throw new OperationException(
-                $"No service was stopped. Correct {Paths.Settings} now, because a reboot would apply it, and repeat the command:"
+                $"No service was stopped. Correct {Paths.Settings}, and repeat the command:"
                     + string.Concat(verdict.Problems.Select(problem => $"\n- {problem}"))
                     + (WorkingSettings.DifferFrom(platform.Settings) ? $"\nThe last working settings are in {WorkingSettings.Copy}." : "")
             );

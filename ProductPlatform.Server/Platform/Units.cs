@@ -17,9 +17,10 @@ internal static class Units
 
     public static string GetName(Service service) => $"productplatform-{service.Name}.service";
 
-    /// <summary>Writes and enables the units of a release. It doesn't restart anything.</summary>
+    /// <summary>Writes and enables the units of a release, with its settings, which must be checked. It doesn't restart anything.</summary>
     public static async Task WriteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
+        AppliedSettings.Save(platform.Settings);
         foreach (var (name, text) in Create(platform))
             Write(Paths.Units, name, text);
         await ServerUnits.KeepRunningAsync(platform.Site, platform.Settings, cancellationToken);

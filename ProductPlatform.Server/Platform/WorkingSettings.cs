@@ -22,13 +22,14 @@ internal static class WorkingSettings
         HashSet<KeyValuePair<string, string>> Select(SettingsFile file) =>
             [
                 .. file.Variables.Where(variable =>
-                    variable.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) && !IsOwn(variable.Key)
+                    variable.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) && !SettingsFile.IsServerOption(variable.Key)
                 ),
             ];
     }
 
     /// <summary>Saves settings that a reboot, <c>systemctl</c> or another version has applied, if the services work with them.</summary>
-    public static async Task ObserveAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    /// <param name="file">The file from which the units have read the settings of the platform.</param>
+    public static async Task ObserveAsync(InstalledPlatform platform, string file, CancellationToken cancellationToken)
     {
         if ((Find() is not null && !DifferFrom(platform.Settings)) || Disk.Find(Copy).AvailableFreeSpace < Disk.Mebibyte)
             return;
@@ -36,13 +37,13 @@ internal static class WorkingSettings
             return;
 
         // Unlike the time of the last write, this one also changes if an older file is moved here.
-        var stat = await Tool.Create("stat", "--dereference", "--format=%Z", Paths.Settings).TryRunAsync(cancellationToken);
+        var stat = await Tool.Create("stat", "--dereference", "--format=%Z", file).TryRunAsync(cancellationToken);
         if (!long.TryParse(stat, CultureInfo.InvariantCulture, out var changed))
             return;
 
         foreach (var service in Service.All)
         {
-            if (await Systemd.FindStartAsync(Units.GetName(service), cancellationToken) is not { } started || started <= changed)
+            if (await Systemd.FindStartAsync(Units.GetName(service), cancellationToken) is not { } started || started < changed)
                 return;
         }
 
@@ -86,12 +87,7 @@ internal static class WorkingSettings
             return null;
 
         Progress.Step("Returning to the last working settings");
-        // The settings of backups and alerts apply without a restart, so those of the copy can be outdated.
-        foreach (var name in working.Variables.Keys.Where(name => IsOwn(name) && !platform.Settings.Variables.ContainsKey(name)))
-            working.Remove(name);
-        foreach (var (name, value) in platform.Settings.Variables.Where(variable => IsOwn(variable.Key)))
-            working.Set(name, value);
-
+        working = working.WithServerOptionsOf(platform.Settings);
         AtomicFile.WritePrivate(Failed, platform.Settings.Text);
         working.Save();
         try
@@ -107,6 +103,4 @@ internal static class WorkingSettings
             return null;
         }
     }
-
-    private static bool IsOwn(string name) => name.StartsWith($"{ServerOptions.SectionName}__", StringComparison.OrdinalIgnoreCase);
 }

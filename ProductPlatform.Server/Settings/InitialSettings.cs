@@ -24,8 +24,8 @@ internal static partial class InitialSettings
         #Smtp__Password=
         #Smtp__From=shop@example.com
 
-        # A command that copies each backup to another place. $1 is its folder:
-        #Server__CopyCommand=rsync --archive --hard-links /var/backups/productplatform/ backups@other.example.com:shop/
+        # The address of an outside service that warns you when this server stops requesting it:
+        #Server__HeartbeatUrl=https://monitor.example.com/ping/your-id
 
         # Every user of the dashboard must have an authenticator app:
         #SignIn__RequireSecondFactor=true

@@ -5,10 +5,10 @@ namespace ProductPlatform.Server.Settings;
 /// <summary>Removes the secrets of a settings file from the output of other programs.</summary>
 internal sealed partial class SecretMask(SettingsFile settings)
 {
-    private const string Mask = "***";
+    public const string Mask = "***";
 
     /// <summary>A shorter value would also match ordinary words.</summary>
-    private const int MinLength = 6;
+    public const int MinLength = 6;
 
     /// <summary>The longest is first, because it can contain another.</summary>
     private readonly string[] _secrets =
@@ -27,7 +27,7 @@ internal sealed partial class SecretMask(SettingsFile settings)
         _secrets.Aggregate(IgnoredLine().Replace(text, Mask), (rest, secret) => rest.Replace(secret, Mask, StringComparison.Ordinal));
 
     [GeneratedRegex(
-        "(Password|Secret|Keys?|_TOKEN|_HEADERS)$|^ConnectionStrings__",
+        "(Password|Secret|Keys?|_TOKEN|_HEADERS|HeartbeatUrl)$|^ConnectionStrings__",
         RegexOptions.IgnoreCase,
         matchTimeoutMilliseconds: 1000
     )]

@@ -75,6 +75,19 @@ internal sealed partial class SettingsFile(string text)
 
     public void Remove(string name) => Text = Replace(name, "");
 
+    /// <summary>Returns these settings with the section <c>Server</c> of another file. That section applies without a restart.</summary>
+    public SettingsFile WithServerOptionsOf(SettingsFile other)
+    {
+        var result = new SettingsFile(Text);
+        foreach (var name in Variables.Keys.Where(name => IsServerOption(name) && !other.Variables.ContainsKey(name)))
+            result.Remove(name);
+        foreach (var (name, value) in other.Variables.Where(variable => IsServerOption(variable.Key)))
+            result.Set(name, value);
+        return result;
+    }
+
+    public static bool IsServerOption(string name) => name.StartsWith($"{ServerOptions.SectionName}__", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Sets a variable that is missing or empty.</summary>
     public void SetDefault(string name, string value) => Set(name, this[name] ?? value);
 

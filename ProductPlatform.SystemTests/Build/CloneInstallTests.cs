@@ -36,6 +36,20 @@ public sealed class CloneInstallTests : IDisposable
     }
 
     [Fact]
+    public async Task A_restore_fetches_its_copy_before_the_services_are_built()
+    {
+        const string restore = "restore --from s3:https://s3.example.com/shop";
+
+        var result = await _checkout.RunAsync($"deploy/install {restore}");
+
+        Assert.True(result.IsSuccess, result.StandardError);
+        Assert.Equal(
+            ($"{restore} --check", "publish Admin.Api linux-x64", restore),
+            (_checkout.Calls[1], _checkout.Calls[2], _checkout.Calls[^1])
+        );
+    }
+
+    [Fact]
     public async Task A_failed_check_stops_before_the_services_are_built()
     {
         var result = await _checkout.RunAsync("deploy/install shop.example.com/shop --email you@example.com");

@@ -75,7 +75,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
         Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
-        Assert.Equal(13, (await host.RunAsync("productplatform status")).Split('\n').Length);
+        Assert.Equal(15, (await host.RunAsync("productplatform status")).Split('\n').Length);
         return owner;
     }
 

@@ -86,17 +86,67 @@ internal static class SettingsSteps
         await host.RunAsync(FindCommand(await host.RunAsync("productplatform status"), "Alerts"));
         Assert.Contains("shop.test: test mail", mail.SentTo(TestNetwork.Email).Select(sent => sent.Subject));
 
-        // A start without the command writes the line to the journal.
         await host.RunAsync(
             $"""
             productplatform logs main-worker --follow >/root/followed &
             echo Smtp:Password={Secret} >>{Settings} && systemctl restart productplatform-main-worker
             sed -i /^Smtp/d {Settings} && {Restart}
-            until grep --quiet 'invalid environment assignment' /root/followed; do kill -0 $!; sleep 0.1; done
+            until grep --quiet 'is refused, so the last working settings apply' /root/followed; do kill -0 $!; sleep 0.1; done
             kill $! && wait $!
             """
         );
-        await host.FailAsync($"grep {Secret} /root/followed");
+        await host.FailAsync($"journalctl | grep {Secret}");
+    }
+
+    /// <summary>The owner forgets <c>restart</c>, or ignores its refusal.</summary>
+    public static async Task MistypeAndRebootAsync(TestHost host, PublicShop shop)
+    {
+        await host.FailAsync($"echo Catalogue__Megabytes=32MB >>{Settings} && {Restart}");
+        await host.RunAsync("systemctl kill --signal=KILL productplatform-main-api");
+        await host.WaitUntilAsync("curl --fail --silent http://127.0.0.1:5000/ready");
+
+        await host.RunAsync($"echo Smtp:Password={Secret} >>{Settings}");
+        await host.RebootAsync(isPowerCut: true);
+        await host.WaitUntilAsync("productplatform status | grep 'all four are healthy'");
+        await shop.LikeAsync();
+        await shop.AssertFoundAsync();
+        Assert.Matches("PROBLEM +Settings .* use the last working settings", await host.FailAsync("productplatform status"));
+        using var staff = await shop.SignInAsync();
+        Assert.Contains("The server has refused a change of its settings", await staff.ReadAsync("/admin"), StringComparison.Ordinal);
+        await host.FailAsync($"journalctl | grep {Secret}");
+        await host.FailAsync($"grep {Secret} $(productplatform backup 2>/dev/null)/secrets/productplatform.env");
+        await host.RunAsync($"sed -i '/32MB/d; /^Smtp:/d' {Settings}");
+    }
+
+    public static async Task RestartWithSystemctlAsync(TestHost host, PublicShop shop)
+    {
+        const string restart = "systemctl restart productplatform-{admin,main}-{api,worker}";
+        await host.RunAsync($"echo Catalogue__Megabytes=48 >>{Settings} && {restart}");
+        await host.RunAsync(
+            "grep --null-data Megabytes=48 /proc/$(systemctl show --value --property=MainPID productplatform-main-api)/environ"
+        );
+        await host.WaitUntilAsync("productplatform watch && productplatform status | grep '^ok *Settings'");
+
+        // This value passes the check, but the database server has the port.
+        await host.RunAsync($"echo Management__Port=3306 >>{Settings} && {restart}");
+        await host.WaitUntilAsync("productplatform watch; productplatform status | grep \"doesn't start with the changed settings\"");
+        await host.WaitUntilAsync("productplatform status | grep 'all four are healthy'");
+        await shop.AssertFoundAsync();
+        await host.RunAsync($"sed -i '$d' {Settings}");
+    }
+
+    public static async Task RestoreAfterDeletingLinesAsync(TestHost host, PublicShop shop)
+    {
+        var backup = await host.RunAsync(
+            $"printf 'Storefront__ApiKeys=revoked-key-0123456789\\nPageCache__Megabytes=32MB\\n' >>{Settings}; productplatform backup 2>/dev/null"
+        );
+        var today = await host.RunAsync($"sed -i '/^Storefront__ApiKeys/d; /^PageCache/d' {Settings}; sha256sum {Settings}");
+
+        var restored = await host.RunAsync($"productplatform restore {backup} --replace --no-backup");
+
+        Assert.Contains($"Products: {shop.Products}. Likes: {shop.Likes}.", restored, StringComparison.Ordinal);
+        Assert.Contains("has: Storefront__ApiKeys, PageCache__Megabytes", restored, StringComparison.Ordinal);
+        Assert.Equal(today, await host.RunAsync($"sha256sum {Settings}"));
     }
 
     private static async Task<string> FailWhileBrowsingAsync(TestHost host, PublicShop shop, string script)

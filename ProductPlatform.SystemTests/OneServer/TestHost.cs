@@ -34,8 +34,9 @@ internal sealed class TestHost : IAsyncDisposable
 
     private static string LogFile => Path.Combine(Requires.Preparation("TEST_LOGS", "install"), "install.log");
 
-    /// <summary>Boots a new host, and points the host names to it.</summary>
-    public static async Task<TestHost> StartAsync()
+    /// <summary>Boots a new host.</summary>
+    /// <param name="getsNames">Whether the host names then point to it.</param>
+    public static async Task<TestHost> StartAsync(bool getsNames = true)
     {
         var template = Requires.Preparation("INSTALL_TEMPLATE", "install");
         var host = new TestHost(Interlocked.Increment(ref _count));
@@ -48,7 +49,8 @@ internal sealed class TestHost : IAsyncDisposable
             ip -n {name} address add {host.Address}/24 dev eth0 && ip -n {name} link set eth0 up && ip -n {name} link set lo up
             """
         );
-        TestNetwork.PointNamesTo(host.Address);
+        if (getsNames)
+            TestNetwork.PointNamesTo(host.Address);
         await host.BootAsync();
         await host.RunAsync("cp /shared/*.crt /usr/local/share/ca-certificates && update-ca-certificates");
         return host;

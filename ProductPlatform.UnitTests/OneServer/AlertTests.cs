@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Servers;
 using ProductPlatform.Server.Settings;
@@ -9,9 +10,14 @@ namespace ProductPlatform.UnitTests.OneServer;
 public sealed class AlertTests
 {
     private static readonly DateTimeOffset Start = new(2026, 12, 1, 3, 0, 0, TimeSpan.Zero);
+    private static readonly CopySettings Copies = new(new CopyKeys("/mnt/copies", "password", new Dictionary<string, string>()));
 
     [Fact]
     public void Lasting_bad_health_sends_one_mail_after_five_minutes() => Assert.Equal([15], Run(Alert.Outage, minute => minute >= 10));
+
+    [Fact]
+    public void A_lasting_problem_is_mailed_again_each_week() =>
+        Assert.Equal([0, 7 * 24 * 60, 14 * 24 * 60], Run(Alert.Copy, _ => true, days: 20));
 
     [Fact]
     public void Short_failures_send_no_mail() => Assert.Empty(Run(Alert.Outage, minute => minute % 10 < 4));
@@ -22,7 +28,7 @@ public sealed class AlertTests
     [Fact]
     public void A_lasting_problem_does_not_hide_an_outage_and_an_outage_hides_its_effects()
     {
-        var state = AlertState.Empty.Observe([Alert.Certificate], Start).MarkSent([Alert.Certificate]);
+        var state = AlertState.Empty.Observe([Alert.Certificate], Start).MarkSent([Alert.Certificate], Start);
 
         var later = Start.AddMinutes(1);
         Assert.Equal([Alert.Outage], state.Observe([Alert.Certificate, Alert.Degraded, Alert.Outage], later).FindDue(TimeSpan.Zero, later));
@@ -64,15 +70,48 @@ public sealed class AlertTests
     {
         var status = new BackupStatus(hours is { } age ? Start.AddHours(-age) : null, problem);
 
-        Assert.Equal(isProblem, StatusReport.DescribeBackup(status, new ServerOptions(), Start).Alert is not null);
+        Assert.Equal(isProblem, BackupFindings.DescribeBackup(status, new ServerOptions(), Start).Alert is not null);
     }
 
-    /// <summary>Runs the checks of a day, and returns the minutes in which a mail is attempted.</summary>
-    private static List<int> Run(Alert alert, Func<int, bool> isFound, int mailWorksFrom = 0)
+    [Theory]
+    [InlineData(30, 6, null, "ok")]
+    [InlineData(37, 6, null, "PROBLEM")]
+    [InlineData(null, null, null, "PROBLEM")]
+    [InlineData(1, 22, null, "PROBLEM")]
+    [InlineData(1, 6, "The bucket is full.", "PROBLEM")]
+    public void A_copy_is_a_problem_if_it_is_old_unchecked_or_has_failed(int? hours, int? checkDays, string? problem, string level)
+    {
+        var status = new CopyStatus
+        {
+            LastCopy = Start - (hours * TimeSpan.FromHours(1)),
+            LastCheck = Start - (checkDays * TimeSpan.FromDays(1)),
+            Problem = problem,
+        };
+
+        Assert.StartsWith(level, BackupFindings.DescribeCopy(Copies, status, new(), Start).ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_server_without_a_copy_in_another_place_gets_a_note_and_no_problem()
+    {
+        var recent = new CopyStatus { LastCopy = Start };
+        Finding[] findings =
+        [
+            BackupFindings.DescribeCopy(settings: null, new(), new(), Start),
+            BackupFindings.DescribeCopy(settings: null, new(), new() { CopyCommand = "rsync" }, Start),
+            BackupFindings.DescribeCopy(Copies with { WaitsFor = "shop.example" }, new(), new(), Start),
+            BackupFindings.DescribeCopy(Copies with { IsOnSameDisk = true }, recent, new(), Start),
+        ];
+
+        Assert.All(findings, finding => Assert.Equal((true, null), (finding.IsNote, finding.Alert)));
+    }
+
+    /// <summary>Runs the checks of some days, and returns the minutes in which a mail is attempted.</summary>
+    private static List<int> Run(Alert alert, Func<int, bool> isFound, int mailWorksFrom = 0, int days = 1)
     {
         List<int> attempts = [];
         var state = AlertState.Empty;
-        for (var minute = 0; minute < 24 * 60; minute++)
+        for (var minute = 0; minute < days * 24 * 60; minute++)
         {
             var now = Start.AddMinutes(minute);
             state = state.Observe(isFound(minute) ? [alert] : [], now);
@@ -80,7 +119,7 @@ public sealed class AlertTests
                 continue;
 
             attempts.Add(minute);
-            state = minute >= mailWorksFrom ? state.MarkSent(due) : state with { Failure = new MailFailure(now, "refused") };
+            state = minute >= mailWorksFrom ? state.MarkSent(due, now) : state with { Failure = new MailFailure(now, "refused") };
         }
 
         return attempts;

@@ -107,7 +107,7 @@ public sealed class SettingsFileTests
     {
         var saved = new SettingsFile("Smtp__Host=old\nSmtp__Password=old\nSQL_HOST=db\nPictures__Folder=/b\nconnectionstrings__maindb=x");
 
-        var missing = BackupSecrets.FindMissing(saved, current: new SettingsFile("Smtp__Password=rotated"));
+        var missing = RestoredSettings.FindMissing(saved, current: new SettingsFile("Smtp__Password=rotated"));
 
         Assert.Equal(["Smtp__Host"], missing.Keys);
     }

@@ -4,7 +4,7 @@ using ProductPlatform.Server.Settings;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
-/// <summary>Tests the systemd units of the services. <c>./test archive</c> and <c>./test install</c> run them.</summary>
+/// <summary>Tests the systemd units of the services. <c>./test install</c> runs them.</summary>
 public sealed class UnitFileTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-units-").FullName;
@@ -43,7 +43,9 @@ public sealed class UnitFileTests : IDisposable
 
         var lines = Split(platform.Unit.Create(Service.MainApi));
 
-        Assert.DoesNotContain(lines, line => line.StartsWith("ExecStartPre", StringComparison.Ordinal));
+        Assert.DoesNotContain(lines, line => line.Contains("migrate", StringComparison.Ordinal));
+        Assert.Contains("EnvironmentFile=/var/lib/productplatform-server/applied.env", lines);
+        Assert.Contains("UnsetEnvironment=Server__CopyCommand Server__HeartbeatUrl", lines);
         Assert.Contains("Environment=ASPNETCORE_URLS=http://127.0.0.1:5002", lines);
         Assert.Contains("CapabilityBoundingSet=", lines);
         Assert.Contains("ReadWritePaths=\"/srv/my pictures\"", lines);

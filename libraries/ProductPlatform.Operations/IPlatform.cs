@@ -16,6 +16,9 @@ public sealed record Service(string Name, string Program)
 /// <summary>The installation that is backed up or restored: a server with systemd, or a data directory of the AppHost.</summary>
 public interface IPlatform
 {
+    /// <summary>The version of the programs, which a backup records.</summary>
+    string Version { get; }
+
     /// <summary>The folder with the uploaded pictures; null if they are in a bucket.</summary>
     string? PictureFolder { get; }
 

@@ -1,4 +1,4 @@
 namespace ProductPlatform.Operations;
 
 /// <summary>A command can't do its work. The message says what to do, and is shown without a stack trace.</summary>
-public sealed class OperationException(string message, Exception? cause = null) : Exception(message, cause);
+public class OperationException(string message, Exception? cause = null) : Exception(message, cause);

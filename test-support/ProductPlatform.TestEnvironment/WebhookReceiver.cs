@@ -28,10 +28,10 @@ internal sealed class WebhookReceiver : IAsyncDisposable
 
     private readonly WebApplication _app;
 
-    private WebhookReceiver()
+    private WebhookReceiver(IPAddress address)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Parse(Host), 0));
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(address, 0));
         _app = builder.Build();
         _app.Run(ReceiveAsync);
     }
@@ -45,9 +45,9 @@ internal sealed class WebhookReceiver : IAsyncDisposable
     /// <summary>Adds headers, a body or a delay to an answer.</summary>
     internal Func<HttpContext, Task> Complete { get; set; } = _ => Task.CompletedTask;
 
-    internal static async Task<WebhookReceiver> StartAsync()
+    internal static async Task<WebhookReceiver> StartAsync(IPAddress? address = null)
     {
-        var receiver = new WebhookReceiver();
+        var receiver = new WebhookReceiver(address ?? IPAddress.Parse(Host));
         await receiver._app.StartAsync();
         return receiver;
     }

@@ -19,7 +19,7 @@ internal sealed record BackupStatus(TimeSpan? Age, string? Problem, bool IsKnown
         : Age is { } age ? T("Last backup: {0}", Describe(age))
         : T("There is no backup yet.");
 
-    private static string Describe(TimeSpan age) =>
+    internal static string Describe(TimeSpan age) =>
         age.TotalMinutes < 1 ? T("just now")
         : age.TotalHours < 1 ? Counted((int)age.TotalMinutes, "{0} minute ago", "{0} minutes ago")
         : age.TotalDays < 2 ? Counted((int)age.TotalHours, "{0} hour ago", "{0} hours ago")

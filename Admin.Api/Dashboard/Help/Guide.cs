@@ -17,7 +17,7 @@ internal sealed record GuidePage(string Title, string Url, IReadOnlyList<GuideTa
 internal sealed class Guide(string root)
 {
     /// <summary>The names of the pages, in the order of the contents.</summary>
-    internal static readonly string[] Topics = ["start", "products", "spreadsheets", "settings", "insights", "colleagues"];
+    internal static readonly string[] Topics = ["start", "products", "spreadsheets", "settings", "insights", "colleagues", "server"];
 
     private readonly MarkdownPipeline _pipeline = new MarkdownPipelineBuilder()
         .UseAutoIdentifiers(AutoIdentifierOptions.GitHub)

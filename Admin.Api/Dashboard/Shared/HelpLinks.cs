@@ -5,6 +5,10 @@ internal static class HelpLinks
 {
     internal const string Root = Addresses.Root + "/help";
 
+    internal const string Server = "~" + Root + "/server";
+    internal const string ServerCopies = Server + "#keep-a-copy-in-another-place";
+    internal const string ServerProblems = Server + "#act-on-a-warning";
+
     /// <param name="page">The name of a Razor page, such as <c>/Products/Index</c>. Without a task, it gets the contents.</param>
     internal static string For(string? page) => FindTask(page?.Split('/')[1..] ?? []) is { } task ? $"{Root}/{task}" : Root;
 

@@ -7,11 +7,12 @@ namespace ProductPlatform.Operations.Backups;
 /// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See docs/server/backup.md#the-files-of-a-backup.</summary>
 public sealed record Backup(string Folder)
 {
-    internal const string ChecksumFile = "SHA256SUMS";
+    public const string ChecksumFile = "SHA256SUMS";
+    internal const string VersionFile = "version";
     internal const string PictureList = "pictures.txt";
     internal const string Pictures = "pictures";
-    internal const string NameFormat = "yyyyMMdd'T'HHmmss'Z'";
 
+    private const string NameFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int ChecksumLength = 64;
 
     /// <summary>
@@ -35,6 +36,13 @@ public sealed record Backup(string Folder)
         )
             ? time
             : null;
+
+    /// <summary>The version of the programs whose data it has; null if it doesn't record that.</summary>
+    public string? Version => File.Exists(GetPath(VersionFile)) ? File.ReadAllText(GetPath(VersionFile)).Trim() : null;
+
+    /// <summary>Returns the place of the backup of a time.</summary>
+    public static Backup Name(string folder, DateTimeOffset time) =>
+        new(Path.Combine(folder, time.UtcDateTime.ToString(NameFormat, CultureInfo.InvariantCulture)));
 
     /// <summary>Returns the backups in a folder, the oldest first.</summary>
     public static List<Backup> List(string folder) =>
@@ -94,7 +102,8 @@ public sealed record Backup(string Folder)
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellationToken));
     }
 
-    private async Task<string?> FindDamageAsync(CancellationToken cancellationToken)
+    /// <summary>Returns null if all files are complete and unchanged.</summary>
+    public async Task<string?> FindDamageAsync(CancellationToken cancellationToken)
     {
         var checksums = ReadChecksums();
         foreach (var file in Dumps.Select(dump => dump.File).Union(checksums.Keys))

@@ -8,7 +8,8 @@ namespace ProductPlatform.Operations.Backups;
 /// <param name="output">Receives warnings.</param>
 public sealed class BackupWriter(IPlatform platform, string folder, TextWriter output, TimeProvider time)
 {
-    private const string UnfinishedPrefix = ".unfinished-";
+    /// <summary>A folder whose name begins with this is deleted when it is 12 hours old.</summary>
+    public const string UnfinishedPrefix = ".unfinished-";
 
     /// <summary>The space that a backup leaves to the database and the broker, which stop when the disk is full.</summary>
     private const long ReservedBytes = 200 * Disk.Mebibyte;
@@ -70,7 +71,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
             }
         }
 
-        foreach (var (file, content) in secrets)
+        foreach (var (file, content) in secrets.Append(new(Backup.VersionFile, Encoding.UTF8.GetBytes($"{platform.Version}\n"))))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(draft.GetPath(file))!);
             await Disk.WriteAsync(draft.GetPath(file), stream => stream.WriteAsync(content, cancellationToken).AsTask());
@@ -145,11 +146,11 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
     {
         while (true)
         {
-            var name = Path.Combine(folder, time.GetUtcNow().ToString(Backup.NameFormat, CultureInfo.InvariantCulture));
-            if (!Path.Exists(name))
+            var backup = Backup.Name(folder, time.GetUtcNow());
+            if (!Path.Exists(backup.Folder))
             {
-                Directory.Move(draft.Folder, name);
-                return new Backup(name);
+                Directory.Move(draft.Folder, backup.Folder);
+                return backup;
             }
 
             // Another backup has ended in the same second.

@@ -17,8 +17,11 @@ public sealed record RestoreOptions(string Folder, bool MayReplace, bool SkipsBa
         Description = "With --replace, doesn't save the existing data, for example because it is damaged.",
     };
 
-    public static System.CommandLine.Command CreateCommand(string description) => new("restore", description) { Source, Replace, NoBackup };
+    /// <param name="source">Replaces the argument for the folder.</param>
+    public static System.CommandLine.Command CreateCommand(string description, Argument? source = null) =>
+        new("restore", description) { source ?? Source, Replace, NoBackup };
 
-    public static RestoreOptions From(ParseResult parse) =>
-        new(parse.GetRequiredValue(Source), parse.GetValue(Replace), parse.GetValue(NoBackup));
+    /// <param name="folder">The folder of the backup, if the command has another argument for it.</param>
+    public static RestoreOptions From(ParseResult parse, string? folder = null) =>
+        new(folder ?? parse.GetRequiredValue(Source), parse.GetValue(Replace), parse.GetValue(NoBackup));
 }

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Hosting;
 using ProductPlatform.Fixtures.Hosts;
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
+using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Fixtures.Processes;
@@ -18,6 +19,8 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IAsyncDis
     public string PictureFolder => Path.Combine(Files.Folder, "pictures");
 
     public string RestoreMarker => Path.Combine(Files.Folder, "restore-unfinished");
+
+    public string Version => PlatformVersion.Text;
 
     public string CommandPrefix => "./run";
 

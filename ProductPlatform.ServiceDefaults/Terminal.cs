@@ -1,10 +1,10 @@
-namespace Admin.Worker.Users;
+namespace ProductPlatform.ServiceDefaults;
 
 /// <summary>Reads input from the terminal, or lines from redirected input.</summary>
-internal static class Terminal
+public static class Terminal
 {
     /// <summary>Asks a question. Returns <paramref name="suggestion"/> for an empty answer, and null at the end of the input.</summary>
-    internal static string? Ask(string question, string suggestion = "")
+    public static string? Ask(string question, string suggestion = "")
     {
         Console.Write(suggestion.Length == 0 ? $"{question}: " : $"{question} [{suggestion}]: ");
         var answer = Console.ReadLine()?.Trim();
@@ -12,11 +12,11 @@ internal static class Terminal
     }
 
     /// <summary>Asks for a password twice without displaying it. Returns null at the end of the input.</summary>
-    internal static string? AskPassword()
+    public static string? AskPassword()
     {
         while (true)
         {
-            if (ReadHidden("Password: ") is not { } password || ReadHidden("Password (again): ") is not { } again)
+            if (AskHidden("Password") is not { } password || AskHidden("Password (again)") is not { } again)
                 return null;
             if (password == again)
                 return password;
@@ -24,9 +24,10 @@ internal static class Terminal
         }
     }
 
-    private static string? ReadHidden(string question)
+    /// <summary>Asks for a secret without displaying it. Returns null at the end of the input.</summary>
+    public static string? AskHidden(string question)
     {
-        Console.Write(question);
+        Console.Write($"{question}: ");
         if (Console.IsInputRedirected)
             return Console.ReadLine();
 

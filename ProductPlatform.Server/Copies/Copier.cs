@@ -1,0 +1,69 @@
+using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Servers;
+
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>Copies a finished backup, checks the repository, and deletes old copies.</summary>
+internal static class Copier
+{
+    /// <summary>A little less than a week, because the time of the nightly backup varies.</summary>
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromDays(6.5);
+
+    /// <summary>Does nothing if the copies are off. It writes only to the error output, because scripts read the backup's folder.</summary>
+    /// <param name="prunes">False if the backup lacks something that older copies have.</param>
+    public static async Task RunAsync(InstalledPlatform platform, Backup backup, bool prunes, CancellationToken cancellationToken)
+    {
+        var failure = "The backup was made, but not copied.";
+        try
+        {
+            if (await FindActiveAsync(platform.Site, cancellationToken) is not { } settings)
+                return;
+
+            var (repository, series) = (new CopyRepository(settings.Keys), CopySeries.Open(platform.Site.Host));
+            await repository.AddAsync(backup, series, cancellationToken);
+            (CopyStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
+            await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.");
+
+            failure = "The backup was copied, but the check of the copies has failed.";
+            await CheckIfDueAsync(repository, cancellationToken);
+            failure = "The backup was copied, but old copies were not deleted.";
+            if (prunes)
+                await repository.PruneAsync(series, platform.Options.KeepDays, cancellationToken);
+        }
+        catch (ResticException exception) when (exception.Cause == ResticCause.Locked && CopyStatus.Read().LastCopy == backup.Time)
+        {
+            // The next night makes up for it. 'status' reports a check that is overdue.
+            await Console.Error.WriteLineAsync($"{failure} {exception.Message}");
+        }
+        catch (Exception exception) when (exception is not OperationCanceledException)
+        {
+            // Catch everything: the owner must learn of every failure.
+            var problem = $"{failure} {exception.Message}";
+            (CopyStatus.Read() with { Problem = problem }).Save();
+            throw new OperationException(problem, exception);
+        }
+    }
+
+    private static async Task<CopySettings?> FindActiveAsync(Site site, CancellationToken cancellationToken)
+    {
+        var settings = CopySettings.Find();
+        if (settings?.WaitsFor is not { } host)
+            return settings;
+        if (host != site.Host || await Certificates.FindAsync(host, cancellationToken) is null)
+            return null;
+
+        settings = settings with { WaitsFor = null };
+        settings.Save();
+        return settings;
+    }
+
+    private static async Task CheckIfDueAsync(CopyRepository repository, CancellationToken cancellationToken)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        if (now - CopyStatus.Read().LastCheck < CheckInterval)
+            return;
+
+        await repository.CheckAsync(cancellationToken);
+        (CopyStatus.Read() with { LastCheck = now }).Save();
+    }
+}

@@ -1,0 +1,55 @@
+using System.CommandLine;
+using Command = System.CommandLine.Command;
+
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>The command <c>copies</c>.</summary>
+internal static class CopyCommands
+{
+    public static Command Create()
+    {
+        var target = new Argument<string>("repository") { Description = $"A place such as {RepositoryAddress.Forms}." };
+        var source = new Argument<string?>("repository")
+        {
+            Description = "Another repository than that of this server.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        return new Command("copies", "Keeps an encrypted copy of each backup in another place.")
+        {
+            new Command("set", "Makes the first copy, and turns on the nightly ones. It asks for the keys.") { target }.Changing(
+                (parse, token) => CopySetup.RunAsync(RepositoryAddress.Parse(parse.GetRequiredValue(target)), token)
+            ),
+            new Command("list", "Lists the copies, the oldest first.") { source }.Reading(
+                (parse, token) => ListAsync(parse.GetValue(source), token)
+            ),
+            new Command("off", "Stops the copies, and deletes the keys from this server. The repository keeps its copies.").Changing(
+                (_, _) => TurnOffAsync()
+            ),
+        };
+    }
+
+    private static async Task<int> ListAsync(string? repository, CancellationToken cancellationToken)
+    {
+        var address = repository is null ? CopySettings.Find()?.Keys.Address : RepositoryAddress.Parse(repository);
+        if (address is null)
+            throw new OperationException("This server makes no copies. To begin, run: sudo productplatform copies set <repository>");
+
+        var keys = await CopyKeys.AskAsync(address, cancellationToken);
+        await CopyRepository.InstallProgramsAsync(address, cancellationToken);
+        var copies = await new CopyRepository(keys).ListAsync(cancellationToken);
+        Progress.End();
+        var own = CopySeries.Find()?.Name;
+        foreach (var copy in copies)
+            Console.WriteLine(copy.Series == own ? $"{copy.Describe()}  (this server)" : copy.Describe());
+        Console.WriteLine($"Copies in {address.Text}: {copies.Count}");
+        return 0;
+    }
+
+    private static Task TurnOffAsync()
+    {
+        CopySettings.Delete();
+        new CopyStatus { LastCommand = CopyStatus.Read().LastCommand }.Save();
+        Console.WriteLine("The copies are off. The existing ones stay in their repository. You need their password to use them again.");
+        return Task.CompletedTask;
+    }
+}

@@ -1,0 +1,87 @@
+using System.Text.Json;
+
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>The restic repository with the copies. Reading takes no lock, so a trial restore can't hinder the live shop.</summary>
+internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.State)
+{
+    /// <summary>Beyond the days of the local backups, the last copy of each month stays for this many months.</summary>
+    public const int KeptMonths = 12;
+
+    private readonly Restic _restic = new(keys, stateFolder);
+
+    /// <summary>For the commands that transfer little.</summary>
+    private Restic Quick => _restic with { Timeout = TimeSpan.FromMinutes(2), WaitsForNetwork = false };
+
+    /// <summary>Installs the distribution's restic, and the ssh that it needs for SFTP.</summary>
+    public static Task InstallProgramsAsync(RepositoryAddress address, CancellationToken cancellationToken) =>
+        Packages.InstallAsync(address.Kind == RepositoryKind.Sftp ? ["restic", "openssh-client"] : ["restic"], cancellationToken);
+
+    /// <summary>Returns false if the place works, and has no repository.</summary>
+    public async Task<bool> ExistsAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Quick.RunAsync(["cat", "config", "--no-lock"], cancellationToken);
+            return true;
+        }
+        catch (ResticException exception) when (exception.Cause == ResticCause.Missing)
+        {
+            return false;
+        }
+    }
+
+    public Task CreateAsync(CancellationToken cancellationToken) => Quick.RunAsync(["init"], cancellationToken);
+
+    /// <summary>Returns the copies of all shops, the oldest first.</summary>
+    public async Task<List<Copy>> ListAsync(CancellationToken cancellationToken)
+    {
+        var json = await Quick.RunAsync(["snapshots", "--json", "--no-lock", $"--tag={Copy.Tag}"], cancellationToken);
+        return [.. (JsonSerializer.Deserialize<List<Copy>>(json, JsonSerializerOptions.Web) ?? []).OrderBy(copy => copy.Time)];
+    }
+
+    /// <summary>Sends the parts of a backup that the repository doesn't have yet.</summary>
+    public async Task AddAsync(Backup backup, CopySeries series, CancellationToken cancellationToken)
+    {
+        // This removes only the locks of runs that have ended.
+        await Quick.RunAsync(["unlock"], cancellationToken);
+        var time = backup.Time!.Value.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+        var tags = Copy.CreateTags(backup.Version, series.Continues);
+        await (_restic with { WorkingFolder = backup.Folder }).RunAsync(
+            ["backup", ".", "--quiet", $"--host={series.Name}", $"--time={time}", $"--tag={tags}"],
+            cancellationToken
+        );
+    }
+
+    /// <summary>Downloads the latest copy of a series without storing it. restic verifies each part that it reads.</summary>
+    public Task ReadBackAsync(CopySeries series, CancellationToken cancellationToken) =>
+        (_restic with { DiscardsOutput = true }).RunAsync(["dump", "latest", "/", "--no-lock", $"--host={series.Name}"], cancellationToken);
+
+    /// <summary>Checks the structure of all copies, and a tenth of their data.</summary>
+    public Task CheckAsync(CancellationToken cancellationToken) =>
+        _restic.RunAsync(["check", "--quiet", "--read-data-subset=10%"], cancellationToken);
+
+    /// <summary>Deletes the old copies of one series. The days count back from its latest copy.</summary>
+    public Task PruneAsync(CopySeries series, int keptDays, CancellationToken cancellationToken) =>
+        _restic.RunAsync(
+            [
+                "forget",
+                "--prune",
+                "--quiet",
+                $"--host={series.Name}",
+                $"--tag={Copy.Tag}",
+                // By default, restic groups by folder, and each backup has another one.
+                "--group-by=host",
+                $"--keep-within={keptDays}d",
+                $"--keep-monthly={KeptMonths}",
+            ],
+            cancellationToken
+        );
+
+    /// <summary>Returns the text of one small file of a copy.</summary>
+    public Task<string> ReadAsync(Copy copy, string file, CancellationToken cancellationToken) =>
+        Quick.RunAsync(["dump", copy.Id, $"/{file}", "--no-lock"], cancellationToken);
+
+    public Task DownloadAsync(Copy copy, string folder, CancellationToken cancellationToken) =>
+        _restic.RunAsync(["restore", copy.Id, $"--target={folder}", "--quiet", "--no-lock"], cancellationToken);
+}

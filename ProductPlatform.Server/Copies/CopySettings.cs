@@ -1,0 +1,20 @@
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>Where this server sends its copies. The keys have a file of their own, so neither the services nor a backup get them.</summary>
+internal sealed record CopySettings(CopyKeys Keys)
+{
+    public const string File = $"{Paths.Configuration}/copies.json";
+
+    /// <summary>After a restore, the name of the shop. No copy is made until this server has a certificate for it, which a trial lacks.</summary>
+    public string? WaitsFor { get; init; }
+
+    /// <summary>Whether the repository is a folder on the disk of the backups.</summary>
+    public bool IsOnSameDisk { get; init; }
+
+    /// <summary>Returns null if the copies are off.</summary>
+    public static CopySettings? Find() => Files.ReadJson<CopySettings>(File);
+
+    public static void Delete() => Files.Delete(File);
+
+    public void Save() => AtomicFile.WritePrivate(File, Files.ToJson(this));
+}

@@ -1,0 +1,129 @@
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Platform;
+using ProductPlatform.ServiceDefaults;
+
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>The command <c>copies set</c>. The previous repository stays in use until the new one has a copy.</summary>
+internal static class CopySetup
+{
+    /// <summary>Has a generated password until the owner has seen it, so that an interruption leaves no repository that nobody can open.</summary>
+    private const string UnseenFile = $"{Paths.Configuration}/copies-unfinished.json";
+
+    public static async Task RunAsync(RepositoryAddress address, CancellationToken cancellationToken)
+    {
+        var platform = InstalledPlatform.OpenRunning();
+        if (address.Kind == RepositoryKind.Folder && !Directory.Exists(Path.GetDirectoryName(address.Text)))
+            throw new OperationException($"{Path.GetDirectoryName(address.Text)} doesn't exist. Mount the disk for the copies first.");
+
+        var access = await CopyKeys.AskAccessAsync(address, stored: null, cancellationToken);
+        await CopyRepository.InstallProgramsAsync(address, cancellationToken);
+        var keys = await OpenOrCreateAsync(address, access, cancellationToken);
+        var (repository, series) = (new CopyRepository(keys), CopySeries.Open(platform.Site.Host));
+
+        Progress.Step("Making a backup");
+        var backup = await ServerBackup.CreateIfWholeAsync(platform, cancellationToken);
+        Progress.Step("Copying it");
+        await repository.AddAsync(backup, series, cancellationToken);
+        Progress.Step("Reading the copy back");
+        await repository.ReadBackAsync(series, cancellationToken);
+        var hasOthers = (await repository.ListAsync(cancellationToken)).Exists(copy => copy.Series != series.Name);
+        Progress.End();
+
+        var isOnSameDisk = address.Kind == RepositoryKind.Folder && await ShareDiskAsync(address.Text, backup.Folder, cancellationToken);
+        new CopySettings(keys) { IsOnSameDisk = isOnSameDisk }.Save();
+        (CopyStatus.Read() with { LastCopy = backup.Time, LastCheck = backup.Time, Problem = null }).Save();
+
+        Console.WriteLine("The first copy is complete. From now on, each nightly backup is copied.");
+        if (isOnSameDisk)
+            Console.WriteLine("Warning: this folder is on the disk of the backups, so it would be lost with them.");
+        if (hasOthers)
+            Console.WriteLine("The repository also has copies of other servers, which this one never deletes.");
+        PrintWhatToKeep(keys, showsPassword: FindUnseenPassword(address) == keys.Password);
+        SetUnseenPassword(address, password: null);
+    }
+
+    /// <summary>Gives a new, empty shop its own series, so that it doesn't delete the copies of a shop that was on this server.</summary>
+    public static void BeginNewShop()
+    {
+        CopySeries.Forget();
+        new CopyStatus().Save();
+        // The keys stay, because they can be the only way to the copies of that shop.
+        if (CopySettings.Find() is { } settings)
+            (settings with { WaitsFor = null }).Save();
+    }
+
+    private static async Task<CopyKeys> OpenOrCreateAsync(
+        RepositoryAddress address,
+        Dictionary<string, string> access,
+        CancellationToken cancellationToken
+    )
+    {
+        Progress.Step($"Opening {address.Text}");
+        var given = CopyKeys.FindGivenPassword();
+        var stored = CopySettings.Find()?.Keys is { } current && current.Repository == address.Text ? current.Password : null;
+        var keys = new CopyKeys(address.Text, given ?? stored ?? FindUnseenPassword(address) ?? CopyKeys.CreatePassword(), access);
+        try
+        {
+            if (await new CopyRepository(keys).ExistsAsync(cancellationToken))
+                return keys;
+        }
+        catch (ResticException exception) when (exception.Cause == ResticCause.WrongPassword && given is null)
+        {
+            Console.WriteLine("  This place already has a repository.");
+            keys = keys with { Password = await CopyKeys.AskPasswordAsync(cancellationToken) };
+            await new CopyRepository(keys).ListAsync(cancellationToken);
+            return keys;
+        }
+
+        Progress.Step("Creating the repository");
+        if (given is null && stored is null)
+            SetUnseenPassword(address, keys.Password);
+        await new CopyRepository(keys).CreateAsync(cancellationToken);
+        return keys;
+    }
+
+    private static Dictionary<string, string> ReadUnseen() => Files.ReadJson<Dictionary<string, string>>(UnseenFile) ?? [];
+
+    private static string? FindUnseenPassword(RepositoryAddress address) => ReadUnseen().GetValueOrDefault(address.Text);
+
+    private static void SetUnseenPassword(RepositoryAddress address, string? password)
+    {
+        var unseen = ReadUnseen();
+        if (password is null)
+            unseen.Remove(address.Text);
+        else
+            unseen[address.Text] = password;
+        if (unseen.Count == 0)
+            Files.Delete(UnseenFile);
+        else
+            AtomicFile.WritePrivate(UnseenFile, Files.ToJson(unseen));
+    }
+
+    private static async Task<bool> ShareDiskAsync(string first, string second, CancellationToken cancellationToken) =>
+        (await Tool.Create("stat", "--dereference", "--format=%d", first, second).RunAsync(cancellationToken)).Split('\n')
+            is [var one, var other]
+        && one == other;
+
+    private static void PrintWhatToKeep(CopyKeys keys, bool showsPassword)
+    {
+        var access = keys.Address.Kind switch
+        {
+            RepositoryKind.Bucket => "the access key and its secret key, or your account at the provider",
+            RepositoryKind.Sftp => "the password or the SSH key of the SFTP account",
+            _ => "what you need to mount this folder",
+        };
+        Console.WriteLine(
+            $"""
+
+            Keep this away from the server, for example in a password manager. Without the password, nobody can read the copies.
+
+              Repository  {keys.Repository}
+              Password    {(showsPassword ? $"{keys.Password} (it isn't shown again)" : "the one that you already have")}
+              Access      {access}
+              Restore     in an archive:  sudo ./productplatform restore --from {PrintedCommands.Quote(keys.Repository)}
+                          in a clone:     sudo deploy/install restore --from {PrintedCommands.Quote(keys.Repository)}
+            """
+        );
+    }
+}

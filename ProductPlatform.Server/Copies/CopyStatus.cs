@@ -1,0 +1,34 @@
+namespace ProductPlatform.Server.Copies;
+
+/// <summary>The outcome of the copies, for <c>status</c>.</summary>
+internal sealed record CopyStatus
+{
+    private const string File = $"{Paths.State}/copies.json";
+
+    /// <summary>The time of the latest backup that the repository has.</summary>
+    public DateTimeOffset? LastCopy { get; init; }
+
+    /// <summary>When the repository has last passed its check.</summary>
+    public DateTimeOffset? LastCheck { get; init; }
+
+    /// <summary>The time of the latest backup that <c>Server:CopyCommand</c> has copied.</summary>
+    public DateTimeOffset? LastCommand { get; init; }
+
+    /// <summary>Why the latest attempt has failed; null if it hasn't.</summary>
+    public string? Problem { get; init; }
+
+    public static CopyStatus Read()
+    {
+        try
+        {
+            return Files.ReadJson<CopyStatus>(File) ?? new();
+        }
+        catch (OperationException exception)
+        {
+            return new() { Problem = exception.Message };
+        }
+    }
+
+    // All users can read the file, so it doesn't get the output of restic, which follows the first line.
+    public void Save() => Files.WriteDespiteFullDisk(File, Files.ToJson(this with { Problem = Problem?.Split('\n')[0] }));
+}

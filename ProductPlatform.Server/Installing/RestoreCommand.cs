@@ -1,0 +1,67 @@
+using System.CommandLine;
+using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.Platform;
+using Command = System.CommandLine.Command;
+
+namespace ProductPlatform.Server.Installing;
+
+/// <summary>The arguments of <c>restore</c>, and the backup that they name.</summary>
+internal static class RestoreCommand
+{
+    public static Command Create()
+    {
+        var folder = new Argument<string?>("backup") { Description = "The folder of one backup.", Arity = ArgumentArity.ZeroOrOne };
+        var from = new Option<string>("--from")
+        {
+            Description = "Restores the latest copy in this repository instead of a folder. It asks for the keys.",
+            HelpName = "repository",
+        };
+        var copy = new Option<string>("--copy") { Description = "With --from, the ID of another copy. 'copies list' shows them." };
+        var check = new Option<bool>("--check") { Description = "Only downloads and verifies the backup." };
+        var command = RestoreOptions.CreateCommand("Restores a backup. On a new server, it also installs the shop.", folder);
+        command.Add(from);
+        command.Add(copy);
+        command.Add(check);
+        command.Validators.Add(result =>
+        {
+            if ((result.GetValue(folder) is null) == (result.GetValue(from) is null))
+                result.AddError("Name either the folder of a backup, or --from <repository>.");
+            else if (result.GetValue(copy) is not null && result.GetValue(from) is null)
+                result.AddError("--copy needs --from <repository>.");
+        });
+        return command.Changing(
+            async (parse, token) =>
+            {
+                var download = parse.GetValue(from) is { } repository
+                    ? await CopyDownload.RunAsync(RepositoryAddress.Parse(repository), parse.GetValue(copy), token)
+                    : null;
+                Progress.Step("Verifying the backup");
+                var backup = download?.Backup ?? await Backup.OpenAsync(parse.GetValue(folder)!, token);
+                if (DescribeVersion(backup.Version, (Release.Current ?? Release.Own).Version) is { } version)
+                    Console.WriteLine($"  {version}");
+
+                // deploy/install checks before its long build. The restore after that must not ask for the keys again.
+                if (!parse.GetValue(check) || Release.Current is null)
+                    download?.PrepareFurtherCopies();
+                if (parse.GetValue(check))
+                    Console.WriteLine($"The backup {backup.Folder} is complete.");
+                else
+                    await ServerRestore.RunAsync(backup, RestoreOptions.From(parse, backup.Folder), token);
+            }
+        );
+    }
+
+    /// <summary>A later backup isn't refused, because it is the usual one after a rollback.</summary>
+    internal static string? DescribeVersion(string? saved, string own)
+    {
+        if (saved is null)
+            return null;
+
+        var isLater = ReadNumber(own) is { } number && ReadNumber(saved) > number;
+        return isLater
+            ? $"Warning: the backup is of version {saved}, which is later than {own}. Upgrade to that version to use all of its data."
+            : $"The backup is of version {saved}.";
+
+        static Version? ReadNumber(string text) => Version.TryParse(text.TrimStart('v').Split('+', '-')[0], out var found) ? found : null;
+    }
+}
