@@ -13,7 +13,8 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
 {
     private const int PhotoBytes = 2_000_000;
 
-    private static readonly DateTimeOffset Today = new(2027, 3, 20, 3, 0, 0, TimeSpan.Zero);
+    // restic doesn't count back from a time in the future.
+    private static readonly DateTimeOffset Today = new(2026, 3, 20, 3, 0, 0, TimeSpan.Zero);
     private static readonly CopySeries Shop = new("shop.example-1");
     private static readonly CancellationToken None = CancellationToken.None;
 
@@ -98,6 +99,7 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
 
         Assert.StartsWith($"The password doesn't open the copies in {Keys.Repository}.", refusal.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<ResticException>(() => Copies.ReadBackAsync(Shop, None));
+        largest.Delete();
         await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(None));
     }
 
