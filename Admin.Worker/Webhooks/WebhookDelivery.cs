@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Admin.Data.Webhooks;
 using ProductPlatform.Database.Transactions;
 
@@ -15,6 +16,7 @@ internal sealed partial class WebhookDelivery(
     /// <summary>Comparing likes reads all products, so a large catalogue waits this many times as long as that took.</summary>
     private const int PausesPerComparison = 30;
 
+    private static readonly ActivitySource Traces = new("ProductPlatform.Webhooks");
     private static readonly TimeSpan MinLikeInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxLikeInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan SavingTime = TimeSpan.FromSeconds(5);
@@ -67,6 +69,7 @@ internal sealed partial class WebhookDelivery(
     private async Task<bool> DeliverAsync(WebhookRound round, long version, CancellationToken stopping)
     {
         List<WebhookMessage> sent = [];
+        var started = time.GetUtcNow();
         try
         {
             if (AreLikesDue(round.Webhook, version))
@@ -85,11 +88,24 @@ internal sealed partial class WebhookDelivery(
         }
         finally
         {
+            Trace(started, sent);
             await FinishAsync(round, sent);
         }
 
         _deliveredVersion = round.IsLast ? version : null;
         return !round.IsLast && round.Webhook.IsDue(Now);
+    }
+
+    /// <summary>As for a job, the span is created afterward, because many rounds find nothing to send.</summary>
+    private void Trace(DateTimeOffset started, List<WebhookMessage> sent)
+    {
+        if (sent is not [.., var last])
+            return;
+
+        using var span = Traces.StartActivity("job webhooks", ActivityKind.Internal, parentContext: default, startTime: started);
+        span?.SetTag("job.items", sent.Count).SetTag("webhook.id", id).SetEndTime(Now);
+        if (last.Attempt is { IsDelivered: false })
+            span?.SetStatus(ActivityStatusCode.Error);
     }
 
     private async Task CompareLikesAsync(WebhookRound round, long version, CancellationToken stopping)

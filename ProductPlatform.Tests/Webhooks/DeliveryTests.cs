@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using Admin.Data;
 using Admin.Data.Products;
 using Admin.Data.Webhooks;
@@ -53,6 +55,26 @@ public sealed class DeliveryTests : IAsyncLifetime
         );
         Assert.All(attempts, attempt => attempt.Verify(webhook.Secret));
         Assert.Equal(WebhookAttempt.MaxKept, await _db.WebhookAttempts.CountAsync());
+    }
+
+    [Fact]
+    public async Task A_round_that_sends_events_has_a_span()
+    {
+        ConcurrentQueue<Activity> spans = [];
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "ProductPlatform.Webhooks",
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStopped = spans.Enqueue,
+        };
+        ActivitySource.AddActivityListener(listener);
+        var webhook = await _receiver.SubscribeAsync(_scenario, "product.created");
+        await _scenario.AddMugsAsync(23);
+
+        await _scenario.StartWebhooksAsync();
+        await _scenario.WaitForWebhooksAsync();
+
+        Assert.Contains((webhook.Id, 23), spans.Select(span => ((int)span.GetTagItem("webhook.id")!, (int)span.GetTagItem("job.items")!)));
     }
 
     [Fact]
