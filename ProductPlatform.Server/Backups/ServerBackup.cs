@@ -13,7 +13,7 @@ internal static class ServerBackup
     public static async Task RunAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         Backup? backup = null;
-        var hasAllPictures = false;
+        var mayDelete = false;
         try
         {
             var options = platform.Options;
@@ -22,15 +22,16 @@ internal static class ServerBackup
             try
             {
                 await PictureLoss.CheckAsync(platform, backup, cancellationToken);
-                hasAllPictures = true;
+                // A refused file can be an attempt to keep the backups longer.
+                mayDelete = !platform.HasRefusedFile;
                 var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
-                foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => earlier.Time < oldest))
+                foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => mayDelete && earlier.Time < oldest))
                     Disk.DeleteFolder(expired.Folder);
             }
             finally
             {
                 // A backup with missing pictures still has the latest databases.
-                if (options.CopyCommand is { Length: > 0 } command)
+                if (options.CopyCommand is { Length: > 0 } command && !await Copier.IsWaitingAsync(platform.Site, cancellationToken))
                     await CopyAsync(command, backup, cancellationToken);
             }
 
@@ -46,7 +47,7 @@ internal static class ServerBackup
         {
             // This has a status of its own, so its failure doesn't count as one of the backup.
             if (backup is not null)
-                await Copier.RunAsync(platform, backup, prunes: hasAllPictures, cancellationToken);
+                await Copier.RunAsync(platform, backup, prunes: mayDelete, cancellationToken);
         }
     }
 

@@ -10,7 +10,7 @@ internal static class Copier
     private static readonly TimeSpan CheckInterval = TimeSpan.FromDays(6.5);
 
     /// <summary>Does nothing if the copies are off. It writes only to the error output, because scripts read the backup's folder.</summary>
-    /// <param name="prunes">False if the backup lacks something that older copies have.</param>
+    /// <param name="prunes">False if older copies must stay, for example because the backup lacks pictures.</param>
     public static async Task RunAsync(InstalledPlatform platform, Backup backup, bool prunes, CancellationToken cancellationToken)
     {
         var failure = "The backup was made, but not copied.";
@@ -44,26 +44,36 @@ internal static class Copier
         }
     }
 
+    /// <summary>Whether this server was restored from a copy, and the shop's name doesn't lead to it. It can then be a trial.</summary>
+    public static async Task<bool> IsWaitingAsync(Site site, CancellationToken cancellationToken) =>
+        CopySettings.Find() is { WaitsFor: { } host }
+        && (host != site.Host || await Certificates.FindAsync(host, cancellationToken) is null);
+
     private static async Task<CopySettings?> FindActiveAsync(Site site, CancellationToken cancellationToken)
     {
-        var settings = CopySettings.Find();
-        if (settings?.WaitsFor is not { } host)
-            return settings;
-        if (host != site.Host || await Certificates.FindAsync(host, cancellationToken) is null)
+        if (await IsWaitingAsync(site, cancellationToken) || CopySettings.Find() is not { } settings)
             return null;
-
-        settings = settings with { WaitsFor = null };
-        settings.Save();
+        if (settings.WaitsFor is not null)
+            (settings with { WaitsFor = null }).Save();
         return settings;
     }
 
     private static async Task CheckIfDueAsync(CopyRepository repository, CancellationToken cancellationToken)
     {
-        var now = TimeProvider.System.GetUtcNow();
-        if (now - CopyStatus.Read().LastCheck < CheckInterval)
+        var (status, now) = (CopyStatus.Read(), TimeProvider.System.GetUtcNow());
+        if (!status.IsDamaged && now - status.LastCheck < CheckInterval)
             return;
 
-        await repository.CheckAsync(cancellationToken);
-        (CopyStatus.Read() with { LastCheck = now }).Save();
+        try
+        {
+            await repository.CheckAsync(readsAll: status.IsDamaged, cancellationToken);
+        }
+        catch (ResticException exception) when (exception.Cause == ResticCause.Other)
+        {
+            (status with { IsDamaged = true }).Save();
+            throw;
+        }
+
+        (status with { LastCheck = now, IsDamaged = false }).Save();
     }
 }

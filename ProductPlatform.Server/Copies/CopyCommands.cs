@@ -34,10 +34,7 @@ internal static class CopyCommands
         if (address is null)
             throw new OperationException("This server makes no copies. To begin, run: sudo productplatform copies set <repository>");
 
-        var keys = await CopyKeys.AskAsync(address, cancellationToken);
-        await CopyRepository.InstallProgramsAsync(address, cancellationToken);
-        var copies = await new CopyRepository(keys).ListAsync(cancellationToken);
-        Progress.End();
+        var (_, copies) = await CopyListing.ReadAsync(address, cancellationToken);
         var own = CopySeries.Find()?.Name;
         foreach (var copy in copies)
             Console.WriteLine(copy.Series == own ? $"{copy.Describe()}  (this server)" : copy.Describe());

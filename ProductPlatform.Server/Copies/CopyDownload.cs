@@ -1,5 +1,4 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Copies;
 
@@ -9,15 +8,12 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
     /// <param name="id">The copy that the owner has chosen; null for the latest.</param>
     public static async Task<CopyDownload> RunAsync(RepositoryAddress address, string? id, CancellationToken cancellationToken)
     {
-        var keys = await CopyKeys.AskAsync(address, cancellationToken);
-        await CopyRepository.InstallProgramsAsync(address, cancellationToken);
-        Progress.Step($"Opening {address.Text}");
-        var repository = new CopyRepository(keys);
-        var copy = CopyChoice.Choose(await repository.ListAsync(cancellationToken), id);
+        var (keys, copies) = await CopyListing.ReadAsync(address, cancellationToken);
+        var copy = CopyChoice.Choose(copies, id);
 
         Progress.Step($"Downloading the copy {copy.Describe()}");
         var folder = SettingsFile.Read().Bind<ServerOptions>(ServerOptions.SectionName).BackupFolder;
-        return new(await FetchAsync(repository, copy, folder, cancellationToken), copy, keys);
+        return new(await FetchAsync(new CopyRepository(keys), copy, folder, cancellationToken), copy, keys);
     }
 
     /// <summary>Stores a copy among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
@@ -32,11 +28,17 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
         {
             Disk.CreatePrivateFolder(folder);
             Disk.DeleteFolder(draft);
+            BackupWriter.RequireSpace(folder, await repository.MeasureAsync(copy, cancellationToken));
             Disk.CreatePrivateFolder(draft);
             await repository.DownloadAsync(copy, draft, cancellationToken);
             await Backup.OpenAsync(draft, cancellationToken);
             if (Directory.Exists(backup.Folder))
-                Directory.Move(backup.Folder, $"{backup.Folder}-replaced-{Guid.NewGuid():n}");
+            {
+                var aside = $"{backup.Folder}-replaced-{Guid.NewGuid():n}";
+                Directory.Move(backup.Folder, aside);
+                Console.WriteLine($"  The local backup of that time differs from the copy. It is now in {aside}, which you can delete.");
+            }
+
             Directory.Move(draft, backup.Folder);
             return backup;
         }
@@ -46,17 +48,21 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
         }
     }
 
-    /// <summary>Lets a server that replaces the one of the copy send its own copies to the same repository.</summary>
-    public void PrepareFurtherCopies()
+    /// <summary>Stores the keys, unless this server makes copies already. They wait until the shop's name leads here.</summary>
+    public async Task KeepKeysAsync(CancellationToken cancellationToken)
     {
-        var host = BackupSecrets.FindSite(Backup)?.Host;
-        var hasOtherName = Release.Current is not null && Site.Find()?.Host != host;
-        if (host is null || CopySeries.Find()?.Name == Copy.Series || hasOtherName)
+        if (BackupSecrets.FindSite(Backup) is { } site && CopySettings.Find() is null or { WaitsFor: not null })
+            (await CopySettings.CreateAsync(Keys, Backup, cancellationToken) with { WaitsFor = site.Host }).Save();
+    }
+
+    /// <summary>After the restore, a server with the name of the shop replaces the one of the copy, and uses the same repository.</summary>
+    public async Task ContinueSeriesAsync(Site site, CancellationToken cancellationToken)
+    {
+        if (BackupSecrets.FindSite(Backup)?.Host != site.Host || CopySeries.Find()?.Name == Copy.Series)
             return;
 
-        (CopySeries.Open(host) with { Continues = Copy.Series }).Save();
-        if (CopySettings.Find() is null or { WaitsFor: not null })
-            new CopySettings(Keys) { WaitsFor = host }.Save();
+        (CopySeries.Open(site.Host) with { Continues = Copy.Series }).Save();
+        await KeepKeysAsync(cancellationToken);
     }
 
     private static async Task<bool> IsPresentAsync(CopyRepository repository, Copy copy, Backup backup, CancellationToken cancellationToken)

@@ -13,20 +13,15 @@ internal sealed record CopyKeys(string Repository, string Password, IReadOnlyDic
     public const string KeyVariable = "AWS_ACCESS_KEY_ID";
     public const string SecretVariable = "AWS_SECRET_ACCESS_KEY";
     public const string SftpVariable = "SFTP_PASSWORD";
-
-    private const string RegionVariable = "AWS_DEFAULT_REGION";
+    public const string RegionVariable = "AWS_DEFAULT_REGION";
 
     [JsonIgnore]
     public RepositoryAddress Address => RepositoryAddress.Parse(Repository);
 
-    /// <summary>Takes each key from the operator's variables or from the stored keys of this repository, or asks for it.</summary>
-    public static async Task<CopyKeys> AskAsync(RepositoryAddress address, CancellationToken cancellationToken)
-    {
-        var stored = CopySettings.Find()?.Keys is { } keys && keys.Repository == address.Text ? keys : null;
-        var access = await AskAccessAsync(address, stored?.Access, cancellationToken);
-        return new(address.Text, FindGivenPassword() ?? stored?.Password ?? await AskPasswordAsync(cancellationToken), access);
-    }
+    /// <summary>Returns the password and the region, which stay when the owner enters a new key.</summary>
+    public CopyKeys WithoutSignIn() => this with { Access = Access.Where(variable => variable.Key == RegionVariable).ToDictionary() };
 
+    /// <summary>Takes each key from the operator's variables or from the stored ones, or asks for it.</summary>
     public static async Task<Dictionary<string, string>> AskAccessAsync(
         RepositoryAddress address,
         IReadOnlyDictionary<string, string>? stored,

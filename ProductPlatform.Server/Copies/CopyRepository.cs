@@ -57,9 +57,9 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
     public Task ReadBackAsync(CopySeries series, CancellationToken cancellationToken) =>
         (_restic with { DiscardsOutput = true }).RunAsync(["dump", "latest", "/", "--no-lock", $"--host={series.Name}"], cancellationToken);
 
-    /// <summary>Checks the structure of all copies, and a tenth of their data.</summary>
-    public Task CheckAsync(CancellationToken cancellationToken) =>
-        _restic.RunAsync(["check", "--quiet", "--read-data-subset=10%"], cancellationToken);
+    /// <summary>Checks the structure of all copies, and a random tenth or all of their data.</summary>
+    public Task CheckAsync(bool readsAll, CancellationToken cancellationToken) =>
+        _restic.RunAsync(["check", "--quiet", readsAll ? "--read-data" : "--read-data-subset=10%"], cancellationToken);
 
     /// <summary>Deletes the old copies of one series. The days count back from its latest copy.</summary>
     public Task PruneAsync(CopySeries series, int keptDays, CancellationToken cancellationToken) =>
@@ -81,6 +81,13 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
     /// <summary>Returns the text of one small file of a copy.</summary>
     public Task<string> ReadAsync(Copy copy, string file, CancellationToken cancellationToken) =>
         Quick.RunAsync(["dump", copy.Id, $"/{file}", "--no-lock"], cancellationToken);
+
+    /// <summary>Returns the bytes of the files of a copy.</summary>
+    public async Task<long> MeasureAsync(Copy copy, CancellationToken cancellationToken)
+    {
+        var json = await Quick.RunAsync(["stats", copy.Id, "--json", "--no-lock"], cancellationToken);
+        return JsonSerializer.Deserialize<JsonElement>(json).GetProperty("total_size").GetInt64();
+    }
 
     public Task DownloadAsync(Copy copy, string folder, CancellationToken cancellationToken) =>
         _restic.RunAsync(["restore", copy.Id, $"--target={folder}", "--quiet", "--no-lock"], cancellationToken);

@@ -14,6 +14,19 @@ internal sealed record CopySettings(CopyKeys Keys)
     /// <summary>Returns null if the copies are off.</summary>
     public static CopySettings? Find() => Files.ReadJson<CopySettings>(File);
 
+    /// <summary>Returns null unless this server sends its copies to that address.</summary>
+    public static CopyKeys? FindKeys(RepositoryAddress address) =>
+        Find()?.Keys is { } keys && keys.Repository == address.Text ? keys : null;
+
+    public static async Task<CopySettings> CreateAsync(CopyKeys keys, Backup backup, CancellationToken cancellationToken)
+    {
+        if (keys.Address.Kind != RepositoryKind.Folder)
+            return new(keys);
+
+        var devices = await Tool.Create("stat", "--dereference", "--format=%d", keys.Repository, backup.Folder).RunAsync(cancellationToken);
+        return new(keys) { IsOnSameDisk = devices.Split('\n').Distinct().Count() == 1 };
+    }
+
     public static void Delete() => Files.Delete(File);
 
     public void Save() => AtomicFile.WritePrivate(File, Files.ToJson(this));

@@ -16,7 +16,7 @@ internal static class CopySetup
         if (address.Kind == RepositoryKind.Folder && !Directory.Exists(Path.GetDirectoryName(address.Text)))
             throw new OperationException($"{Path.GetDirectoryName(address.Text)} doesn't exist. Mount the disk for the copies first.");
 
-        var access = await CopyKeys.AskAccessAsync(address, stored: null, cancellationToken);
+        var access = await CopyKeys.AskAccessAsync(address, CopySettings.FindKeys(address)?.WithoutSignIn().Access, cancellationToken);
         await CopyRepository.InstallProgramsAsync(address, cancellationToken);
         var keys = await OpenOrCreateAsync(address, access, cancellationToken);
         var (repository, series) = (new CopyRepository(keys), CopySeries.Open(platform.Site.Host));
@@ -30,13 +30,17 @@ internal static class CopySetup
         var hasOthers = (await repository.ListAsync(cancellationToken)).Exists(copy => copy.Series != series.Name);
         Progress.End();
 
-        var isOnSameDisk = address.Kind == RepositoryKind.Folder && await ShareDiskAsync(address.Text, backup.Folder, cancellationToken);
-        new CopySettings(keys) { IsOnSameDisk = isOnSameDisk }.Save();
-        (CopyStatus.Read() with { LastCopy = backup.Time, LastCheck = backup.Time, Problem = null }).Save();
+        var former = CopySettings.Find()?.Keys;
+        var settings = await CopySettings.CreateAsync(keys, backup, cancellationToken);
+        settings.Save();
+        var status = former?.Repository == keys.Repository ? CopyStatus.Read() : new();
+        (status with { LastCopy = backup.Time, LastCheck = status.LastCheck ?? backup.Time, Problem = null }).Save();
 
         Console.WriteLine("The first copy is complete. From now on, each nightly backup is copied.");
-        if (isOnSameDisk)
+        if (settings.IsOnSameDisk)
             Console.WriteLine("Warning: this folder is on the disk of the backups, so it would be lost with them.");
+        if (former is not null && former.Password != keys.Password)
+            Console.WriteLine($"The copies in {former.Repository} still need their own password. Keep that one too.");
         if (hasOthers)
             Console.WriteLine("The repository also has copies of other servers, which this one never deletes.");
         PrintWhatToKeep(keys, showsPassword: FindUnseenPassword(address) == keys.Password);
@@ -48,9 +52,9 @@ internal static class CopySetup
     {
         CopySeries.Forget();
         new CopyStatus().Save();
-        // The keys stay, because they can be the only way to the copies of that shop.
-        if (CopySettings.Find() is { } settings)
-            (settings with { WaitsFor = null }).Save();
+        // These are the keys of a restore that didn't happen. Others stay, because they can be the only way to the copies of that shop.
+        if (CopySettings.Find() is { WaitsFor: not null })
+            CopySettings.Delete();
     }
 
     private static async Task<CopyKeys> OpenOrCreateAsync(
@@ -61,7 +65,7 @@ internal static class CopySetup
     {
         Progress.Step($"Opening {address.Text}");
         var given = CopyKeys.FindGivenPassword();
-        var stored = CopySettings.Find()?.Keys is { } current && current.Repository == address.Text ? current.Password : null;
+        var stored = CopySettings.FindKeys(address)?.Password;
         var keys = new CopyKeys(address.Text, given ?? stored ?? FindUnseenPassword(address) ?? CopyKeys.CreatePassword(), access);
         try
         {
@@ -100,11 +104,6 @@ internal static class CopySetup
             AtomicFile.WritePrivate(UnseenFile, Files.ToJson(unseen));
     }
 
-    private static async Task<bool> ShareDiskAsync(string first, string second, CancellationToken cancellationToken) =>
-        (await Tool.Create("stat", "--dereference", "--format=%d", first, second).RunAsync(cancellationToken)).Split('\n')
-            is [var one, var other]
-        && one == other;
-
     private static void PrintWhatToKeep(CopyKeys keys, bool showsPassword)
     {
         var access = keys.Address.Kind switch
@@ -113,6 +112,8 @@ internal static class CopySetup
             RepositoryKind.Sftp => "the password or the SSH key of the SFTP account",
             _ => "what you need to mount this folder",
         };
+        var region = keys.Access.GetValueOrDefault(CopyKeys.RegionVariable);
+        var sudo = region is null ? "sudo" : $"sudo {CopyKeys.RegionVariable}={PrintedCommands.Quote(region)}";
         Console.WriteLine(
             $"""
 
@@ -121,8 +122,8 @@ internal static class CopySetup
               Repository  {keys.Repository}
               Password    {(showsPassword ? $"{keys.Password} (it isn't shown again)" : "the one that you already have")}
               Access      {access}
-              Restore     in an archive:  sudo ./productplatform restore --from {PrintedCommands.Quote(keys.Repository)}
-                          in a clone:     sudo deploy/install restore --from {PrintedCommands.Quote(keys.Repository)}
+              Restore     in an archive:  {sudo} ./productplatform restore --from {PrintedCommands.Quote(keys.Repository)}
+                          in a clone:     {sudo} deploy/install restore --from {PrintedCommands.Quote(keys.Repository)}
             """
         );
     }

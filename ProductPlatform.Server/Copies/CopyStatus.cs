@@ -11,6 +11,9 @@ internal sealed record CopyStatus
     /// <summary>When the repository has last passed its check.</summary>
     public DateTimeOffset? LastCheck { get; init; }
 
+    /// <summary>Whether a check has found damage. Only a check of all data ends this, because a sample would probably miss it.</summary>
+    public bool IsDamaged { get; init; }
+
     /// <summary>The time of the latest backup that <c>Server:CopyCommand</c> has copied.</summary>
     public DateTimeOffset? LastCommand { get; init; }
 

@@ -18,8 +18,6 @@ internal enum ResticCause
 internal sealed partial class ResticException(ResticCause cause, RepositoryAddress address, string output)
     : OperationException($"{Explain(cause, address)}\n{Programs.GetEnd(output)}".TrimEnd())
 {
-    private const string SetCommand = "sudo productplatform copies set";
-
     public ResticCause Cause => cause;
 
     /// <summary>Reads the output, because only restic 0.17 and later have an exit code for each cause.</summary>
@@ -34,14 +32,14 @@ internal sealed partial class ResticException(ResticCause cause, RepositoryAddre
         (cause, address.Kind) switch
         {
             (ResticCause.WrongPassword, _) =>
-                $"The password doesn't open the copies in {address.Text}. Use the one that '{SetCommand}' has shown.",
+                $"The password doesn't open the copies in {address.Text}. Use the one that 'copies set' has shown.",
             (ResticCause.Locked, _) =>
                 $"Another run has locked {address.Text}. If that run was killed, its lock ends after 30 minutes. Repeat the command then.",
             (ResticCause.LocalDiskFull, _) => "The disk of this server is full. Make room on it.",
             (ResticCause.Full, _) => $"{address.Text} is full. Raise its limit, or make room there.",
             (ResticCause.Denied, RepositoryKind.Folder) => $"root can't use {address.Text}. Check how it is mounted.",
             (ResticCause.Denied, _) =>
-                $"{address.Text} refuses the key or the account. It must be allowed to read, write and delete. '{SetCommand}' takes a new one.",
+                $"{address.Text} refuses the key or the account. Check its spelling, and that it may read, write and delete there.",
             (ResticCause.Missing, RepositoryKind.Folder) => $"{address.Text} has no copies. Check its name, and that its disk is mounted.",
             (ResticCause.Missing, _) => $"{address.Text} has no copies. Check the address.",
             (ResticCause.Unreachable, RepositoryKind.Sftp) =>

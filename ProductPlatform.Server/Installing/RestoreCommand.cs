@@ -17,7 +17,7 @@ internal static class RestoreCommand
             HelpName = "repository",
         };
         var copy = new Option<string>("--copy") { Description = "With --from, the ID of another copy. 'copies list' shows them." };
-        var check = new Option<bool>("--check") { Description = "Only downloads and verifies the backup." };
+        var check = new Option<bool>("--check") { Description = "Only downloads and verifies the backup, and checks an empty server." };
         var command = RestoreOptions.CreateCommand("Restores a backup. On a new server, it also installs the shop.", folder);
         command.Add(from);
         command.Add(copy);
@@ -40,13 +40,17 @@ internal static class RestoreCommand
                 if (DescribeVersion(backup.Version, (Release.Current ?? Release.Own).Version) is { } version)
                     Console.WriteLine($"  {version}");
 
-                // deploy/install checks before its long build. The restore after that must not ask for the keys again.
-                if (!parse.GetValue(check) || Release.Current is null)
-                    download?.PrepareFurtherCopies();
-                if (parse.GetValue(check))
-                    Console.WriteLine($"The backup {backup.Folder} is complete.");
-                else
-                    await ServerRestore.RunAsync(backup, RestoreOptions.From(parse, backup.Folder), token);
+                // A repetition, such as that of deploy/install after its build, must not ask for the keys again.
+                if (download is not null && Release.Current is null)
+                    await download.KeepKeysAsync(token);
+                if (!parse.GetValue(check))
+                {
+                    await ServerRestore.RunAsync(backup, download, RestoreOptions.From(parse, backup.Folder), token);
+                    return;
+                }
+
+                await ServerRestore.CheckServerAsync(backup, token);
+                Console.WriteLine($"The backup {backup.Folder} is complete.");
             }
         );
     }

@@ -9,7 +9,8 @@ namespace ProductPlatform.Server.Installing;
 internal static class ServerRestore
 {
     /// <param name="backup">A backup that is verified.</param>
-    public static async Task RunAsync(Backup backup, RestoreOptions options, CancellationToken cancellationToken)
+    /// <param name="download">The copy from which the backup comes, if any.</param>
+    public static async Task RunAsync(Backup backup, CopyDownload? download, RestoreOptions options, CancellationToken cancellationToken)
     {
         var isInstalled = Release.Current is not null;
         var found = await RecoverServersAsync(isInstalled, options, cancellationToken);
@@ -22,7 +23,9 @@ internal static class ServerRestore
         var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
         var target = await FindTargetAsync(platform, backup, isInstalled, found, cancellationToken);
-        restoration.Undo = await RestoredSettings.WriteAsync(backup, platform, target, cancellationToken);
+        var undo = await RestoredSettings.WriteAsync(backup, platform, target, cancellationToken);
+        // After a failure, an empty server counts as installed, so a repetition wouldn't add the settings again.
+        restoration.Undo = isInstalled ? undo : null;
 
         // The password of a laptop must stop working before the dashboard starts.
         var isFromServer = BackupSecrets.FindSite(backup) is not null;
@@ -52,6 +55,8 @@ internal static class ServerRestore
         File.Delete(Paths.UpgradeMarker);
         WorkingSettings.Save(platform.Settings);
         RepairNotes.Complete();
+        if (download is not null)
+            await download.ContinueSeriesAsync(platform.Site, cancellationToken);
 
         // An interrupted attempt on a new server can have installed the services without publishing them.
         if (
@@ -76,6 +81,13 @@ internal static class ServerRestore
         if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
             Console.WriteLine($"\n{instructions}");
         restoration.Complete();
+    }
+
+    /// <summary>Runs the checks of <c>install</c> if the restore would install this server.</summary>
+    public static async Task CheckServerAsync(Backup backup, CancellationToken cancellationToken)
+    {
+        if (Release.Current is null)
+            await Preflight.RunAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
     }
 
     private static async Task<RestoreTarget> FindTargetAsync(

@@ -1,4 +1,3 @@
-using ProductPlatform.Mail;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
@@ -25,10 +24,7 @@ internal static class Alerts
 
     private static async Task MailAsync(InstalledPlatform platform, List<Finding> findings, CancellationToken cancellationToken)
     {
-        // A mistake in the settings of the mail server must not prevent the alert about it.
-        var hasMistake = platform.Settings.FindMistake<SmtpOptions>(SmtpOptions.SectionName) is not null;
-        var mailSettings = hasMistake && WorkingSettings.Find() is { } working ? working : platform.Settings;
-        if (!ServerMail.Read(mailSettings).IsConfigured())
+        if (!ServerMail.Read(platform.Settings).IsConfigured())
             return;
 
         var now = TimeProvider.System.GetUtcNow();
@@ -45,7 +41,7 @@ internal static class Alerts
             """;
         try
         {
-            await ServerMail.SendAsync(mailSettings, platform.Site.Email, subject, text, cancellationToken);
+            await ServerMail.SendAsync(platform.Settings, platform.Site.Email, subject, text, cancellationToken);
         }
         catch (OperationException exception)
         {

@@ -38,7 +38,7 @@ internal static class BackupFindings
     {
         const string subject = "Copy";
         if (settings is { WaitsFor: { } host })
-            return Note($"None until {host} leads to this server. To make copies now, run: {SetCommand}");
+            return Note($"None until {host} leads to this server. The next backup after that is copied.");
         if (settings is null && string.IsNullOrEmpty(options.CopyCommand))
             return Note($"None. The backups are only on this server, and would be lost with it. Run: {SetCommand}");
         if (settings is null)
@@ -50,6 +50,9 @@ internal static class BackupFindings
         }
 
         var last = Describe(now - status.LastCopy, settings.Keys.Repository);
+        if (status.IsDamaged)
+            return new(subject, $"The copies have failed their check. Last copy: {last}. With a new folder, run: {SetCommand}", Alert.Copy);
+
         var problem = status switch
         {
             { Problem: { } failure } => failure,
@@ -58,7 +61,7 @@ internal static class BackupFindings
             _ => null,
         };
         if (problem is not null)
-            return new(subject, $"{problem} Last copy: {last}. {Remedy}", Alert.Copy);
+            return new(subject, $"{problem} Last copy: {last}. {Remedy} (for another key or place: {SetCommand})", Alert.Copy);
         return settings.IsOnSameDisk ? Note($"{last}, which is on the disk of the backups. Run: {SetCommand}") : new(subject, last);
 
         static Finding Note(string text) => new(subject, text) { IsNote = true };

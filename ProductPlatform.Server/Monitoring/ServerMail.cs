@@ -35,7 +35,7 @@ internal static class ServerMail
         }
         catch (OperationException exception)
         {
-            SettingsVerdict.Refuse(settings, exception.Message);
+            SettingsRefusal.Record(settings, "Smtp__", exception.Message);
             throw new OperationException($"No service was stopped. {exception.Message}", exception);
         }
 

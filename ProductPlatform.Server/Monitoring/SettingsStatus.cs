@@ -9,12 +9,7 @@ internal static class SettingsStatus
 
     public static Finding Describe(SettingsFile settings)
     {
-        var verdict = SettingsVerdict.Find(settings);
-        var problems = verdict?.Problems ?? LineCheck.FindProblems(settings);
-        if (problems is [])
-            problems = SettingsCheck.FindOwnMistakes(settings);
-
-        if (problems is [var first, ..])
+        if (SettingsCheck.FindKnownProblems(settings) is [var first, ..])
         {
             var remedy = $"Correct {Paths.Settings}, and run: sudo productplatform restart";
             return new(Subject, $"{first} The services use the last working settings. {remedy}", Alert.Degraded);
@@ -22,7 +17,7 @@ internal static class SettingsStatus
 
         if (WorkingSettings.DifferFrom(settings))
             return new(Subject, $"{Paths.Settings} has changed. To apply it, run: sudo productplatform restart") { IsNote = true };
-        return verdict is { Warnings: [_, ..] warnings }
+        return SettingsVerdict.Find(settings) is { Warnings: [_, ..] warnings }
             ? new(Subject, $"{Paths.Settings}: {string.Join(' ', warnings)}") { IsNote = true }
             : new(Subject, Paths.Settings);
     }

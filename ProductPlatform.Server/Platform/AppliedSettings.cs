@@ -11,6 +11,9 @@ internal static class AppliedSettings
 
     private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(3);
 
+    /// <summary>For this long after a change or a boot, a service that keeps crashing is blamed on the change.</summary>
+    private static readonly TimeSpan TrialTime = TimeSpan.FromMinutes(30);
+
     /// <summary>Returns null if there is no copy yet.</summary>
     public static SettingsFile? Find() =>
         new SettingsFile(Files.Read(Paths.AppliedSettings)) is { Variables.Count: > 0 } copy ? copy : null;
@@ -37,14 +40,9 @@ internal static class AppliedSettings
             // During an upgrade, the units can be those of another version than the installed one.
             var site = Site.Find() ?? throw new OperationException($"{Paths.Site} is missing.");
             var platform = new InstalledPlatform(Release.Own, site, SettingsFile.Read());
-            var verdict = SettingsVerdict.Find(platform.Settings);
-            if (verdict is null)
-            {
-                verdict = await SettingsCheck.ExamineAsync(platform.Settings, platform.GetProgram, cancellationToken);
-                verdict.Save();
-            }
-
-            if (verdict.Problems is [var first, ..])
+            if (SettingsVerdict.Find(platform.Settings) is null)
+                (await SettingsCheck.ExamineAsync(platform.Settings, platform.GetProgram, cancellationToken)).Save();
+            if (SettingsCheck.FindKnownProblems(platform.Settings) is [var first, ..])
                 Console.WriteLine($"{Paths.Settings} is refused, so the last working settings apply. {first}");
             else
                 Save(platform.Settings);
@@ -60,7 +58,7 @@ internal static class AppliedSettings
 
         platform = platform with { Settings = applied };
         await WorkingSettings.ObserveAsync(platform, Paths.AppliedSettings, cancellationToken);
-        if (!WorkingSettings.DifferFrom(applied) || WorkingSettings.Find() is not { } working)
+        if (!AreOnTrial() || !WorkingSettings.DifferFrom(applied) || WorkingSettings.Find() is not { } working)
             return;
 
         using var health = new Health(platform.Site, applied);
@@ -69,8 +67,13 @@ internal static class AppliedSettings
 
         var problem = $"{service.Name} doesn't start with the changed settings ('sudo productplatform logs {service.Name}' says why).";
         Console.WriteLine($"{problem} Returning to the last working ones.");
-        SettingsVerdict.Refuse(applied, problem);
+        SettingsRefusal.Record(applied, prefix: "", problem);
         // systemd restarts the service, which then reads these.
         Save(working);
     }
+
+    /// <summary>A later crash probably has another cause, and the last working settings can have a key that is revoked.</summary>
+    private static bool AreOnTrial() =>
+        TimeProvider.System.GetUtcNow() - File.GetLastWriteTimeUtc(Paths.AppliedSettings) < TrialTime
+        || TimeSpan.FromMilliseconds(Environment.TickCount64) < TrialTime;
 }

@@ -9,6 +9,9 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
 
+    /// <summary>Whether <see cref="Settings"/> are the last valid ones instead of the owner's file.</summary>
+    public bool HasRefusedFile { get; private init; }
+
     public string Version => Release.Version;
 
     public string RestoreMarker => Paths.RestoreMarker;
@@ -37,11 +40,12 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     public static InstalledPlatform OpenRunning()
     {
         var platform = Open();
-        if (SettingsVerdict.Find(platform.Settings) is not { Problems: [_, ..] } || AppliedSettings.Find() is not { } applied)
+        if (SettingsCheck.FindKnownProblems(platform.Settings) is [] || AppliedSettings.Find() is not { } applied)
             return platform;
 
-        var hasValidOptions = platform.Settings.FindMistake<ServerOptions>(ServerOptions.SectionName) is null;
-        return platform with { Settings = hasValidOptions ? applied.WithServerOptionsOf(platform.Settings) : applied };
+        if (platform.Settings.FindMistake<ServerOptions>(ServerOptions.SectionName) is null)
+            applied.SetServerOptionsOf(platform.Settings);
+        return platform with { Settings = applied, HasRefusedFile = true };
     }
 
     /// <summary>Returns the program with the user and the variables of its unit, and without the variables of the operator's shell.</summary>

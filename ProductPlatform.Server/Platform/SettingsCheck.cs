@@ -66,6 +66,15 @@ internal static class SettingsCheck
         List<string> Rewrite(IEnumerable<string> messages) => [.. messages.Select(mask.Apply).Select(SettingNames.Respell).Distinct()];
     }
 
+    /// <summary>Returns the problems that can be found without starting a program.</summary>
+    public static IReadOnlyList<string> FindKnownProblems(SettingsFile settings)
+    {
+        var problems = SettingsVerdict.Find(settings)?.Problems ?? LineCheck.FindProblems(settings);
+        if (problems is [])
+            problems = FindOwnMistakes(settings);
+        return problems is [] && SettingsRefusal.FindProblem(settings) is { } refusal ? [refusal] : problems;
+    }
+
     /// <summary>Validates the sections that this program reads.</summary>
     public static List<string> FindOwnMistakes(SettingsFile settings)
     {

@@ -9,23 +9,18 @@ internal static class WorkingSettings
     /// <summary>Returns null if there is no copy yet.</summary>
     public static SettingsFile? Find() => new SettingsFile(Files.Read(Copy)) is { Variables.Count: > 0 } copy ? copy : null;
 
-    public static void Save(SettingsFile settings) => AtomicFile.WritePrivate(Copy, settings.Text);
+    public static void Save(SettingsFile settings)
+    {
+        AtomicFile.WritePrivate(Copy, settings.Text);
+        SettingsRefusal.Lift(settings);
+    }
 
     public static void Forget() => Files.Delete(Copy);
 
     /// <summary>Whether a variable of the services isn't that of the copy.</summary>
     /// <param name="prefix">The beginning of the names to compare.</param>
-    public static bool DifferFrom(SettingsFile settings, string prefix = "")
-    {
-        return Find() is { } working && !Select(working).SetEquals(Select(settings));
-
-        HashSet<KeyValuePair<string, string>> Select(SettingsFile file) =>
-            [
-                .. file.Variables.Where(variable =>
-                    variable.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) && !SettingsFile.IsServerOption(variable.Key)
-                ),
-            ];
-    }
+    public static bool DifferFrom(SettingsFile settings, string prefix = "") =>
+        Find() is { } working && working.DescribeServiceVariables(prefix) != settings.DescribeServiceVariables(prefix);
 
     /// <summary>Saves settings that a reboot, <c>systemctl</c> or another version has applied, if the services work with them.</summary>
     /// <param name="file">The file from which the units have read the settings of the platform.</param>
@@ -87,7 +82,11 @@ internal static class WorkingSettings
             return null;
 
         Progress.Step("Returning to the last working settings");
-        working = working.WithServerOptionsOf(platform.Settings);
+        // The settings of backups and alerts apply without a restart, so those of the copy can be outdated.
+        foreach (var name in working.Variables.Keys.Where(SettingsFile.IsServerOption).Except(platform.Settings.Variables.Keys))
+            working.Remove(name);
+        working.SetServerOptionsOf(platform.Settings);
+
         AtomicFile.WritePrivate(Failed, platform.Settings.Text);
         working.Save();
         try

@@ -75,16 +75,22 @@ internal sealed partial class SettingsFile(string text)
 
     public void Remove(string name) => Text = Replace(name, "");
 
-    /// <summary>Returns these settings with the section <c>Server</c> of another file. That section applies without a restart.</summary>
-    public SettingsFile WithServerOptionsOf(SettingsFile other)
+    /// <summary>Takes the variables of the section <c>Server</c> from another file. That section applies without a restart.</summary>
+    public void SetServerOptionsOf(SettingsFile other)
     {
-        var result = new SettingsFile(Text);
-        foreach (var name in Variables.Keys.Where(name => IsServerOption(name) && !other.Variables.ContainsKey(name)))
-            result.Remove(name);
         foreach (var (name, value) in other.Variables.Where(variable => IsServerOption(variable.Key)))
-            result.Set(name, value);
-        return result;
+            Set(name, value);
     }
+
+    /// <summary>Returns the variables that the services read and whose names have a prefix, as a text to compare.</summary>
+    public string DescribeServiceVariables(string prefix) =>
+        string.Join(
+            '\0',
+            Variables
+                .Where(variable => variable.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) && !IsServerOption(variable.Key))
+                .Select(variable => $"{variable.Key}={variable.Value}")
+                .Order(StringComparer.Ordinal)
+        );
 
     public static bool IsServerOption(string name) => name.StartsWith($"{ServerOptions.SectionName}__", StringComparison.OrdinalIgnoreCase);
 

@@ -25,8 +25,5 @@ internal sealed record SettingsVerdict(string FileHash, IReadOnlyList<string> Pr
         }
     }
 
-    /// <summary>Records a problem that no check of the file can find, so that no start applies these settings.</summary>
-    public static void Refuse(SettingsFile settings, string problem) => new SettingsVerdict(Hash(settings), [problem], []).Save();
-
     public void Save() => AtomicFile.WritePrivate(File, Files.ToJson(this));
 }

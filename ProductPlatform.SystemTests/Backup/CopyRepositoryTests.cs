@@ -77,12 +77,12 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
         await Eventually.IsTrueAsync(() => Task.FromResult(ListFiles("locks").Any(file => file.Name.Length == 64)), "restic has its lock");
 
         await Copies.AddAsync(CreateBackup(daysAgo: 1), Shop, None);
-        Assert.Equal(ResticCause.Locked, (await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(None))).Cause);
+        Assert.Equal(ResticCause.Locked, (await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(readsAll: false, None))).Cause);
 
         other.Kill();
         await other.WaitForExitAsync();
         await Copies.AddAsync(CreateBackup(daysAgo: 0), Shop, None);
-        await Copies.CheckAsync(None);
+        await Copies.CheckAsync(readsAll: false, None);
     }
 
     [Fact]
@@ -99,8 +99,7 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
 
         Assert.StartsWith($"The password doesn't open the copies in {Keys.Repository}.", refusal.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<ResticException>(() => Copies.ReadBackAsync(Shop, None));
-        largest.Delete();
-        await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(None));
+        Assert.Equal(ResticCause.Other, (await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(readsAll: true, None))).Cause);
     }
 
     private FileInfo[] ListFiles(string folder = "") =>

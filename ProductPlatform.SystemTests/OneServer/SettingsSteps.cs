@@ -114,7 +114,9 @@ internal static class SettingsSteps
         using var staff = await shop.SignInAsync();
         Assert.Contains("The server has refused a change of its settings", await staff.ReadAsync("/admin"), StringComparison.Ordinal);
         await host.FailAsync($"journalctl | grep {Secret}");
-        await host.FailAsync($"grep {Secret} $(productplatform backup 2>/dev/null)/secrets/productplatform.env");
+        const string expired = "/var/backups/productplatform/20200101T000000Z";
+        await host.FailAsync($"mkdir {expired} && grep {Secret} $(productplatform backup 2>/dev/null)/secrets/productplatform.env");
+        await host.RunAsync($"rmdir {expired}");
         await host.RunAsync($"sed -i '/32MB/d; /^Smtp:/d' {Settings}");
     }
 
@@ -131,8 +133,10 @@ internal static class SettingsSteps
         await host.RunAsync($"echo Management__Port=3306 >>{Settings} && {restart}");
         await host.WaitUntilAsync("productplatform watch; productplatform status | grep \"doesn't start with the changed settings\"");
         await host.WaitUntilAsync("productplatform status | grep 'all four are healthy'");
-        await shop.AssertFoundAsync();
-        await host.RunAsync($"sed -i '$d' {Settings}");
+        await host.RunAsync($"productplatform check-settings && echo '# Another edit' >>{Settings} && {restart}");
+        await host.FailAsync("grep Management__Port /var/lib/productplatform-server/applied.env");
+        await host.RunAsync($"sed -i /^Management__Port/d {Settings}");
+        await shop.AssertWholeAsync(host);
     }
 
     public static async Task RestoreAfterDeletingLinesAsync(TestHost host, PublicShop shop)

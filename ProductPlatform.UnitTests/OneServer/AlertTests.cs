@@ -92,6 +92,10 @@ public sealed class AlertTests
     }
 
     [Fact]
+    public void Damaged_copies_stay_a_problem_after_a_further_copy() =>
+        Assert.Equal(Alert.Copy, BackupFindings.DescribeCopy(Copies, new() { LastCopy = Start, IsDamaged = true }, new(), Start).Alert);
+
+    [Fact]
     public void A_server_without_a_copy_in_another_place_gets_a_note_and_no_problem()
     {
         var recent = new CopyStatus { LastCopy = Start };

@@ -26,7 +26,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
         {
             Disk.CreatePrivateFolder(folder);
             DeleteAbandoned();
-            RequireSpace(0);
+            RequireSpace(folder, 0);
             Disk.CreatePrivateFolder(draft.Folder);
             await WriteAsync(draft, secrets, cancellationToken);
             await Backup.OpenAsync(draft.Folder, cancellationToken);
@@ -48,7 +48,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
         Dictionary<string, string> checksums = [];
         foreach (var (file, worker) in Backup.Dumps)
         {
-            RequireSpace(latest is not null && new FileInfo(latest.GetPath(file)) is { Exists: true } earlier ? earlier.Length : 0);
+            RequireSpace(folder, latest is not null && new FileInfo(latest.GetPath(file)) is { Exists: true } earlier ? earlier.Length : 0);
             await Disk.WriteAsync(draft.GetPath(file), stream => DumpAsync(worker, stream, cancellationToken));
             checksums[file] = await Backup.HashAsync(draft.GetPath(file), cancellationToken);
         }
@@ -121,7 +121,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
                     return checksum;
             }
 
-            RequireSpace(picture.Length);
+            RequireSpace(folder, picture.Length);
             await Disk.CopyAsync(picture.FullName, target, cancellationToken);
             return await Backup.HashAsync(target, cancellationToken);
         }
@@ -131,7 +131,8 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
         }
     }
 
-    private void RequireSpace(long bytes)
+    /// <exception cref="OperationException">The disk of the folder has no room for these bytes.</exception>
+    public static void RequireSpace(string folder, long bytes)
     {
         var free = Disk.Find(folder).AvailableFreeSpace;
         if (free < bytes + ReservedBytes)
