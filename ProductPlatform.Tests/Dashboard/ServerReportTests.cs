@@ -8,7 +8,8 @@ namespace ProductPlatform.Tests.Dashboard;
 
 public sealed class ServerReportTests(DashboardFixture dashboard) : IDisposable, IClassFixture<DashboardFixture>
 {
-    private const string Stopped = "The server's checks have stopped, or can't be read. Run: sudo productplatform restart";
+    private const string Stopped =
+        "The server's checks have stopped, or can't be read. Checks: No recent result. Run: sudo productplatform restart";
 
     private readonly TemporaryData _data = new();
 
@@ -31,11 +32,11 @@ public sealed class ServerReportTests(DashboardFixture dashboard) : IDisposable,
         );
         Assert.Equal(["No copy in another place"], await ReadAsync(administrator, "#copy"));
         Assert.Equal(
-            ["A part of the shop doesn't run. Visitors may be affected. main-api: <b>does</b> not answer"],
+            ["A part of the shop doesn't run. Visitors may be affected. Services: main-api: <b>does</b> not answer"],
             await ReadAsync(administrator, "#server-problems li")
         );
         Assert.Equal(
-            ["The backups are only on this server. If you lose it, you lose the shop. None."],
+            ["The backups are only on this server. If you lose it, you lose the shop. Copy: None."],
             await ReadAsync(administrator, "#server-notes li")
         );
         foreach (var link in await SelectAsync(administrator, "#copy a, #server-problems a, #server-notes a"))

@@ -34,7 +34,10 @@ internal sealed record ServerFinding(string Subject, string Text, string? Alert 
 /// <param name="CopyAge">The age of the latest backup that has a copy in another place; null if there is none.</param>
 internal sealed record ServerReport(TimeSpan? CopyAge, IReadOnlyList<ServerFinding> Findings)
 {
-    internal static readonly ServerReport Unknown = new(CopyAge: null, [new("Checks", "Run: sudo productplatform restart", "degraded")]);
+    internal static readonly ServerReport Unknown = new(
+        CopyAge: null,
+        [new("Checks", "No recent result. Run: sudo productplatform restart", "degraded")]
+    );
 
     internal IReadOnlyList<ServerFinding> Problems => [.. Findings.Where(finding => finding.IsProblem)];
 
