@@ -7,6 +7,8 @@ namespace ProductPlatform.UnitTests.OneServer;
 
 public sealed class RepositoryAddressTests
 {
+    private const string Password = "Geheim42";
+
     private static readonly Gen<string> Name = Gen.String[Gen.Char["abcdefghijklmnopqrstuvwxyz0123456789"], 3, 12];
 
     [Fact]
@@ -46,17 +48,17 @@ public sealed class RepositoryAddressTests
     [InlineData("copies")]
     [InlineData("s3://bucket/folder")]
     [InlineData("https://bucket.s3.example.com")]
-    [InlineData("s3:https://key:Geheim42@s3.example.com/bucket")]
-    [InlineData("sftp:anna:Geheim42@example.com:shop")]
-    [InlineData("sftp://anna:Geheim42@example.com/shop")]
+    [InlineData("s3:https://key:" + Password + "@s3.example.com/bucket")]
+    [InlineData("sftp:anna:" + Password + "@example.com:shop")]
+    [InlineData("sftp://anna:" + Password + "@example.com/shop")]
     [InlineData("sftp:-oProxyCommand=id:shop")]
-    [InlineData("rest:https://anna:Geheim42@example.com/shop")]
+    [InlineData("rest:https://anna:" + Password + "@example.com/shop")]
     public void Another_text_is_refused_with_examples_and_is_not_repeated(string entered)
     {
         var message = Assert.Throws<OperationException>(() => RepositoryAddress.Parse(entered)).Message;
 
         Assert.Contains(RepositoryAddress.Forms, message, StringComparison.Ordinal);
-        Assert.DoesNotContain("Geheim42", message, StringComparison.Ordinal);
+        Assert.DoesNotContain(Password, message, StringComparison.Ordinal);
     }
 
     /// <summary>The lines are those of restic 0.14.0 and 0.18.0 with MinIO, OpenSSH and a folder.</summary>
