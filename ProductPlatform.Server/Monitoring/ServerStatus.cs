@@ -10,8 +10,12 @@ internal static class ServerStatus
     private const string Subject = "Servers";
     private const string Remedy = "Run: sudo productplatform repair";
 
-    /// <param name="hasFailures">Whether a service is unwell. Only then is the broker asked, which takes seconds.</param>
-    public static async Task<Finding> DescribeAsync(InstalledPlatform platform, bool hasFailures, CancellationToken cancellationToken)
+    /// <param name="failures">The failures of the services. Only if there are any is the broker asked, which takes seconds.</param>
+    public static async Task<Finding> DescribeAsync(
+        InstalledPlatform platform,
+        List<HealthFailure> failures,
+        CancellationToken cancellationToken
+    )
     {
         var units = await ServerUnits.ListAsync(platform.Site, platform.Settings, cancellationToken);
         var stopped = await units
@@ -33,12 +37,14 @@ internal static class ServerStatus
             return new(Subject, $"Not running: {Join(stopped)}. {cause}{Remedy}", Alert.Outage);
         }
 
-        if (hasFailures && LocalBroker.IsManaged(platform.Settings))
+        if (failures.Count > 0 && LocalBroker.IsManaged(platform.Settings))
         {
             if (await LocalBroker.LacksDefinitionsAsync(cancellationToken))
                 return new(Subject, $"RabbitMQ has lost its data, with the account of the shop. {Remedy}", Alert.Outage);
             if (await LocalBroker.HasDownQueuesAsync(cancellationToken))
                 return new(Subject, $"RabbitMQ runs, but its queues don't. {Remedy}", Alert.Outage);
+            if (await BrokerCheck.RefusesAllAsync(platform.Settings, failures, cancellationToken))
+                return new(Subject, $"RabbitMQ runs, but no service can connect to it. {Remedy}", Alert.Degraded);
         }
 
         return new(Subject, units.Count > 0 ? $"running: {Join(units)}" : "on other machines");

@@ -45,7 +45,7 @@ internal static class StatusReport
             DescribeVersion(platform.Release),
             new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
             DescribeServices(failures),
-            await ServerStatus.DescribeAsync(platform, hasFailures: failures.Count > 0, cancellationToken),
+            await ServerStatus.DescribeAsync(platform, failures, cancellationToken),
             await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
             DescribePorts(platform),
             hasTimer

@@ -17,8 +17,11 @@ internal static class BrokerRebuild
         if (LocalBroker.IsOwn(settings))
             await LocalBroker.RestrictAsync(cancellationToken);
 
-        var isRunning = await Systemd.IsActiveAsync(LocalBroker.Unit, cancellationToken);
-        if ((isRunning && !await LocalBroker.HasDownQueuesAsync(cancellationToken)) || await TryRestartAsync(cancellationToken))
+        var isWorking =
+            await Systemd.IsActiveAsync(LocalBroker.Unit, cancellationToken)
+            && !await LocalBroker.HasDownQueuesAsync(cancellationToken)
+            && !await BrokerCheck.RefusesAllAsync(settings, cancellationToken);
+        if (isWorking || await TryRestartAsync(cancellationToken))
         {
             Console.WriteLine("  It runs, so its data stays as it is.");
             return;

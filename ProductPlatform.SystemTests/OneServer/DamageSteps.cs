@@ -90,6 +90,15 @@ internal static class DamageSteps
         await RestoreAsync(host, shop, await FindRemedyAsync(host, "refuses the account productplatform_main"));
     }
 
+    /// <summary>A full disk causes this state only sometimes.</summary>
+    public static async Task MakeBrokerRefuseConnectionsAsync(TestHost host, PublicShop shop)
+    {
+        await host.RunAsync("rabbitmqctl suspend_listeners && rabbitmqctl close_all_connections --global test");
+        await shop.LikeAsync();
+
+        await host.WaitUntilAsync("productplatform watch && productplatform status");
+    }
+
     /// <summary>The like after the backup shows that the previous data returns.</summary>
     public static async Task KillRestoreAndLoseAccountsAndBrokerAsync(TestHost host, PublicShop shop)
     {

@@ -33,6 +33,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
             DamageSteps.DeleteFilesOfRunningDatabaseAsync,
             DamageSteps.DropDatabaseAsync,
             DamageSteps.LoseAccountsAsync,
+            DamageSteps.MakeBrokerRefuseConnectionsAsync,
             DamageSteps.KillRestoreAndLoseAccountsAndBrokerAsync,
             FollowNotesAsync,
             GiveWrongNamesAsync,
