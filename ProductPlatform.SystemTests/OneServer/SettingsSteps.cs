@@ -102,7 +102,7 @@ internal static class SettingsSteps
     public static async Task MistypeAndRebootAsync(TestHost host, PublicShop shop)
     {
         await host.FailAsync($"echo Catalogue__Megabytes=32MB >>{Settings} && {Restart}");
-        await host.RunAsync("systemctl kill --signal=KILL productplatform-main-api");
+        await host.RunAsync("systemctl kill --signal=KILL --kill-whom=main productplatform-main-api");
         await host.WaitUntilAsync("curl --fail --silent http://127.0.0.1:5000/ready");
 
         await host.RunAsync($"echo Smtp:Password={Secret} >>{Settings}");
