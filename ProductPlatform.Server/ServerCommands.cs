@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
@@ -55,7 +54,7 @@ internal static class ServerCommands
                 "Repairs the broker and the accounts, ends an interrupted command, and brings the shop and the dashboard into agreement."
             ).Changing((_, token) => Repair.RunAsync(token)),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
-                (_, token) => ServerBackup.RunAsync(InstalledPlatform.OpenRunning(), token)
+                (_, token) => NightlyBackup.RunAsync(InstalledPlatform.OpenRunning(), token)
             ),
             CopyCommands.Create(),
             RestoreCommand.Create(),

@@ -1,56 +1,11 @@
-using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 
 namespace ProductPlatform.Server.Backups;
 
-/// <summary>The command <c>backup</c>, which a timer runs every night.</summary>
+/// <summary>Creates the backups of this server.</summary>
 internal static class ServerBackup
 {
-    private static readonly TimeSpan CopyTimeout = TimeSpan.FromHours(6);
-
-    /// <summary>Creates a backup, deletes expired ones, copies it, and records the outcome.</summary>
-    public static async Task RunAsync(InstalledPlatform platform, CancellationToken cancellationToken)
-    {
-        Backup? backup = null;
-        var mayDelete = false;
-        try
-        {
-            var options = platform.Options;
-            backup = await CreateIfWholeAsync(platform, cancellationToken);
-            Console.WriteLine(backup.Folder);
-            try
-            {
-                await PictureLoss.CheckAsync(platform, backup, cancellationToken);
-                // A refused file can be an attempt to keep the backups longer.
-                mayDelete = !platform.HasRefusedFile;
-                var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
-                foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => mayDelete && earlier.Time < oldest))
-                    Disk.DeleteFolder(expired.Folder);
-            }
-            finally
-            {
-                // A backup with missing pictures still has the latest databases.
-                if (options.CopyCommand is { Length: > 0 } command && !await Copier.IsWaitingAsync(platform.Site, cancellationToken))
-                    await CopyAsync(command, backup, cancellationToken);
-            }
-
-            new BackupStatus(backup.Time, Problem: null).Save();
-        }
-        catch (Exception exception) when (exception is not OperationCanceledException)
-        {
-            // Catch everything: the owner must learn of every failure.
-            (BackupStatus.Read() with { Problem = exception.Message }).Save();
-            throw;
-        }
-        finally
-        {
-            // This has a status of its own, so its failure doesn't count as one of the backup.
-            if (backup is not null)
-                await Copier.RunAsync(platform, backup, prunes: mayDelete, cancellationToken);
-        }
-    }
-
     /// <summary>Refuses lost or damaged data, which must not become the latest backup. The message then has the remedy.</summary>
     public static async Task<Backup> CreateIfWholeAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
@@ -80,29 +35,5 @@ internal static class ServerBackup
         var backup = await writer.CreateAsync(BackupSecrets.Collect(platform.Settings), cancellationToken);
         (BackupStatus.Read() with { LastGood = backup.Time }).Save();
         return backup;
-    }
-
-    private static async Task CopyAsync(string command, Backup backup, CancellationToken cancellationToken)
-    {
-        const string failure = "The backup was made, but Server__CopyCommand has not copied it.";
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(CopyTimeout);
-        try
-        {
-            // The command is in a variable, because it can contain a password, and an error message shows arguments.
-            await Cli.Wrap("/bin/sh")
-                .WithArguments(["-c", "eval \"$COPY_COMMAND\"", "sh", backup.Folder])
-                .WithEnvironmentVariables(variables => variables.Set("COPY_COMMAND", command))
-                .RunAsync(timeout.Token);
-            (CopyStatus.Read() with { LastCommand = backup.Time }).Save();
-        }
-        catch (OperationException exception)
-        {
-            throw new OperationException($"{failure}\n{exception.Message}", exception);
-        }
-        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            throw new OperationException($"{failure} It was stopped after {CopyTimeout.TotalHours} hours.", exception);
-        }
     }
 }
