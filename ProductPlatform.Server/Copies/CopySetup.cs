@@ -7,7 +7,7 @@ namespace ProductPlatform.Server.Copies;
 /// <summary>The command <c>copies set</c>. The previous repository stays in use until the new one has a copy.</summary>
 internal static class CopySetup
 {
-    /// <summary>Has a generated password until the owner has seen it, so that an interruption leaves no repository that nobody can open.</summary>
+    /// <summary>Stores a generated password until it is shown, so that an interruption doesn't lose it.</summary>
     private const string UnseenFile = $"{Paths.Configuration}/copies-unfinished.json";
 
     public static async Task RunAsync(RepositoryAddress address, CancellationToken cancellationToken)
@@ -117,7 +117,7 @@ internal static class CopySetup
         Console.WriteLine(
             $"""
 
-            Keep this away from the server, for example in a password manager. Without the password, nobody can read the copies.
+            Keep this away from the server, for example in a password manager. You need the password to read the copies.
 
               Repository  {keys.Repository}
               Password    {(showsPassword ? $"{keys.Password} (it isn't shown again)" : "the one that you already have")}

@@ -33,7 +33,7 @@ public sealed class LostServerTests
             await shop.AddProductAsync();
             await shop.LikeAsync();
             await shop.AssertWholeAsync(host);
-            // The last backup has a line that nobody has checked.
+            // The last backup contains an invalid setting that hasn't been checked.
             await host.RunAsync($"echo PageCache__Megabytes=32MB >>{Settings} && systemctl start productplatform-backup");
         }
 
