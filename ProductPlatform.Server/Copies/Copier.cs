@@ -32,7 +32,7 @@ internal static class Copier
         }
         catch (ResticException exception) when (exception.Cause == ResticCause.Locked && CopyStatus.Read().LastCopy == backup.Time)
         {
-            // The next night makes up for it. 'status' reports a check that is overdue.
+            // The next backup tries again. 'status' reports a check that is overdue.
             await Console.Error.WriteLineAsync($"{failure} {exception.Message}");
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
