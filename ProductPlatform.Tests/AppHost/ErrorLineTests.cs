@@ -31,7 +31,9 @@ public sealed class ErrorLineTests
                 lines.Add(await ErrorLine.ReadAsync(logs, program, CancellationToken.None));
         }
 
-        Assert.Equal(["error: no disk"], lines.OfType<string>());
+        // During a start, the log can be missing in every round.
+        Assert.Subset(new HashSet<string?> { null, "error: no disk" }, lines);
+        await Eventually.GetAsync(() => ErrorLine.ReadAsync(logs, program, CancellationToken.None), line => line == "error: no disk");
         await app.StopAsync();
     }
 }
