@@ -8,5 +8,9 @@ internal sealed class CategoryField() : TextDetail(ProductRules.Category, Transl
         new("category, categories, product category", "Kategorie, Kategorien, Warengruppe, categoría, categorías, catégorie, catégories");
 
     internal override Vocabulary LikelyHeadings { get; } =
-        new("product categories, product type, collection, collections, Kollektion, colección, Google product category");
+        new(
+            "category name, category names, product category name, main category, product categories, product group",
+            "Kategoriename, Produktkategorie, Hauptkategorie, nombre de categoría, nombre de la categoría, nom de catégorie, nom de la catégorie",
+            "product type, collection, collections, collection name, Kollektion, colección, Google product category"
+        );
 }

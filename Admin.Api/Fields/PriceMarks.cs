@@ -16,14 +16,16 @@ internal static class PriceMarks
             .ToFrozenDictionary(marks => marks.Key, marks => 2 * marks.Count(mark => mark == ",") > marks.Count() ? ',' : '.')
     );
 
-    private static readonly Dictionary<string, string> SignsByName = new(StringComparer.OrdinalIgnoreCase)
+    /// <summary>The words that people write for a currency, with a sign that it has.</summary>
+    internal static readonly FrozenDictionary<string, string> SignsByName = new (string Sign, string Names)[]
     {
-        ["euro"] = "€",
-        ["euros"] = "€",
-        ["dollar"] = "$",
-        ["dollars"] = "$",
-        ["Fr"] = "CHF",
-    };
+        ("€", "euro euros"),
+        ("$", "dollar dollars"),
+        ("£", "pound pounds"),
+        ("CHF", "Fr Frs SFr SFrs franc francs Franken franco franchi"),
+    }
+        .SelectMany(currency => currency.Names.Split(' '), (currency, name) => KeyValuePair.Create(name, currency.Sign))
+        .ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     internal static char UserSeparator => UserFormat.NumberDecimalSeparator == "," ? ',' : '.';
 

@@ -8,6 +8,9 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 {
     private const int MaxLength = 50;
 
+    /// <summary>What keyboards make of the Swiss separator of thousands.</summary>
+    private const string Apostrophes = "'’‘`´′";
+
     // Other words can change the value, as in "5k" or "2 Mio".
     private static readonly Lazy<HashSet<string>> CurrencyNames = new(() =>
         CultureInfo
@@ -16,7 +19,7 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
                 new[] { culture.NumberFormat.CurrencySymbol.TrimEnd('.'), new RegionInfo(culture.Name).ISOCurrencySymbol }
             )
             .Where(name => name.Length > 1)
-            .Concat(["euro", "euros", "dollar", "dollars", "Fr", "R", "円", "元"])
+            .Concat([.. PriceMarks.SignsByName.Keys, "R", "円", "元"])
             .ToHashSet(StringComparer.OrdinalIgnoreCase)
     );
 
@@ -78,9 +81,9 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         return Prices.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
     }
 
-    /// <summary>A number with a currency before or after it. A dash can replace the cents, as in "19,–".</summary>
+    /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–" and "1’250.—".</summary>
     [GeneratedRegex(
-        @"^((?<currency>[A-Z]{0,3}\p{Sc})|(?<currency>\p{L}+)\.?)?\s*(?<number>[0-9.,'’\s]*[0-9][.,]?)((?<=[.,])[-–]{1,2})?\s*((?<currency>[A-Z]{0,3}\p{Sc}|\p{L}+)\.?)?$",
+        $$"""^((?<currency>[A-Z]{0,3}\p{Sc})|(?<currency>\p{L}+)\.?)?\s*(?<number>[0-9.,{{Apostrophes}}\s]*[0-9][.,]?)((?<=[.,])\s?[\p{Pd}−=]{1,2})?\s*((?<currency>[A-Z]{0,3}\p{Sc}|\p{L}+)\.?)?$""",
         RegexOptions.None,
         5000
     )]
@@ -91,6 +94,6 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
     private static partial Regex CentsAfterCode { get; }
 
     /// <summary>Digits without groups, or with one kind of separator. In India, all groups but the last have two digits.</summary>
-    [GeneratedRegex(@"^(?:[0-9]*|[1-9][0-9]{0,2}([.,'’\s])(?:[0-9]{2,3}\1)*[0-9]{3})$", RegexOptions.None, 5000)]
+    [GeneratedRegex($$"""^(?:[0-9]*|[1-9][0-9]{0,2}([.,{{Apostrophes}}\s])(?:[0-9]{2,3}\1)*[0-9]{3})$""", RegexOptions.None, 5000)]
     private static partial Regex WholeNumber { get; }
 }

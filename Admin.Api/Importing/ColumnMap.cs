@@ -51,6 +51,13 @@ internal sealed class ColumnMap
     /// <summary>Whether the file has SKUs, and not only handles.</summary>
     internal bool HasSkus => Find(ProductField.Sku) is { } column && column != Format.HandleColumn;
 
+    /// <summary>Whether a product without a SKU gets its handle as one. The user can also choose the column of handles for the SKU.</summary>
+    internal bool UsesHandlesAsSkus => Format.HasReadableHandles || Find(ProductField.Sku) == Format.HandleColumn;
+
+    /// <summary>Whether a column can name or identify a product.</summary>
+    internal bool HasKeys =>
+        (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
+
     internal int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
 
     internal IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];

@@ -50,8 +50,7 @@ internal sealed record ProductTable(
         var warnings = new ColumnWarnings(map, settings.Currency);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
-        var hasKeys = (map.Find(ProductField.Title) ?? map.Find(ProductField.Sku) ?? map.Find(ProductField.Id)) is not null;
-        foreach (var row in hasKeys ? location.Sheet.Rows.Where(row => row.Number != location.Header.Number) : [])
+        foreach (var row in map.HasKeys ? location.Sheet.Rows.Where(row => row.Number != location.Header.Number) : [])
         {
             var line = classifier.Classify(row);
             if (line?.Outcome != RowOutcome.Skipped)

@@ -136,7 +136,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
             _ => new CellValue(input.Text),
         };
 
-    private static CellValue ReadSku(ProductRow row, CellInput input, string? current)
+    private CellValue ReadSku(ProductRow row, CellInput input, string? current)
     {
         if (row.Sku.Text is not "" && SkuCells.CanBecome(current, row.WrittenSku))
         {
@@ -151,7 +151,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
 
         // Other programs can rely on a SKU, so a handle never replaces one.
         if (row.Sku.Text is "" && row.Handle.Length > 0)
-            return new CellValue(current ?? row.HandleAsSku);
+            return new CellValue(current ?? (_map.UsesHandlesAsSkus ? row.HandleAsSku : ""));
 
         return current is not null && (row.HasWeakSku || row.Sku.Text == current) ? new CellValue(current) : row.Sku;
     }

@@ -1,7 +1,11 @@
 namespace Admin.Data.Insights;
 
 /// <param name="Source">A host, a site or a campaign; empty if the browsers named no site; null for those that exceeded a limit.</param>
-public sealed record SourceSum(string? Source, long Arrivals);
+public sealed record SourceSum(string? Source, long Arrivals)
+{
+    /// <summary>Whether the source is the name of a well-known site, and no text that a visitor has reported.</summary>
+    public bool IsKnownSite { get; init; }
+}
 
 public static class SourceReport
 {
@@ -17,8 +21,10 @@ public static class SourceReport
     ) =>
         [
             .. (await db.SumSources(days).Take(MaxAddedHosts).ToListAsync(cancellationToken))
-                .GroupBy(sum => KnownSites.Find(sum.Source ?? "") ?? sum.Source)
-                .Select(site => new SourceSum(site.Key, site.Sum(sum => sum.Arrivals)))
+                .GroupBy(sum =>
+                    KnownSites.Find(sum.Source ?? "") is { } name ? (Name: name, IsKnown: true) : (Name: sum.Source, IsKnown: false)
+                )
+                .Select(site => new SourceSum(site.Key.Name, site.Sum(sum => sum.Arrivals)) { IsKnownSite = site.Key.IsKnown })
                 .OrderByDescending(sum => sum.Arrivals)
                 .Take(count),
         ];

@@ -79,6 +79,10 @@ internal static class VisitEndpoints
             _ => visit.Text,
         };
         var campaign = visit.Campaign is null ? null : SearchedText.Normalize(visit.Campaign);
+        // Apps often name no previous site, but add their tag.
+        if (SiteTags.FindHost(campaign) is { } host)
+            return visit with { Text = string.IsNullOrEmpty(text) ? host : text, Campaign = null };
+
         return text is null ? null : visit with { Text = text, Campaign = campaign };
     }
 

@@ -43,5 +43,6 @@ public sealed class CampaignTests(DashboardFixture dashboard) : IClassFixture<Da
         Assert.Contains("<iframe src=\"https://shop.example/embed?category=Mugs&amp;limit=6\"", page, StringComparison.Ordinal);
         Assert.Equal("PNG"u8, code.AsSpan(1, 3));
         Assert.Contains("counts no name", refused, StringComparison.Ordinal);
+        Assert.Contains("instagram.com adds this name", await owner.ReadAsync("/admin/share?campaign=IG"), StringComparison.Ordinal);
     }
 }

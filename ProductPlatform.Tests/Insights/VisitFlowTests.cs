@@ -67,12 +67,14 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
             await ReportAsync(http, $$"""{"arrival":"{{source}}"}""");
         foreach (var campaign in (string[])["Market", " MARKET", "ann@example.org", "+49 171 2345678"])
             await ReportAsync(http, $$"""{"arrival":"","campaign":"{{campaign}}"}""");
+        await ReportAsync(http, """{"arrival":"","campaign":"IG"}""");
+        await ReportAsync(http, """{"arrival":"instagram.com","campaign":"fb"}""");
         await ReportAsync(http, """{"arrival":"a.example"}""", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"));
         await shop.DisposeAsync();
 
         await WaitForAsync(
             "sources",
-            """[{"source":"","arrivals":4},{"source":"instagram.com","arrivals":3},{"source":"a.example","arrivals":1}]"""
+            """[{"source":"instagram.com","arrivals":5},{"source":"","arrivals":4},{"source":"a.example","arrivals":1}]"""
         );
         await WaitForAsync("campaigns", """[{"campaign":"market","arrivals":2}]""");
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Admin.Api.Fields;
 using CsCheck;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.UnitTests.Spreadsheets;
 using ProductPlatform.Web.Languages;
 
@@ -46,6 +47,24 @@ public sealed class PriceTests
     [InlineData("en", "0.000000000000000000000000000001", "is not a price")]
     public void Another_text_is_refused_with_the_cause(string language, string text, string cause) =>
         Assert.Contains(cause, Assert.Single(Parse(language, text).Errors), StringComparison.Ordinal);
+
+    [Fact]
+    public void A_Swiss_price_is_read_with_any_apostrophe_dash_and_name_of_the_franc()
+    {
+        var prices =
+            from francs in Gen.Int[1, 99_999]
+            from apostrophe in Gen.OneOf("'", "’", "‘", "`", "´", "")
+            from cents in Gen.OneOf("", ".-", ".--", ".–", ".—", ".−", ".=", ",-", ".00")
+            from currency in Gen.OneOf("|", "CHF |", "Fr. |", "sFr. |", "| frs", "| frs.", "| francs", "| Franken", "| franchi", "|CHF")
+            let number = francs.ToString("#,0", CultureInfo.InvariantCulture).Replace(",", apostrophe, StringComparison.Ordinal)
+            select (francs, text: currency.Replace("|", number + cents, StringComparison.Ordinal));
+
+        prices.ForAll(price =>
+        {
+            Assert.Equal(price.francs, Parse("fr", price.text).Price);
+            Assert.Null(PriceField.FindCurrencyWarning("Price", PriceText.Parse(price.text).Currency, "CHF"));
+        });
+    }
 
     [Fact]
     public void A_shown_price_has_the_same_value_in_every_language()

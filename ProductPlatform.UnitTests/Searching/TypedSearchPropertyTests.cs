@@ -24,6 +24,24 @@ public sealed class TypedSearchPropertyTests
     }
 
     [Fact]
+    public void An_ampersand_and_a_conjunction_find_each_other()
+    {
+        var searches =
+            from words in Words.Any.Array[2]
+            from conjunction in Gen.OneOf("and", "und", "et", "y").InAnyCase()
+            select (Sign: string.Join(" & ", words), Word: string.Join($" {conjunction} ", words));
+
+        searches.ForAll(
+            sample =>
+            {
+                AssertExact(sample.Sign, sample.Word);
+                AssertExact(sample.Word, sample.Sign);
+            },
+            count: 500
+        );
+    }
+
+    [Fact]
     public void Umlauts_can_be_spelled_out()
     {
         var letter = Gen.OneOf(

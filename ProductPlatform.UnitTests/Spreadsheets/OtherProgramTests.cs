@@ -1,6 +1,8 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing;
+using CsCheck;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Fixtures.Typing;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
@@ -47,6 +49,40 @@ public sealed class OtherProgramTests
         Assert.Null(Plan("Name|google_product_category\nMug|2169").SingleDetails().Category);
         Assert.Equal("2019", Plan("Name|Category\nRioja|2019").SingleDetails().Category);
     }
+
+    [Fact]
+    public void A_generated_key_is_no_SKU_and_still_finds_its_product()
+    {
+        var keys = Gen.Select(
+            Gen.Guid,
+            Gen.OneOf("D", "N"),
+            Gen.OneOf("", "product_"),
+            (id, format, prefix) => prefix + id.ToString(format)
+        );
+
+        Gen.Select(keys, Gen.OneOf("handleId|name|sku", "handleId|name|price", "id|name|price"))
+            .ForAll(
+                file =>
+                {
+                    var (key, header) = file;
+                    var first = Plan($"{header}\n{key}|Mug|");
+                    var renamed = $"{header}\n{key}|Cup|";
+                    Assert.Null(first.SingleDetails().Sku);
+                    Assert.Equal("Changed Cup #1", Plan(renamed, Save(first), Plans.Preview).Describe());
+                    // An earlier version has stored the key as the SKU.
+                    Assert.Equal("Changed Cup #1", Plan(renamed, Stored(1, "Mug", sku: key)).Describe());
+                },
+                count: 50
+            );
+    }
+
+    [Theory]
+    [InlineData("category_id|category_name")]
+    [InlineData("category|Category name")]
+    [InlineData("Nr|Kategoriename")]
+    [InlineData("Nr|Nom de la catégorie")]
+    public void The_name_of_a_category_is_preferred_to_its_number(string headings) =>
+        Assert.Equal("Sandals", Plan($"name|{headings}\nFlip|17|Sandals").SingleDetails().Category);
 
     [Fact]
     public void Options_below_a_product_are_its_variants()

@@ -27,6 +27,22 @@ public sealed class ReportedTextPropertyTests
     }
 
     [Fact]
+    public void A_date_is_no_phone_number_and_hides_none()
+    {
+        var names =
+            from word in Words.Any
+            from day in Gen.Int[0, 7000].Select(new DateOnly(2020, 1, 1).AddDays)
+            from format in Gen.OneOf("yyyy-MM-dd", "dd.MM.yyyy", "d.M.yyyy", "d. M. yyyy", "M/d/yyyy", "dd/MM/yyyy", "yyyy/M/d", "yyyyMMdd")
+            select $"{word} {day.ToString(format, CultureInfo.InvariantCulture)}";
+
+        names.ForAll(name =>
+        {
+            Assert.Equal(name, SearchedText.Normalize(name));
+            Assert.Null(SearchedText.Normalize($"{name} 020 7946 0000"));
+        });
+    }
+
+    [Fact]
     public void An_arrival_keeps_only_its_host()
     {
         var arrivals =

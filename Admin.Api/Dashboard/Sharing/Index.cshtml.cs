@@ -74,6 +74,8 @@ internal sealed class IndexModel(ShopStore store, CategoryChoices categories, IO
         var link = CreateAddress("/", Target, "utm_source", name);
         if (name is null)
             ModelState.AddModelError("campaign", T("The shop counts no name that looks like a phone number or an email address."));
+        else if (SiteTags.FindHost(name) is { } host)
+            ModelState.AddModelError("campaign", T("{0} adds this name to links by itself. Choose another one.", host));
         else if (link.Length > MaxLinkLength)
             ModelState.AddModelError("campaign", FieldErrors.TooLong(T("Link"), link.Length, MaxLinkLength));
         return ModelState.IsValid ? link : null;

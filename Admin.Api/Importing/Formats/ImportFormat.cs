@@ -32,6 +32,9 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
     /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
     internal virtual int? HandleColumn => null;
 
+    /// <summary>Whether a product without a SKU gets its handle as one. A key that a database has generated means nothing to visitors.</summary>
+    internal virtual bool HasReadableHandles => true;
+
     /// <summary>Whether an empty cell removes the stored value. The file of another program must not erase what staff have added.</summary>
     internal virtual bool EmptyCellsRemove => false;
 
@@ -56,7 +59,7 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
             SoldOutField when settings.HasPreview => Stock.Preselect(),
             VisibleField => FindCandidates(field),
             PriceField => Prices.Preselected,
-            SkuField when FindCandidates(field).Length == 0 && HandleColumn is { } handle => [handle],
+            SkuField when FindCandidates(field).Length == 0 && HasReadableHandles && HandleColumn is { } handle => [handle],
             _ => [.. FindCandidates(field).Take(1)],
         };
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
 using Admin.Api.Spreadsheets;
@@ -5,7 +6,7 @@ using Admin.Api.Spreadsheets;
 namespace Admin.Api.Importing.Formats;
 
 /// <summary>A table that a person or any other program has written.</summary>
-internal sealed class PlainFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
+internal sealed partial class PlainFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
 {
     private static readonly Vocabulary HandleHeadings = new("handle ID");
     private static readonly Vocabulary RowTypeHeadings = new("field type");
@@ -29,10 +30,13 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
     internal override int? HandleColumn { get; } =
         table.FindColumn(HandleHeadings) ?? (settings.HasPreview ? FindForeignKeys(table) : null);
 
+    internal override bool HasReadableHandles { get; } =
+        table.FindColumn(HandleHeadings) is null && !table.GetSamples(table.FindColumn(ProductField.Id.Headings)).Any(GeneratedKey.IsMatch);
+
     /// <summary>Wix names the kind of each row, and gives each variant a row of its own.</summary>
     internal override bool BeginsWithVariant { get; } = table.FindColumn(RowTypeHeadings) is null;
 
-    /// <summary>An empty column loses against a filled one.</summary>
+    /// <summary>An empty column loses against a filled one, and the numbers of categories lose against their names.</summary>
     internal override int[] FindCandidates(ProductField field)
     {
         var columns = base.FindCandidates(field).AsEnumerable();
@@ -41,7 +45,12 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
 
         return field is PriceField or VisibleField or SoldOutField
             ? [.. columns]
-            : [.. columns.OrderBy(column => !Table.GetSamples(column).Any())];
+            :
+            [
+                .. columns.OrderBy(column =>
+                    !Table.GetSamples(column).Any(text => field != ProductField.Category || !text.All(char.IsAsciiDigit))
+                ),
+            ];
     }
 
     /// <summary>Many programs write the title only once, and below it the other sizes or colours.</summary>
@@ -71,4 +80,12 @@ internal sealed class PlainFormat(TableLocation table, ImportSettings settings) 
     private bool HasTechnicalTypes(int column) =>
         Table.Header[column].Text.Contains("type", StringComparison.OrdinalIgnoreCase)
         && Table.GetSamples(column).Any(TechnicalTypes.Contains);
+
+    /// <summary>A UUID, a long row of letters and digits such as a hash, or the ID that Shopify writes into feeds.</summary>
+    [GeneratedRegex(
+        @"[0-9a-f]{8}(-[0-9a-f]{4}){3}-|(?=[a-z]{0,19}[0-9])(?=[0-9]{0,19}[a-z])[0-9a-z]{20}|^(gid://|shopify_)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        5000
+    )]
+    private static partial Regex GeneratedKey { get; }
 }

@@ -213,7 +213,7 @@ class PhotoBatch {
       // The placeholders are the proposed title and the category for all.
       for (const [name, field] of Object.entries(fields)) body.append(name, field.value || field.placeholder);
     }
-    /** @type {{ next?: string, index?: number, field?: string, error?: string, missing?: string[] }} */
+    /** @type {{ next?: string, errors?: { index: number, field: string, error: string }[], missing?: string[] }} */
     const answer = await fetch(this.form.dataset.addPhotos ?? '', { method: 'POST', body, redirect: 'manual' })
       .then(response => response.json())
       .catch(() => ({}));
@@ -231,11 +231,11 @@ class PhotoBatch {
       const error = T('This picture no longer exists. Upload it again.');
       for (const card of sent.filter(other => answer.missing?.includes(other.picture))) card.finish({ error, canRetry: true });
       this.showError(T('Nothing was added, because some photos no longer exist.'));
-    } else if (answer.index !== undefined) {
+    } else if (answer.errors) {
       this.draft.isUnconfirmed = wasUnconfirmed;
-      const { error, fields } = products[answer.index];
-      error.textContent = answer.error ?? '';
-      (fields[answer.field ?? ''] ?? fields.title).focus();
+      for (const [index, product] of products.entries()) product.showErrors(answer.errors.filter(error => error.index === index));
+      const [{ index, field }] = answer.errors;
+      (products[index].fields[field] ?? products[index].fields.title).focus();
     } else {
       this.showError(T('Adding the products wasn’t confirmed. Check the list in another tab before you try again.'));
     }

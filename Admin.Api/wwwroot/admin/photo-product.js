@@ -3,6 +3,7 @@ import { find } from './photo-card.js';
 import { isAutomaticName } from './photo-groups.js';
 
 /** @typedef {import('./photo-card.js').PhotoCard} PhotoCard */
+/** @typedef {{ field: string, error: string }} FieldError */
 
 /**
  * @typedef {object} StoredProduct
@@ -18,6 +19,9 @@ export class PhotoProduct {
    * @type {Map<string, PhotoCard>}
    */
   owners = new Map();
+
+  /** @type {FieldError[]} */
+  errors = [];
 
   /** @type {Element | null} */
   shownThumbnail = null;
@@ -45,9 +49,19 @@ export class PhotoProduct {
     // Typing replaces a proposal such as "IMG 4101".
     if (isAutomaticName(proposal, cards[0].name)) this.fields.title.placeholder = proposal;
     else this.fields.title.defaultValue = proposal;
-    this.element.addEventListener('input', () => {
-      this.error.textContent = '';
+    this.element.addEventListener('input', ({ target }) => {
+      this.showErrors(this.errors.filter(({ field }) => field in this.fields && this.fields[field] !== target));
     });
+  }
+
+  /** @param {FieldError[]} errors */
+  showErrors(errors) {
+    this.errors = errors;
+    this.error.textContent = errors.map(({ error }) => error).join(' ');
+    for (const [name, input] of Object.entries(this.fields)) {
+      if (errors.some(({ field }) => field === name)) input.setAttribute('aria-invalid', 'true');
+      else input.removeAttribute('aria-invalid');
+    }
   }
 
   get accepted() {

@@ -164,6 +164,24 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
     }
 
     [Fact]
+    public async Task All_wrong_prices_are_marked_at_once()
+    {
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync("/admin/products/photos");
+        await SendAsync(tab, "drop", Photo("bed.png", 0x2080C1), Photo("lamp.png", 0x2080C2), Photo("vase.png", 0x2080C3));
+        var prices = tab.Page.Locator("[data-price]");
+        foreach (var (index, price) in ((string[])["ask", "1’250.—", "cheap"]).Index())
+            await prices.Nth(index).FillAsync(price);
+
+        await tab.Button("Publish").ClickAsync();
+
+        await Expect(tab.Page.Locator("[data-price][aria-invalid]")).ToHaveCountAsync(2);
+        await Expect(prices.First).ToBeFocusedAsync();
+        await prices.First.FillAsync("290");
+        await Expect(tab.Page.Locator(".photo-products .errors:not(:empty)")).ToContainTextAsync("“cheap” is not a price");
+    }
+
+    [Fact]
     public async Task Photos_survive_a_lost_connection_and_a_wrong_title()
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { PixelDensity = 2 });

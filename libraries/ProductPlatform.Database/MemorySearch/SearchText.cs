@@ -17,12 +17,24 @@ public static partial class SearchText
     private static readonly char[] OpeningMarks = [.. "¿¡"];
     private static readonly char[] ClosingMarks = [.. ",;:.!?…、。，；：！？،؟"];
 
-    /// <summary>Returns the words and phrases. A quotation mark inside a word, as in 5", belongs to the word.</summary>
-    public static IReadOnlyList<string> Parse(string text) => Parse(text, word => word);
+    private static readonly HashSet<string> Conjunctions = new(
+        ["&", "and", "und", "et", "y", "e", "en", "och"],
+        StringComparer.OrdinalIgnoreCase
+    );
 
-    /// <summary>Also removes the punctuation of a sentence around the words, unless the search has nothing else.</summary>
-    internal static IReadOnlyList<string> ParseSentence(string text) =>
-        Parse(text, word => word.TrimStart(OpeningMarks).TrimEnd(ClosingMarks)) is { Count: > 0 } terms ? terms : Parse(text);
+    /// <summary>Returns the words and phrases. A quotation mark inside a word, as in 5", belongs to the word.</summary>
+    public static IReadOnlyList<string> Parse(string text) => Parse(Terms().Matches(text), word => word);
+
+    /// <summary>
+    /// Also removes the punctuation of a sentence around the words, unless the search has nothing else. A conjunction between two words is
+    /// optional, because a title can have "&amp;" for "and", or the reverse.
+    /// </summary>
+    internal static IReadOnlyList<string> ParseSentence(string text)
+    {
+        var all = Terms().Matches(text);
+        var required = all.Where((term, index) => index == 0 || index == all.Count - 1 || !Conjunctions.Contains(term.Value));
+        return Parse(required, word => word.TrimStart(OpeningMarks).TrimEnd(ClosingMarks)) is { Count: > 0 } terms ? terms : Parse(text);
+    }
 
     /// <summary>Filters rows other than products in the database. They must match every word and phrase, in either canonical form.</summary>
     /// <param name="matches">Creates the condition for one word or phrase.</param>
@@ -37,10 +49,9 @@ public static partial class SearchText
             .Select(term => GetForms(term).Concat(findSynonyms?.Invoke(term) ?? []))
             .Aggregate(rows, (found, forms) => found.Where(forms.Select(matches).Aggregate(Or)));
 
-    private static List<string> Parse(string text, Func<string, string> trimWord) =>
+    private static List<string> Parse(IEnumerable<Match> terms, Func<string, string> trimWord) =>
         [
-            .. Terms()
-                .Matches(text)
+            .. terms
                 .Select(match => match.Groups["phrase"] is { Success: true } phrase ? phrase.Value.Trim() : trimWord(match.Value))
                 .Where(term => term.Length > 0)
                 .Distinct(StringComparer.Ordinal),

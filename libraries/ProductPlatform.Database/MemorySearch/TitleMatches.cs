@@ -36,8 +36,8 @@ public sealed class TitleMatches
     public TitleMatches Union(IEnumerable<int> ids) =>
         ids.Where(id => !Contains(id)).ToList() is { Count: > 0 } further ? new(_idsByRow, _rows, [.. _listed, .. further]) : this;
 
-    /// <summary>Returns those of some products that aren't among these matches.</summary>
-    public TitleMatches Others(IEnumerable<int> ids) => new([], new RowSet(0), [.. ids.Where(id => !Contains(id))]);
+    /// <param name="ids">Different IDs, in any order.</param>
+    public static TitleMatches From(IEnumerable<int> ids) => new([], new RowSet(0), [.. ids]);
 
     public IEnumerable<int> Ascending(int after = 0)
     {

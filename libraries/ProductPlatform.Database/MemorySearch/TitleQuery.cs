@@ -30,6 +30,12 @@ public sealed class TitleQuery
 
     internal List<SearchTerm> Terms { get; } = [];
 
+    /// <summary>Whether a text has at least one of the words.</summary>
+    public bool OccursIn(string text) => SearchKey.FromTitle(text) is var key && Terms.Exists(term => term.Matches(id: 0, key));
+
+    /// <summary>Whether each of the words begins a word of a title.</summary>
+    public bool MatchesTitle(string title) => MatchesWordStarts(SearchKey.FromTitle(title));
+
     internal bool Matches(int id, string titleKey) => Terms.TrueForAll(term => term.Matches(id, titleKey));
 
     internal bool MatchesWordStarts(string titleKey) => Terms.TrueForAll(term => WordParts.HasAtStart(titleKey, term.Key));

@@ -2,13 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Web.Visits;
 
-/// <summary>Tells phone numbers from years and sizes. In doubt, seven digits with the usual separators are a phone number.</summary>
+/// <summary>Tells phone numbers from dates, years and sizes. In doubt, seven digits with the usual separators are a phone number.</summary>
 internal static partial class PhoneNumbers
 {
     /// <summary>Furniture, beds and posters in centimeters. Few phone numbers have only round groups below it.</summary>
     private const int MaxRoundSize = 300;
 
-    internal static bool OccursIn(string text) => LongNumber.Matches(text).Any(number => !IsYearsOrSizes(number));
+    internal static bool OccursIn(string text) => LongNumber.Matches(TypedDates.Remove(text)).Any(number => !IsYearsOrSizes(number));
 
     private static bool IsYearsOrSizes(Match match)
     {

@@ -28,6 +28,11 @@ public static partial class SearchedText
     [GeneratedRegex(@"[\s\p{Cc}]+", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex Spaces { get; }
 
-    [GeneratedRegex(@"\w ?(@|\(at\)|\[at\]) ?\w", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    /// <summary>With a space beside the at sign, only a domain tells an address from "pop-up @ town hall".</summary>
+    [GeneratedRegex(
+        @"\w@\w|\w ?(\(at\)|\[at\]) ?\w|\w ?@ ?[\w-]{1,63}(\.| \. | dot )\w",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 5000
+    )]
     private static partial Regex EmailAddress { get; }
 }

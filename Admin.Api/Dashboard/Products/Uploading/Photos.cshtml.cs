@@ -91,7 +91,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             return Forbid();
         }
 
-        var galleries = picture.Select((first, index) => $"{first} {others.ElementAtOrDefault(index)}".TrimEnd().Split(' ')).ToList();
+        var galleries = picture.Select((main, index) => $"{main} {others.ElementAtOrDefault(index)}".TrimEnd().Split(' ')).ToList();
         if (picture.Count is 0 or > MaxPhotos || picture.Count != title.Count || !galleries.SelectMany(names => names).All(IsPictureName))
         {
             return BadRequest();
@@ -104,6 +104,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
 
         var currency = (await shop.ReadAsync(cancellationToken)).Currency;
         List<ProductDraft> drafts = [];
+        List<FieldError> errors = [];
         foreach (var (index, names) in galleries.Index())
         {
             var addresses = names.Distinct().Select(pictures.GetAddress).ToList();
@@ -117,20 +118,21 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
                 [ProductField.Gallery] = string.Join('\n', addresses.Skip(1)),
             };
             var input = CheckedContent.Parse(texts, stored: null);
-            if (input.Errors.Count > 0)
-            {
-                return new JsonResult(
-                    new
-                    {
-                        index,
-                        field = input.Errors.Keys.First(),
-                        error = string.Join(' ', input.AllErrors),
-                    }
-                );
-            }
-
+            errors.AddRange(input.Errors.Select(field => new FieldError(index, field.Key, string.Join(' ', field.Value))));
             drafts.Add(new ProductDraft(null, input.Content, 0));
         }
+
+        // A page that was opened before an upgrade reads only the members of the first error.
+        if (errors is [var first, ..])
+            return new JsonResult(
+                new
+                {
+                    first.Index,
+                    first.Field,
+                    first.Error,
+                    errors,
+                }
+            );
 
         await AddAsync(drafts, hidden, cancellationToken);
         WarnAboutCurrency(price, currency);
@@ -207,4 +209,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
 
     private void Record(ImportResult result) =>
         audit.Add(HttpContext, AuditKind.Imported, AuditPhrase.Products, AuditPhrase.AddedFromPhotos.With(result.Created), result.At);
+
+    /// <param name="Index">The position of the product in the request.</param>
+    private sealed record FieldError(int Index, string Field, string Error);
 }
