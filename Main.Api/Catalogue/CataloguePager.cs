@@ -7,8 +7,11 @@ namespace Main.Api.Catalogue;
 /// <summary>Divides the shop's lists and searches into pages.</summary>
 internal sealed class CataloguePager(CatalogueReader reader)
 {
-    /// <summary>A search with at most this many results also shows similar products.</summary>
+    /// <summary>A search that finds at most this many titles also shows similar ones. Matches in descriptions don't count.</summary>
     private const int MaxFewResults = 5;
+
+    /// <summary>The places of the first page that matches in descriptions leave to similar titles.</summary>
+    private const int PlacesForSimilar = PageSize / 2;
 
     internal async Task<CataloguePage> FindAsync(CatalogueState state, CatalogueQuery query, CancellationToken cancellationToken)
     {
@@ -32,7 +35,7 @@ internal sealed class CataloguePager(CatalogueReader reader)
         var ids =
             query.Sort == CatalogueQuery.DefaultSort
                 ? products.Select(product => product.Id)
-                : CatalogueSnapshot.Sort(products, query.Sort).From(0);
+                : CatalogueSnapshot.Sort(products, query.Sort.ForPages()).From(0);
         return ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
     }
 
@@ -41,36 +44,45 @@ internal sealed class CataloguePager(CatalogueReader reader)
         var catalogue = state.Snapshot;
         var words = new TitleQuery(query.Search);
         using var titles = new TitleSearch(state.Titles, words);
-        var described = state.Descriptions.Find(words);
-        var groups = query.Sort == CatalogueQuery.DefaultSort ? GroupByRelevance(titles, described) : [titles.FindExact().Union(described)];
-        List<Selection> exact = [.. groups.Select(matches => Select(catalogue, query, matches))];
-        var total = exact.Sum(group => group.Count);
-        if (total > MaxFewResults)
-            return await ReadPageAsync(catalogue, query, exact, cancellationToken);
+        List<int> described = [.. state.Descriptions.Find(words)];
+        var isRanked = query.Sort == CatalogueQuery.DefaultSort;
+        var named = isRanked ? Relevance.Group(titles, words, catalogue) : [titles.FindExact()];
+        List<Selection> exact = [.. named.Select(matches => Select(catalogue, query, matches))];
+        var hasFewTitles = exact.Sum(group => group.Count) <= MaxFewResults;
+        if (described.Count > 0 && isRanked)
+            exact.Add(Select(catalogue, query, TitleMatches.From(described.Where(id => !named.Exists(matches => matches.Contains(id))))));
+        else if (described.Count > 0)
+            exact = [Select(catalogue, query, named[0].Union(described))];
 
-        var similar = Select(catalogue, query, titles.FindSimilar());
-        if (total == 0)
-        {
-            var page = await ReadPageAsync(catalogue, query, [similar], cancellationToken);
-            return page with { Similar = page.Items.Count };
-        }
-
-        // Similar products only fill the page of the exact ones.
-        List<int> found = [.. exact.SelectMany(group => group.From(0))];
-        List<int> ids = [.. found.Union(similar.From(0)).Take(PageSize)];
-        var filled = await ReadItemsAsync(catalogue, query, ids.Count, ids, cancellationToken);
-        return filled with { Similar = filled.Items.Count(item => !found.Contains(item.Id)) };
+        return hasFewTitles
+            ? await ReadWithSimilarAsync(catalogue, query, exact, Select(catalogue, query, titles.FindSimilar()), cancellationToken)
+            : await ReadPageAsync(catalogue, query, exact, cancellationToken);
     }
 
-    /// <summary>For "ring", the rings come first, then the earrings, and then the products that only mention a ring.</summary>
-    private static TitleMatches[] GroupByRelevance(TitleSearch titles, IEnumerable<int> described)
+    private async Task<CataloguePage> ReadWithSimilarAsync(
+        CatalogueSnapshot catalogue,
+        CatalogueQuery query,
+        List<Selection> exact,
+        Selection similar,
+        CancellationToken cancellationToken
+    )
     {
-        var (atWordStarts, insideWords) = titles.FindRanked();
-        return [atWordStarts, insideWords, atWordStarts.Others(described.Where(id => !insideWords.Contains(id)))];
+        List<int> found = [.. exact.SelectMany(group => group.From(0))];
+        if (found.Count == 0)
+        {
+            var all = await ReadPageAsync(catalogue, query, [similar], cancellationToken);
+            return all with { Similar = all.Items.Count };
+        }
+
+        // Beside exact matches, similar products only end the first page.
+        List<int> added = [.. similar.From(0).Except(found).Take(Math.Max(PageSize - found.Count, PlacesForSimilar))];
+        found.InsertRange(Math.Min(found.Count, PageSize - added.Count), added);
+        var page = await ReadItemsAsync(catalogue, query, found.Count, found.Skip(CountSkipped(query, found.Count)), cancellationToken);
+        return page with { Similar = page.Items.Count(item => added.Contains(item.Id)) };
     }
 
     private static Selection Select(CatalogueSnapshot catalogue, CatalogueQuery query, TitleMatches? matches) =>
-        catalogue.Select(query.Sort == Sorting.Featured ? Sorting.SoldOutLast : query.Sort, query.Category, matches);
+        catalogue.Select(query.Sort.ForPages(), query.Category, matches);
 
     /// <param name="groups">The parts of the list, which follow each other.</param>
     private Task<CataloguePage> ReadPageAsync(

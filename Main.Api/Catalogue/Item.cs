@@ -5,6 +5,9 @@ namespace Main.Api.Catalogue;
 
 internal sealed record Item(int Id, ProductContent Content, int Likes)
 {
+    /// <inheritdoc cref="Product.PublishedAt"/>
+    internal DateTime? PublishedAt { get; init; }
+
     internal string Address => $"/products/{Id}";
 
     internal ProductDetails Details => Content.Details;

@@ -2,8 +2,10 @@ using System.Net;
 using System.Xml;
 using System.Xml.Linq;
 using Main.Api.Catalogue;
+using Main.Api.Catalogue.Memory;
 using Main.Api.Languages;
 using Main.Api.Storefront.Caching;
+using Main.Data.Browsing;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.StaticFiles;
 using ProductPlatform.Catalogue;
@@ -29,16 +31,13 @@ internal static class ProductFeed
         HttpRequest request,
         MainDbContext db,
         CurrentShop current,
+        CatalogueReader catalogue,
         CancellationToken cancellationToken
     )
     {
         var shop = await current.GetIdentityAsync();
-        var products = await db
-            .Products.AsNoTracking()
-            .Where(product => product.DeletedAt == null)
-            .OrderByDescending(product => product.Id)
-            .Take(Size)
-            .ToListAsync(cancellationToken);
+        List<int> ids = [.. (await catalogue.GetAsync(request.HttpContext)).Select(Sorting.Published).From(0).Take(Size)];
+        var products = await db.VisibleProducts(ids).AsNoTracking().ToListAsync(cancellationToken);
         PageLanguage.ApplyOwn(shop);
         var channel = new XElement(
             "channel",
@@ -52,7 +51,7 @@ internal static class ProductFeed
                 new XAttribute("rel", "self"),
                 new XAttribute("type", MediaType)
             ),
-            products.Select(product => CreateItem(product, shop, request))
+            products.OrderBy(product => ids.IndexOf(product.Id)).Select(product => CreateItem(product, shop, request))
         );
         var feed = new XElement(
             "rss",
@@ -73,14 +72,17 @@ internal static class ProductFeed
             "item",
             Text("title", item.Content.Title),
             Text("link", link),
-            // Without the address, so that readers show nothing twice after the shop has moved.
-            new XElement("guid", new XAttribute("isPermaLink", false), $"productplatform:product:{item.Id}"),
+            new XElement("guid", new XAttribute("isPermaLink", false), Identify(product)),
             Text("pubDate", product.PublishedAt?.ToString("r", CultureInfo.InvariantCulture)),
             Text("category", item.Details.Category),
             Text("description", Describe(item, shop, picture)),
             picture is null ? null : CreateMedia(picture)
         );
     }
+
+    /// <summary>Has no address, so that readers show nothing twice after the shop has moved. Some compare it across all their feeds.</summary>
+    private static string Identify(Product product) =>
+        product.FeedId is { } id ? $"urn:uuid:{id}" : $"productplatform:product:{product.Id}";
 
     /// <summary>Mail programs show the JPEG file of an uploaded picture, but not all show WebP.</summary>
     private static Uri? FindPicture(Item item, string link) =>

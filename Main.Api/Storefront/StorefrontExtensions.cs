@@ -24,6 +24,7 @@ internal static class StorefrontExtensions
             mvc.Filters.Add(new HeartCountFilter());
         });
         builder.Services.AddSingleton<PreviewSizes>();
+        builder.Services.AddSingleton<RenderedPages>();
         builder.Services.AddFormCookies(HeartCookies.Message);
         builder.Services.AddSingleton<PageWarmUp>();
         builder.Services.AddHostedService(services => services.GetRequiredService<PageWarmUp>());

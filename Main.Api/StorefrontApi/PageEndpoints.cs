@@ -35,7 +35,7 @@ internal static class PageEndpoints
         CurrentShop shop,
         CancellationToken cancellationToken
     ) =>
-        await shop.FindPageAsync(db, slug, cancellationToken) is { } page
+        await shop.FindPageAsync(db, slug, cancellationToken) is { Content: { } page }
             ? TypedResults.Ok(TextPageResponse.From(page))
             : TypedResults.Problem("The shop has no page with this slug.", statusCode: StatusCodes.Status404NotFound);
 }

@@ -10,6 +10,7 @@ namespace Main.Api.StorefrontApi;
 /// <param name="Gallery">The addresses of the pictures after `image`.</param>
 /// <param name="SoldOut">Whether the shop shows no link button.</param>
 /// <param name="Featured">The place at the start of the home page, from 1.</param>
+/// <param name="PublishedAt">The time at which the shop first showed the product; null if that isn't recorded.</param>
 internal sealed record ProductResponse(
     int Id,
     string Title,
@@ -22,7 +23,8 @@ internal sealed record ProductResponse(
     int Likes,
     IReadOnlyList<string> Gallery,
     bool SoldOut,
-    int? Featured
+    int? Featured,
+    DateTime? PublishedAt
 )
 {
     internal static ProductResponse From(Item item) =>
@@ -38,6 +40,7 @@ internal sealed record ProductResponse(
             item.Likes,
             item.Content.Display.Gallery,
             item.Content.Display.SoldOut,
-            item.Content.Display.Featured
+            item.Content.Display.Featured,
+            item.PublishedAt is { } time ? DateTime.SpecifyKind(time, DateTimeKind.Utc) : null
         );
 }

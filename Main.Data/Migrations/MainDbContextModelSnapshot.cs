@@ -128,6 +128,10 @@ namespace Main.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("featured");
 
+                    b.Property<Guid?>("FeedId")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("feed_id");
+
                     b.Property<string>("GalleryJson")
                         .HasColumnType("text")
                         .HasColumnName("gallery");

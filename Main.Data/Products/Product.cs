@@ -21,6 +21,9 @@ public sealed class Product : ProductColumns
     /// <summary>The UTC time at which the shop first showed the product; null if an earlier version has stored it.</summary>
     public DateTime? PublishedAt { get; set; }
 
+    /// <summary>Identifies the product in feed readers, also among those of other shops; null if an earlier version has published it.</summary>
+    public Guid? FeedId { get; set; }
+
     /// <summary>The total of the product's likes. It changes in the transactions that add and remove them.</summary>
     public int Likes { get; internal init; }
 }

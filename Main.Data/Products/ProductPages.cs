@@ -34,5 +34,6 @@ public static class ProductPages
             SoldOut = product.SoldOut,
             Category = product.Category,
             ChangedAt = product.ChangedAt,
+            PublishedAt = product.PublishedAt,
         });
 }

@@ -43,8 +43,13 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             return;
         }
 
-        if (product.DeletedAt is not null && change.Content is not null)
-            product.PublishedAt ??= now;
+        // A product that has left the shop keeps its content, also if the time of its publication isn't recorded.
+        var wasShown = product.DeletedAt is null || product.PublishedAt is not null || product.Title.Length > 0;
+        if (!wasShown && change.Content is not null)
+        {
+            product.PublishedAt = now;
+            product.FeedId = Guid.NewGuid();
+        }
 
         product.Version = change.Version ?? product.Version;
         product.ChangedAt = now;

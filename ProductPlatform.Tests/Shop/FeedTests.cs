@@ -2,7 +2,9 @@ using System.ServiceModel.Syndication;
 using System.Xml;
 using System.Xml.Linq;
 using AngleSharp.Html.Parser;
+using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Shop;
 
@@ -57,6 +59,56 @@ public sealed class FeedTests(VersionedApiFixture apis) : IClassFixture<Versione
         var after = (await ReadAsync())[0];
         Assert.Equal((before.Id, before.PublishDate, "Blue mug"), (after.Id, after.PublishDate, after.Title.Text));
         Assert.Matches("""<link rel="alternate"[^>]*/feed.xml""", await http.GetStringAsync("/"));
+    }
+
+    [Fact]
+    public async Task A_draft_is_new_when_it_is_first_shown_except_in_the_API()
+    {
+        var draft = await apis.CreateAsync(
+            new
+            {
+                title = "Draft",
+                category = "Stars",
+                visible = false,
+            }
+        );
+        var later = await apis.CreateAsync(new { title = "Later", category = "Stars" });
+        await apis.WaitForShopAsync();
+
+        await SetVisibleAsync(draft, true);
+        await SetVisibleAsync(later, false);
+        await SetVisibleAsync(later, true);
+
+        var items = await ReadAsync();
+        Assert.Equal(["Draft", "Later"], items.Take(2).Select(item => item.Title.Text));
+        Assert.StartsWith("urn:uuid:", items[0].Id, StringComparison.Ordinal);
+        foreach (var path in (string[])["/", "/?sort=newest", "/?category=Stars", "/?q=stars", "/embed"])
+            Assert.Matches("(?s)>Draft<.*>Later<", await apis.Shop.GetStringAsync(path));
+        Assert.Matches(
+            """Later.*"publishedAt":"20[-\dT:.]+Z".*Draft""",
+            await apis.Shop.GetStringAsync("/storefront/v1/products?sort=newest")
+        );
+    }
+
+    [Fact]
+    public async Task A_product_of_an_earlier_version_keeps_its_guid_and_is_not_new_when_it_returns()
+    {
+        var id = await apis.CreateAsync(new { title = "Old" });
+        await apis.WaitForShopAsync();
+        await using var db = apis.Scenario.OpenMain();
+        await db.Database.ExecuteSqlAsync($"UPDATE product SET published_at = NULL, feed_id = NULL");
+
+        await SetVisibleAsync(id, false);
+        await SetVisibleAsync(id, true);
+
+        var items = await Eventually.GetAsync(ReadAsync, feed => feed[0].Title.Text == "Old");
+        Assert.Equal(($"productplatform:product:{id}", default(DateTimeOffset)), (items[0].Id, items[0].PublishDate));
+    }
+
+    private async Task SetVisibleAsync(int id, bool isVisible)
+    {
+        await apis.Admin.ExpectAsync(200, "PATCH", $"/api/v2/products/{id}", isVisible ? """{"visible":true}""" : """{"visible":false}""");
+        await apis.WaitForShopAsync();
     }
 
     private async Task<List<SyndicationItem>> ReadAsync()

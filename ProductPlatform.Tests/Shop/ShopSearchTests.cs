@@ -73,6 +73,34 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
         Assert.Contains(">27 products", pages, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(6, "")]
+    [InlineData(30, "")]
+    [InlineData(30, "price")]
+    public async Task A_plural_finds_the_singular_on_the_first_page_however_many_descriptions_have_it(int count, string sort)
+    {
+        var candle = await main.AddProductAsync($"{_word} Cedar candle");
+        List<int> holders = [];
+        while (holders.Count < count)
+            holders.Add(await main.AddProductAsync($"{_word} Holder", details: new() { Description = "Fits all our candles." }));
+
+        var first = await main.Http.GetStringAsync($"/?q={_word}+candles&sort={sort}");
+        var second = count > 24 ? await main.Http.GetStringAsync($"/?q={_word}+candles&sort={sort}&page=2") : "";
+
+        Assert.Equal([candle], ListProducts(first.Split("These products are similar")[1]));
+        Assert.Equal(holders.Append(candle).Order(), ListProducts(first + second).Order());
+    }
+
+    [Fact]
+    public async Task A_title_comes_before_the_newer_products_of_a_category_with_its_word()
+    {
+        var details = new ProductDetails { Category = "Necklaces & Bracelets" };
+        var necklace = await main.AddProductAsync($"{_word} Gold necklace", details: details, id: 11);
+        var bracelet = await main.AddProductAsync($"{_word} Gold bracelet", details: details, id: 12);
+
+        Assert.Equal([necklace, bracelet], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+necklace")));
+    }
+
     private static IEnumerable<int> ListProducts(string page) =>
         Tiles().Matches(page).Select(tile => int.Parse(tile.Groups[1].Value, provider: null));
 

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.TextPages;
 using AngleSharp.Html.Parser;
+using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Web.Texts;
 
@@ -17,6 +18,16 @@ public sealed class OwnTextTests
             Assert.Equal($"tel:{phone.Dialed}", TypedLinks.Complete(phone.National, phone.Country));
             Assert.Equal($"tel:{phone.Dialed}", TypedLinks.Complete(phone.International, "DE"));
         });
+
+    [Fact]
+    public void A_number_without_its_area_code_or_its_plus_never_reaches_another_one() =>
+        Phones
+            .Any.Where(phone => phone.National[0] == '0' && phone.National.Contains(' '))
+            .ForAll(phone =>
+            {
+                foreach (var typed in (string[])[phone.Dialed[1..], phone.National.Split(' ', 2)[1].TrimStart('0', ' ')])
+                    Assert.Contains(TypedLinks.Complete(typed, phone.Country), (string[])[typed, $"tel:{phone.Dialed}"]);
+            });
 
     [Fact]
     public void A_link_in_a_page_can_have_a_local_number() =>

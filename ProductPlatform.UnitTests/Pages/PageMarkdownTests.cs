@@ -1,4 +1,10 @@
+using System.Text.RegularExpressions;
 using Admin.Api.Dashboard.TextPages;
+using AngleSharp.Html.Parser;
+using CsCheck;
+using Main.Api.Storefront;
+using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;
@@ -45,6 +51,64 @@ public sealed class PageMarkdownTests
     [InlineData("_www.a.example_", """<em><a href="https://www.a.example">www.a.example</a></em>""")]
     [InlineData("`[a](tel:1 2) me@a.example`", "<code>[a](tel:1 2) me@a.example</code>")]
     public void Links_are_completed_and_never_cut(string text, string html) => Assert.Equal($"<p>{html}</p>", Render(text));
+
+    [Theory]
+    [InlineData("Delivery\n-----\nText", "<h2>Delivery</h2><p>Text</p>")]
+    [InlineData("Ada Ltd\nStreet 1\n-----\nText", "<p>Ada Ltd<br />Street 1</p><hr /><p>Text</p>")]
+    [InlineData("> Lovely\n\n+ mugs\n+ bowls", "<blockquote><p>Lovely</p></blockquote><ul><li>mugs</li><li>bowls</li></ul>")]
+    [InlineData("- 2 mugs\n    - blue", "<ul><li>2 mugs<ul><li>blue</li></ul></li></ul>")]
+    [InlineData("___very___ **(*)**", "<p><em><strong>very</strong></em> <strong>(*)</strong></p>")]
+    public void Deliberate_marks_keep_their_meaning(string text, string html) => Assert.Equal(html, Render(text));
+
+    [Fact]
+    public void A_pasted_legal_text_keeps_each_of_its_signs()
+    {
+        var lines = Gen.OneOf(
+            Words.Any.Joined(" ", 1, 4),
+            Gen.Select(Words.Any, Words.Any, Gen.OneOf("(*)", "[*]", "(**)"), (one, other, mark) => $"{one} {mark}/{other} {mark}"),
+            Gen.Select(
+                Gen.OneOf("> ", ">", "+ ", ">= "),
+                Gen.OneOf("50 €", "€50", "CHF 7.50", "2 kg"),
+                Words.Any,
+                (sign, amount, word) => $"{sign}{amount}: {word}"
+            ),
+            Words.Any.Select(word => $"{word}: ___/___/_____")
+        );
+        var paragraphs = Gen.Select(Gen.OneOf("", "\t", "    "), lines.Joined("\n", 1, 4), (indent, text) => indent + text);
+
+        Gen.Select(paragraphs.Joined("\n\n", 1, 3), Gen.OneOf("", "\n\n* incl. VAT"), (text, note) => text + note)
+            .ForAll(
+                text =>
+                {
+                    var page = new HtmlParser().ParseDocument($"{PageMarkdown.Render(text)}").Body!;
+                    Assert.Equal(Regex.Replace(text, @"\s", ""), Regex.Replace(page.TextContent, @"\s", ""));
+                    Assert.Empty(page.QuerySelectorAll(":not(p, br)"));
+                },
+                count: 500
+            );
+    }
+
+    [Fact]
+    public void A_text_that_takes_seconds_is_given_up()
+    {
+        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) };
+        var start = time.GetUtcNow();
+
+        Assert.NotNull(PageMarkdown.TryRender("[a](/b)", country: null, time));
+        Assert.Null(PageMarkdown.TryRender(string.Concat(Enumerable.Repeat("[a](", 24_000)), country: null, time));
+        Assert.InRange(time.GetUtcNow() - start, TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(3));
+    }
+
+    [Fact]
+    public void A_page_is_rendered_once_for_each_text_and_country()
+    {
+        var pages = new RenderedPages();
+        var first = pages.Get(1, "Text", "DE");
+
+        Assert.Same(first, pages.Get(1, "Text", "DE"));
+        Assert.NotSame(first, pages.Get(1, "Text", "CH"));
+        Assert.Equal("<p>Other</p>\n", pages.Get(1, "Other", "CH").Value);
+    }
 
     [Fact]
     public void A_table_has_no_inline_styles() =>

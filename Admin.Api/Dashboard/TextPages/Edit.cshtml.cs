@@ -9,12 +9,13 @@ namespace Admin.Api.Dashboard.TextPages;
 /// <summary>Adds, previews, changes or deletes a text page.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploads uploads, AuditLog audit) : PageModel
+internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploads uploads, AuditLog audit, TimeProvider time) : PageModel
 {
     private const string List = "/TextPages/Index";
     private const int MaxListedPlaceholders = 10;
 
     private ShopIdentity _shop = ShopIdentity.Default;
+    private (string? Text, HtmlString? Html) _preview;
 
     internal PageForm Form { get; private set; } = new();
 
@@ -32,8 +33,19 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
     /// <summary>The earlier versions of the page, the newest first.</summary>
     internal IReadOnlyList<EarlierSummary> Versions { get; private set; } = [];
 
-    internal HtmlString? Preview =>
-        Form.Text is { Length: > 0 and <= TextPage.MaxTextLength } text ? PageMarkdown.Render(text, _shop.Country) : null;
+    /// <summary>Null for a text that is empty, too long or too slow.</summary>
+    internal HtmlString? Preview
+    {
+        get
+        {
+            if (Form.Text is not { Length: > 0 and <= TextPage.MaxTextLength } text)
+                return null;
+
+            if (_preview.Text != text)
+                _preview = (text, PageMarkdown.TryRender(text, _shop.Country, time));
+            return _preview.Html;
+        }
+    }
 
     /// <param name="earlier">The version whose content fills the form; null for the current one.</param>
     public async Task<IActionResult> OnGetAsync(int? id, bool privacy, long? earlier, CancellationToken cancellationToken)
@@ -82,6 +94,8 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
             return Page();
 
         var content = form.Check(ModelState, _shop.Language ?? Language.Current.Code);
+        if (ModelState.IsValid && Preview is null)
+            ModelState.AddModelError("text", T("This text takes too long to show. Remove long rows of brackets or other signs."));
         if (!ModelState.IsValid || then == "preview")
             return Page();
 

@@ -68,6 +68,7 @@ internal sealed class CatalogueBuilder(long maxContentBytes, CatalogueSnapshot p
             IsSoldOut = product.SoldOut,
             Category = Share(product.Category),
             ChangedAt = product.ChangedAt,
+            PublishedAt = product.PublishedAt,
             Content = _freeBytes > 0 ? Pack(product) : null,
         };
 

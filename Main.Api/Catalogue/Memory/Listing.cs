@@ -20,6 +20,9 @@ internal readonly record struct Listing : IComparable<Listing>
     /// <inheritdoc cref="Product.ChangedAt"/>
     internal DateTime ChangedAt { get; init; }
 
+    /// <inheritdoc cref="Product.PublishedAt"/>
+    internal DateTime? PublishedAt { get; init; }
+
     /// <summary>The texts as <see cref="PackedContent"/>; null if they don't fit into the memory.</summary>
     internal byte[]? Content { get; init; }
 

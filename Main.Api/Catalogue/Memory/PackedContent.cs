@@ -22,6 +22,15 @@ internal static class PackedContent
 
     internal static ProductContent Unpack(byte[] packed) => JsonSerializer.Deserialize<ProductContent>(packed, Options)!;
 
+    /// <summary>Reads only the title, which is the first member.</summary>
+    internal static string ReadTitle(byte[] packed)
+    {
+        var reader = new Utf8JsonReader(packed);
+        while (reader.TokenType != JsonTokenType.String)
+            reader.Read();
+        return reader.GetString()!;
+    }
+
     /// <summary>Returns the memory in bytes.</summary>
     internal static long GetSize(byte[]? packed) => packed is null ? 0 : ArrayHeaderBytes + packed.Length;
 

@@ -5,6 +5,7 @@ namespace Main.Api.Catalogue.Memory;
 /// <summary>The orders of the catalogue. In both orders by price, products without a price come last.</summary>
 internal enum Sorting
 {
+    /// <summary>The highest ID first.</summary>
     Newest,
     MostLiked,
     LowestPrice,
@@ -13,7 +14,10 @@ internal enum Sorting
     /// <summary>The featured products by their place, then all others. Products with the same place are sorted like the others: the newest first.</summary>
     Featured,
 
-    /// <summary>How the shop's pages show <see cref="Featured"/>: first the available products, then the sold-out ones.</summary>
+    /// <summary>How the shop's pages show <see cref="Newest"/>: by the first publication. Products without that time follow by their IDs.</summary>
+    Published,
+
+    /// <summary>How the shop's pages show <see cref="Featured"/>: the others as in <see cref="Published"/>, and all sold-out products last.</summary>
     SoldOutLast,
 }
 
@@ -36,6 +40,15 @@ internal static class ProductOrder
             Sorting.LowestPrice => "price",
             Sorting.HighestPrice => "-price",
             _ => "featured",
+        };
+
+    /// <summary>Returns the order of the shop's pages. Those of the API never change, because clients keep its cursors.</summary>
+    internal static Sorting ForPages(this Sorting sort) =>
+        sort switch
+        {
+            Sorting.Newest => Sorting.Published,
+            Sorting.Featured => Sorting.SoldOutLast,
+            _ => sort,
         };
 
     /// <returns>Null for an unknown key.</returns>

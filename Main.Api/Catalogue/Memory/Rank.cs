@@ -9,7 +9,10 @@ namespace Main.Api.Catalogue.Memory;
 internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
 {
     private const long NotFeatured = 1L << 32;
-    private const long SoldOut = 1L << 34;
+
+    /// <summary>More than any time in microseconds.</summary>
+    private const long AllTimes = 1L << 59;
+    private const long SoldOut = 4 * AllTimes;
 
     /// <summary>Makes every price a whole number (<see cref="Prices.Decimals"/>).</summary>
     private const decimal PriceFactor = 10_000;
@@ -24,7 +27,11 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
             Sorting.Newest => new(0, -product.Id),
             Sorting.MostLiked => new(-(long)product.Likes, -product.Id),
             Sorting.Featured => new(product.Featured ?? NotFeatured, -product.Id),
-            Sorting.SoldOutLast => new((product.Featured ?? NotFeatured) + (product.IsSoldOut ? SoldOut : 0), -product.Id),
+            Sorting.Published => new(GetAge(product), -product.Id),
+            Sorting.SoldOutLast => new(
+                (product.Featured - 2 * AllTimes ?? GetAge(product)) + (product.IsSoldOut ? SoldOut : 0),
+                -product.Id
+            ),
             Sorting.LowestPrice when product.Price is { } price => new(ToWhole(price), product.Id),
             Sorting.HighestPrice when product.Price is { } price => new(-ToWhole(price), -product.Id),
             _ => new(long.MaxValue, -product.Id),
@@ -42,6 +49,9 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
             },
             sort
         );
+
+    /// <summary>Returns a negative number that is lower for a later publication; 0 if that isn't recorded.</summary>
+    private static long GetAge(Listing product) => -product.PublishedAt.GetValueOrDefault().Ticks / TimeSpan.TicksPerMicrosecond;
 
     private static long ToWhole(decimal price) => (long)(price * PriceFactor);
 }

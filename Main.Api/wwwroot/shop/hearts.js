@@ -201,7 +201,8 @@ function connect(form) {
     if (wanted === stored.liked) show(kind, text);
   }
 
-  form.addEventListener('submit', event => {
+  // A tab that inherits a sandbox without forms gets no submit event. Enter and Space also cause a click.
+  part('button').addEventListener('click', event => {
     event.preventDefault();
     wanted = !wanted;
     show();

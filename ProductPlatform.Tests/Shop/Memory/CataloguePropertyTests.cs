@@ -169,7 +169,7 @@ public sealed class CataloguePropertyTests
             Assert.Equal(expected.Count, selection.Count);
             Assert.Equal(expected, selection.From(0));
             Assert.Equal(expected.Skip(skip), selection.From(skip));
-            if (skip > 0 && sort != Sorting.SoldOutLast)
+            if (skip > 0 && sort is not (Sorting.SoldOutLast or Sorting.Published))
             {
                 Assert.Equal(
                     expected.Skip(skip),
@@ -183,6 +183,7 @@ public sealed class CataloguePropertyTests
         sort switch
         {
             Sorting.Newest => rows.OrderByDescending(row => row.Id),
+            Sorting.Published => rows.OrderByDescending(row => row.PublishedAt).ThenByDescending(row => row.Id),
             Sorting.MostLiked => rows.OrderByDescending(row => row.Likes).ThenByDescending(row => row.Id),
             Sorting.HighestPrice => rows.OrderByDescending(row => row.Price).ThenByDescending(row => row.Id),
             Sorting.LowestPrice => rows.OrderBy(row => row.Price == null)
@@ -191,6 +192,7 @@ public sealed class CataloguePropertyTests
             _ => rows.OrderBy(row => sort == Sorting.SoldOutLast && row.SoldOut)
                 .ThenBy(row => row.Featured == null)
                 .ThenBy(row => row.Featured)
+                .ThenByDescending(row => sort == Sorting.SoldOutLast && row.Featured == null ? row.PublishedAt : null)
                 .ThenByDescending(row => row.Id),
         };
 }

@@ -13,6 +13,7 @@ public static class PageHeaders
         response.Headers.XFrameOptions = default;
     }
 
+    /// <summary>Sets no opener policy, because a tab that a sandboxed frame has opened refuses a page with one.</summary>
     public static void Set(HttpResponse response)
     {
         response.Headers.ContentSecurityPolicy = ContentSecurityPolicy + "; frame-ancestors 'none'";
@@ -20,6 +21,5 @@ public static class PageHeaders
         response.Headers.XFrameOptions = "DENY";
         response.Headers["Referrer-Policy"] = "same-origin";
         response.Headers["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(), payment=()";
-        response.Headers["Cross-Origin-Opener-Policy"] = "same-origin";
     }
 }

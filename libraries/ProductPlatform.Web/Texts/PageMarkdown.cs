@@ -1,6 +1,7 @@
 using System.Net;
 using Markdig;
 using Markdig.Extensions.Tables;
+using Markdig.Parsers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Microsoft.AspNetCore.Html;
@@ -17,12 +18,33 @@ public static class PageMarkdown
     private static readonly MarkdownPipeline WithoutTables = CreateBuilder().Build();
 
     /// <param name="country">The shop's country, which completes local phone numbers in links.</param>
-    public static HtmlString Render(string text, string? country = null)
+    public static HtmlString Render(string text, string? country = null) => Render(text, country, context: null);
+
+    /// <summary>Returns null for a text that takes seconds.</summary>
+    public static HtmlString? TryRender(string text, string? country, TimeProvider time)
+    {
+        // The first use compiles the parsers, which must not count.
+        Render("**a** www.example.com");
+        var deadline = new RenderDeadline(time);
+        try
+        {
+            var html = Render(text, country, new MarkdownParserContext { Properties = { [typeof(RenderDeadline)] = deadline } });
+            deadline.Check();
+            return html;
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
+
+    private static HtmlString Render(string text, string? country, MarkdownParserContext? context)
     {
         try
         {
             var pipeline = CountPossibleCells(text) is > 0 and <= MaxCells ? WithTables : WithoutTables;
-            var document = Markdown.Parse(MarkdownLinks.EncloseTargets(text), pipeline);
+            var document = Markdown.Parse(MarkdownLinks.EncloseTargets(text), pipeline, context);
+            PastedBlocks.Correct(document);
             MarkdownLinks.Restrict(document, country);
             NestHeadings(document);
             KeepNumbers(document);
@@ -41,7 +63,12 @@ public static class PageMarkdown
         // People expect the lines of a postal address to stay apart.
         var builder = new MarkdownPipelineBuilder().DisableHtml().UseSoftlineBreakAsHardlineBreak();
         builder.InlineParsers.Insert(0, new AddressParser());
-        builder.InlineParsers.Insert(0, new AsteriskParser());
+        builder.InlineParsers.Insert(0, new MarkParser());
+        builder.InlineParsers.Insert(0, new RenderDeadline.Parser());
+        // Pasted paragraphs are often indented.
+        builder.BlockParsers.TryRemove<IndentedCodeBlockParser>();
+        builder.BlockParsers.Replace<QuoteBlockParser>(new QuotationParser());
+        builder.BlockParsers.Replace<ListBlockParser>(new ListParser());
         return builder;
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Markdig.Helpers;
 using Markdig.Parsers;
 using Markdig.Syntax.Inlines;
@@ -25,25 +26,55 @@ internal sealed class AddressParser : InlineParser
     }
 }
 
-/// <summary>Keeps the asterisks in "Kund*innen" and "10*20*30 cm", which Markdown would take for emphasis.</summary>
-internal sealed class AsteriskParser : InlineParser
+/// <summary>Keeps the marks that Markdown would take for emphasis: in "Kund*innen", "10*20*30 cm", "(*)" and "___/___/_____".</summary>
+internal sealed class MarkParser : InlineParser
 {
-    public AsteriskParser() => OpeningCharacters = ['*'];
+    private const int MinBlankLength = 3;
+
+    public MarkParser() => OpeningCharacters = ['*', '_'];
 
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
         var count = 1;
-        while (slice.PeekChar(count) == '*')
+        while (slice.PeekChar(count) == slice.CurrentChar)
             count++;
 
-        // Several asterisks can end the bold beginning of a word.
+        var (before, after) = (slice.PeekCharExtra(-1), slice.PeekChar(count));
+        // Several marks can end the bold beginning of a word.
         var endsEmphasis = count > 1 && processor.Inline?.FirstParentOfType<EmphasisDelimiterInline>() is not null;
         // Scripts without spaces don't count as letters, because their emphasis always stands within a word.
-        if (endsEmphasis || !TypedLinks.IsLetter(slice.PeekCharExtra(-1)) || !TypedLinks.IsLetter(slice.PeekChar(count)))
+        var isText =
+            slice.CurrentChar == '*'
+                ? (before, after) is ('(', ')') or ('[', ']')
+                    || (!endsEmphasis && TypedLinks.IsLetter(before) && TypedLinks.IsLetter(after))
+                : count >= MinBlankLength && !endsEmphasis && !char.IsLetterOrDigit(after);
+        if (!isText)
             return false;
 
         processor.Inline = new LiteralInline(new StringSlice(slice.Text, slice.Start, slice.Start + count - 1));
         slice.Start += count;
         return true;
     }
+}
+
+/// <summary>Reads no quotation in "> 50 €: free".</summary>
+internal sealed class QuotationParser : QuoteBlockParser
+{
+    public override BlockState TryOpen(BlockProcessor processor) =>
+        SignedAmounts.Begins(processor.Line) ? BlockState.None : base.TryOpen(processor);
+}
+
+/// <summary>Reads no list in "+ 2 € for each further piece".</summary>
+internal sealed class ListParser : ListBlockParser
+{
+    public override BlockState TryOpen(BlockProcessor processor) =>
+        SignedAmounts.Begins(processor.Line) ? BlockState.None : base.TryOpen(processor);
+}
+
+internal static partial class SignedAmounts
+{
+    internal static bool Begins(StringSlice line) => SignAndAmount.IsMatch(line.AsSpan());
+
+    [GeneratedRegex(@"^[>+]=?\s{0,3}(\p{Sc}|([A-Z]{3}\s?|Fr\.\s?)?[0-9])", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex SignAndAmount { get; }
 }

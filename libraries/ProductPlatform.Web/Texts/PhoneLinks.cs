@@ -44,14 +44,20 @@ public static partial class PhoneLinks
         var plans = PhoneNumberUtil.GetInstance();
         try
         {
-            var parsed = plans.Parse(number, country);
-            return plans.IsValidNumber(parsed) ? plans.Format(parsed, PhoneNumberFormat.E164) : null;
+            var parsed = plans.ParseAndKeepRawInput(number, country);
+            return plans.IsValidNumber(parsed) && !LacksZero(number, parsed) ? plans.Format(parsed, PhoneNumberFormat.E164) : null;
         }
         catch (NumberParseException)
         {
             return null;
         }
     }
+
+    /// <summary>Without its zero, a local number can also lack its area code or have a country code, and would reach a stranger.</summary>
+    private static bool LacksZero(string typed, PhoneNumber parsed) =>
+        parsed.CountryCodeSource == PhoneNumber.Types.CountryCodeSource.FROM_DEFAULT_COUNTRY
+        && PhoneNumberUtil.GetInstance().Format(parsed, PhoneNumberFormat.NATIONAL).First(char.IsAsciiDigit) == '0'
+        && typed.First(char.IsAsciiDigit) != '0';
 
     /// <summary>Callers from abroad don't dial the zero in "+49 (0)30".</summary>
     private static string JoinDigits(string number)

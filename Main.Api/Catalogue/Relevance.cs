@@ -1,0 +1,31 @@
+using Main.Api.Catalogue.Memory;
+using ProductPlatform.Database.MemorySearch;
+
+namespace Main.Api.Catalogue;
+
+/// <summary>Divides the titles that a search finds into the groups of the order "Best match".</summary>
+internal static class Relevance
+{
+    /// <summary>For "ring", the rings come first, then the other products in "Rings &amp; Chains", and then the earrings.</summary>
+    internal static List<TitleMatches> Group(TitleSearch titles, TitleQuery words, CatalogueSnapshot catalogue)
+    {
+        var (atWordStarts, insideWords) = titles.FindRanked();
+
+        // The index doesn't tell a title from a category, so the titles are read. That is affordable only for few matches.
+        var byCategory = atWordStarts.AreFew ? FindByCategoryOnly(catalogue.Find(atWordStarts.Ascending()), words) : [];
+        return byCategory.Count == 0
+            ? [atWordStarts, insideWords]
+            : [TitleMatches.From(atWordStarts.Ascending().Except(byCategory)), TitleMatches.From(byCategory), insideWords];
+    }
+
+    private static List<int> FindByCategoryOnly(IEnumerable<Listing> products, TitleQuery words) =>
+        [
+            .. from product in products
+            where product is { Category: not null, Content: not null }
+            group product by product.Category into category
+            where words.OccursIn(category.Key)
+            from product in category
+            where !words.MatchesTitle(PackedContent.ReadTitle(product.Content!))
+            select product.Id,
+        ];
+}
