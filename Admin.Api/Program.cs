@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard;
 using Admin.Api.Dashboard.SignIn;
+using Admin.Api.Dashboard.Webhooks;
 using Admin.Api.Dashboard.WeeklyMail;
 using Admin.Api.OpenApi;
 using Admin.Api.Pictures.Copying;
@@ -39,6 +40,7 @@ builder.AddRateLimits();
 // Dashboard
 builder.AddDashboard();
 builder.AddWeeklyMail();
+builder.Services.AddHostedService<PauseNotifier>();
 
 // Routes of the Django service
 builder.AddProducts();

@@ -64,7 +64,7 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WithDeadLetterCommands(Topology.MainQueue, messaging)
         .WaitForCompletion(mainMigrate);
 
-    builder
+    var adminWorker = builder
         .AddService<Projects.Admin_Worker>("admin-worker")
         .WithWorkerEndpoint()
         .WithHttpHealthCheck("/health")
@@ -93,7 +93,8 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WithPictureStorage()
         .WaitForCompletion(mainMigrate);
 
-    adminApi.WithReference(mainWorker).WithAccessRules().WithStorefront(mainApi);
+    adminApi.WithReference(mainWorker).WithAccessRules();
+    mainApi.PassAddressTo(adminApi, adminWorker);
     builder.AddWorkerCommands();
     builder.AddFastReadiness();
     builder.AddStartupReport(shop: mainApi, dashboard: adminApi);

@@ -104,7 +104,7 @@ services:
       <<: *environment
       # make-secrets turns this on in .env for a new installation.
       Api__HiddenProductsNeedToken: ${HIDDEN_PRODUCTS_NEED_TOKEN:-false}
-      Storefront__Address: ${STOREFRONT_ADDRESS:-http://localhost:${MAIN_API_PORT:-5000}}
+      Storefront__Address: &shop ${STOREFRONT_ADDRESS:-http://localhost:${MAIN_API_PORT:-5000}}
       services__main-worker__http__0: http://main-worker:8080
     secrets: &admin-secrets
       - keys.pem
@@ -137,6 +137,7 @@ services:
     networks: [platform, outbound]
     environment:
       <<: *environment
+      Storefront__Address: *shop
       services__main-worker__http__0: http://main-worker:8080
     secrets: *admin-secrets
     volumes: [pictures:/pictures]

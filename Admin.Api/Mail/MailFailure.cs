@@ -31,17 +31,31 @@ internal sealed record MailFailure(MailFault Fault, string Reason)
     /// <summary>Whether the server fell silent after it had got the text. Another attempt could then be a second mail.</summary>
     internal bool MayHaveArrived { get; init; }
 
+    /// <summary>Whether connecting or signing in has failed, so that a mail to another address would fail too.</summary>
+    internal bool AffectsAllMails { get; init; }
+
     internal bool IsTemporary => Fault is MailFault.Unreachable or MailFault.Deferred;
 
+    /// <summary>Whether a later attempt can succeed, and can't be a second mail.</summary>
+    internal bool CanBeRepeated => !MayHaveArrived && Fault != MailFault.Recipient;
+
+    /// <param name="isConnected">Whether the server has accepted the connection and the greeting.</param>
     internal static MailFailure From(Exception exception, bool isConnected, string recipient) =>
         exception switch
         {
-            _ when IsDeferral(exception) => new(MailFault.Deferred, T("The mail server can't accept mail at the moment.")),
+            // The reply to a sign-in is an inner exception.
+            _ when exception.GetBaseException() is SmtpCommandException reply && (int)reply.StatusCode is >= 400 and < 500 => new(
+                MailFault.Deferred,
+                $"{T("The mail server can't accept mail at the moment.")} {Quote(reply)}"
+            ),
             ServiceNotAuthenticatedException => new(
                 MailFault.Refused,
-                T("The mail server requires sign-in or encryption. Check Smtp:User, Smtp:Password and Smtp:Tls.")
+                $"{T("The mail server requires sign-in or encryption. Check Smtp:User, Smtp:Password and Smtp:Tls.")} {Quote(exception)}"
             ),
-            AuthenticationException => new(MailFault.Connection, T("The mail server did not accept the password of the dashboard.")),
+            AuthenticationException => new(
+                MailFault.Connection,
+                $"{T("The mail server did not accept the password of the dashboard.")} {Quote(exception.GetBaseException())}"
+            ),
             NotSupportedException when isConnected => new(
                 MailFault.Connection,
                 T("The mail server doesn't support sign-in. Remove Smtp:User.")
@@ -51,13 +65,18 @@ internal sealed record MailFailure(MailFault Fault, string Reason)
                 MailFault.Connection,
                 T("There is no secure connection to the mail server.")
             ),
-            ParseException or SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted } => new(
+            ParseException => new(MailFault.Recipient, T("The mail server did not accept the address {0}.", recipient)),
+            SmtpCommandException reply when SmtpReplies.BlamesRecipient(reply) => new(
                 MailFault.Recipient,
-                T("The mail server did not accept the address {0}.", recipient)
+                $"{T("The mail server did not accept the address {0}.", recipient)} {Quote(reply)}"
             ),
             SmtpCommandException => new(
                 isConnected ? MailFault.Refused : MailFault.Connection,
-                T("The mail server answered: {0}", exception.Message)
+                $"{T("The mail server refuses the mail of the dashboard. Check Smtp:From and Smtp:User.")} {Quote(exception)}"
+            ),
+            TimeoutException when !isConnected => new(
+                MailFault.Unreachable,
+                $"{T("The mail server is not responding.")} {T("Check Smtp:Host and Smtp:Port. Some providers block the ports 25, 465 and 587.")}"
             ),
             SocketException
             or IOException
@@ -68,7 +87,5 @@ internal sealed record MailFailure(MailFault Fault, string Reason)
             _ => new(MailFault.Connection, T("The log of the dashboard names the cause.")),
         };
 
-    // The reply to a sign-in is an inner exception.
-    private static bool IsDeferral(Exception exception) =>
-        exception.GetBaseException() is SmtpCommandException reply && (int)reply.StatusCode is >= 400 and < 500;
+    private static string Quote(Exception reply) => T("The mail server answered: {0}", SmtpReplies.Describe(reply));
 }

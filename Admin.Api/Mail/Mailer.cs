@@ -29,7 +29,12 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
         {
             transfer = new Transfer();
             await Task.Delay(RetryDelay, time, CancellationToken.None);
-            failure = await TryAsync(SendAsync, user.Email!, timeout.Token);
+            failure = await TryAsync(SendAsync, user.Email!, timeout.Token) switch
+            {
+                // The first attempt can have used up the time, and its reply says more than the timeout.
+                { Fault: MailFault.Unreachable } when !transfer.HasBegun => failure,
+                var second => second,
+            };
         }
 
         _serverFailure = failure is { Fault: MailFault.Recipient } ? null : failure;
@@ -60,12 +65,12 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
     private async Task<MailFailure?> TryAsync(Func<SmtpClient, Task> use, string recipient, CancellationToken deadline)
     {
         using var client = new SmtpClient();
+        var isReady = false;
         try
         {
             await client.ConnectAsync(options.Value, deadline);
+            isReady = true;
             await use(client);
-            await client.DisconnectAsync(quit: true, deadline);
-            return null;
         }
         catch (Exception exception)
         {
@@ -73,12 +78,14 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
             var cause = deadline.IsCancellationRequested
                 ? new TimeoutException($"No response within {Timeout.Seconds} seconds. Check Smtp:Host, Smtp:Port and Smtp:TlsMode.")
                 : exception;
-            var failure = MailFailure.From(cause, client.IsConnected, recipient);
-            var origin = cause.GetBaseException();
-            var message = origin is SmtpCommandException reply ? $"{reply.StatusCode:D} {reply.Message}" : origin.Message;
-            Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, message);
-            return failure;
+            var failure = MailFailure.From(cause, isReady || client.IsConnected, recipient);
+            Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, SmtpReplies.Describe(cause.GetBaseException()));
+            return failure with { AffectsAllMails = !isReady };
         }
+
+        // The server has accepted the mail, so a failure after this point doesn't count.
+        await client.DisconnectAsync(quit: true, deadline).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return null;
     }
 
     private sealed class Transfer : ITransferProgress

@@ -95,6 +95,8 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase WebhookDeleted = Define("webhook-deleted", "webhook {0} deleted");
     public static readonly AuditPhrase WebhookPaused = Define("webhook-paused", "webhook {0} paused");
     public static readonly AuditPhrase WebhookResumed = Define("webhook-resumed", "webhook {0} resumed");
+    public static readonly AuditPhrase WebhookSkipped = Define("webhook-skipped", "event {1} of webhook {0} skipped");
+    public static readonly AuditPhrase WebhookDropped = Define("webhook-dropped", "waiting events of webhook {0} dropped: {1}");
     public static readonly AuditPhrase WebhookSecretReplaced = Define("webhook-secret-replaced", "secret of webhook {0} replaced");
     public static readonly AuditPhrase SendingAllowed = Define("sending-allowed", "sending turned on after a restore");
 

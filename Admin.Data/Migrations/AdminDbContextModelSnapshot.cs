@@ -1468,6 +1468,10 @@ namespace Admin.Data.Migrations
 
                     MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<int>("Id"));
 
+                    b.Property<bool>("AcceptsRedirects")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("accepts_redirects");
+
                     b.Property<Guid?>("Claim")
                         .HasColumnType("char(36)")
                         .HasColumnName("claim");
@@ -1482,6 +1486,11 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(500)")
                         .HasColumnName("events");
 
+                    b.Property<string>("FailedId")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("failed_id");
+
                     b.Property<DateTime?>("FailingSince")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("failing_since");
@@ -1493,6 +1502,10 @@ namespace Admin.Data.Migrations
                     b.Property<bool>("IsHeld")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("is_held");
+
+                    b.Property<bool>("IsPauseMailDue")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_pause_mail_due");
 
                     b.Property<bool>("IsPaused")
                         .HasColumnType("tinyint(1)")
@@ -1525,6 +1538,11 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(100)")
                         .HasColumnName("secret");
 
+                    b.Property<string>("SkippedId")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("skipped_id");
+
                     b.Property<long>("Start")
                         .HasColumnType("bigint")
                         .HasColumnName("start");
@@ -1553,10 +1571,23 @@ namespace Admin.Data.Migrations
 
                     MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
 
+                    b.Property<string>("Answer")
+                        .HasMaxLength(300)
+                        .HasColumnType("varchar(300)")
+                        .HasColumnName("answer");
+
                     b.Property<string>("Fault")
                         .HasMaxLength(20)
                         .HasColumnType("varchar(20)")
                         .HasColumnName("fault");
+
+                    b.Property<bool>("IsAcceptedRedirect")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_accepted_redirect");
+
+                    b.Property<bool>("IsSkipped")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("is_skipped");
 
                     b.Property<string>("MessageId")
                         .IsRequired()

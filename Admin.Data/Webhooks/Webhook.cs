@@ -18,6 +18,9 @@ public sealed class Webhook
 
     /// <summary>The chosen <see cref="WebhookTypes"/>, separated by spaces.</summary>
     public required string Events { get; set; }
+
+    /// <summary>Whether a redirect counts as a delivery. It is never followed.</summary>
+    public bool AcceptsRedirects { get; set; }
     public string Secret { get; private set; } = CreateSecret();
     public string? PreviousSecret { get; private set; }
     public DateTime? PreviousSecretUntil { get; private set; }
@@ -40,6 +43,15 @@ public sealed class Webhook
     public int Failures { get; private set; }
     public DateTime? FailingSince { get; private set; }
     public DateTime? RetryAt { get; private set; }
+
+    /// <summary>The <c>webhook-id</c> of the event for which the later ones wait.</summary>
+    public string? FailedId { get; private set; }
+
+    /// <summary>The <c>webhook-id</c> of the event that an administrator has skipped last.</summary>
+    public string? SkippedId { get; private set; }
+
+    /// <summary>Whether failures have paused the endpoint, and the administrators have yet to get a mail about it.</summary>
+    public bool IsPauseMailDue { get; private set; }
 
     /// <summary>The name in logs and lists. The rest of the address can contain a key.</summary>
     public string Host => new Uri(Url).Authority;
@@ -70,16 +82,33 @@ public sealed class Webhook
         Failures = 0;
         FailingSince = null;
         RetryAt = null;
+        FailedId = null;
+        IsPauseMailDue &= IsPaused;
+    }
+
+    /// <summary>Lets the next round pass over the failed event, and continue with those after it.</summary>
+    public void SkipFailed()
+    {
+        SkippedId = FailedId;
+        IsPaused = false;
+        ForgetFailures();
     }
 
     /// <summary>Doubles the wait with each failure, from one second. The receiver can ask for a longer one.</summary>
-    internal void AddFailure(WebhookAttempt attempt, DateTime now)
+    internal void AddFailure(WebhookMessage message, DateTime now)
     {
+        var attempt = message.Attempt;
         var seconds = Math.Max(Math.Pow(2, Failures), attempt.RetryAfter.TotalSeconds);
         RetryAt = now.AddSeconds(Math.Min(seconds, MaxRetryDelay.TotalSeconds));
         Failures++;
         FailingSince ??= now;
-        IsPaused |= attempt.IsGone || now - FailingSince >= MaxFailingTime;
+        if (!message.IsRequested)
+            FailedId = attempt.MessageId;
+        if (!IsPaused && (attempt.IsGone || now - FailingSince >= MaxFailingTime))
+        {
+            IsPaused = true;
+            IsPauseMailDue = true;
+        }
     }
 
     private static string CreateSecret() => SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
@@ -97,6 +126,8 @@ internal sealed class WebhookModel
         webhook.Property(row => row.Events).HasMaxLength(500);
         webhook.Property(row => row.Secret).HasMaxLength(100);
         webhook.Property(row => row.PreviousSecret).HasMaxLength(100);
+        webhook.Property(row => row.FailedId).HasMaxLength(WebhookAttempt.MaxIdLength);
+        webhook.Property(row => row.SkippedId).HasMaxLength(WebhookAttempt.MaxIdLength);
         webhook.Property(row => row.Position);
         webhook.Property(row => row.Ticks);
         webhook.Property(row => row.Start);
@@ -108,7 +139,8 @@ internal sealed class WebhookModel
     {
         attempt.ToTable("webhook_attempts").Ignore(row => row.RetryAfter);
         attempt.HasOne<Webhook>().WithMany().HasForeignKey(row => row.WebhookId);
-        attempt.Property(row => row.MessageId).HasMaxLength(100);
+        attempt.Property(row => row.MessageId).HasMaxLength(WebhookAttempt.MaxIdLength);
+        attempt.Property(row => row.Answer).HasMaxLength(WebhookAttempt.MaxAnswerLength);
         attempt.Property(row => row.Type).HasMaxLength(50);
         attempt.Property(row => row.Fault).HasConversion<string>().HasMaxLength(20);
     }

@@ -15,6 +15,11 @@ public sealed record WebhookAttempt
     /// <summary>The number of finished attempts that an endpoint keeps, and of requests that can wait.</summary>
     public const int MaxKept = 20;
 
+    /// <summary>In Unicode code points.</summary>
+    public const int MaxAnswerLength = 300;
+
+    internal const int MaxIdLength = 100;
+
     public long Id { get; init; }
     public int WebhookId { get; init; }
 
@@ -26,12 +31,26 @@ public sealed record WebhookAttempt
     public DateTime? SentAt { get; init; }
     public int Milliseconds { get; init; }
 
-    /// <summary>The HTTP status. The body of an answer is never read.</summary>
+    /// <summary>The HTTP status.</summary>
     public int? Status { get; init; }
+
+    /// <summary>The beginning of a refusal's body as one line, or the target of a redirect.</summary>
+    public string? Answer { get; init; }
     public WebhookFault? Fault { get; init; }
     public TimeSpan RetryAfter { get; init; }
 
-    public bool IsDelivered => Status is >= 200 and < 300;
+    /// <summary>Whether the answer was a redirect, and the endpoint counts that as a delivery.</summary>
+    public bool IsAcceptedRedirect { get; init; }
+
+    /// <summary>Whether an administrator has skipped the event, so that no request was sent.</summary>
+    public bool IsSkipped { get; init; }
+
+    public bool IsDelivered => Status is >= 200 and < 300 || IsAcceptedRedirect;
+
+    /// <summary>Whether the next event can follow.</summary>
+    public bool IsDone => IsDelivered || IsSkipped;
+
+    public bool IsRedirect => Status is >= 300 and < 400;
 
     public bool IsGone => Status == 410;
 
@@ -46,5 +65,13 @@ public sealed record WebhookAttempt
             OccurredAt = occurredAt,
         };
 
-    public WebhookAttempt Repeat() => this with { Id = 0, SentAt = null, Milliseconds = 0, Status = null, Fault = null };
+    public WebhookAttempt Repeat() =>
+        new()
+        {
+            WebhookId = WebhookId,
+            MessageId = MessageId,
+            Type = Type,
+            ProductId = ProductId,
+            OccurredAt = OccurredAt,
+        };
 }

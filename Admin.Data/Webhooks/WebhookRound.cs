@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Webhooks;
 
@@ -41,6 +42,7 @@ public sealed class WebhookRound
     private bool _hasNextPage;
     private FeedBookmark? _pageEnd;
     private FeedBookmark? _restart;
+    private string? _currency;
 
     private WebhookRound(AdminDbContext db, TimeProvider time, long started, Webhook webhook)
     {
@@ -115,7 +117,7 @@ public sealed class WebhookRound
 
                 stored.Claim = null;
                 stored.ClaimedUntil = null;
-                var delivered = sent.Where(message => message is { IsRequested: false, Attempt.IsDelivered: true }).ToList();
+                var delivered = sent.Where(message => message is { IsRequested: false, Attempt.IsDone: true }).ToList();
                 Advance(stored, delivered);
                 RecordOutcome(stored, sent);
                 await _totals.MarkDeliveredAsync(
@@ -144,7 +146,9 @@ public sealed class WebhookRound
             messages.Add(new WebhookMessage(WebhookAttempt.Create(Webhook, WebhookTypes.Reset, "reset", reset)));
 
         var wanted = page.Entries.Where(entry => Webhook.Wants(WebhookTypes.ByKind[entry.Kind])).ToList();
-        messages.AddRange(wanted.Select(CreateMessage));
+        foreach (var entry in wanted)
+            messages.Add(CreateMessage(entry, await CreateDataAsync(entry.ProductId, entry.Product, cancellationToken)));
+
         _changesRead += wanted.Count;
         _pageEnd = page.Next;
         _hasNextPage = page.Entries.Count == PageSize;
@@ -157,16 +161,22 @@ public sealed class WebhookRound
         return [.. messages, .. totals];
     }
 
-    private WebhookMessage CreateMessage(FeedEntry entry) =>
+    private WebhookMessage CreateMessage(FeedEntry entry, ProductEventData data) =>
         new(
             WebhookAttempt.Create(Webhook, WebhookTypes.ByKind[entry.Kind], $"{entry.Position}", entry.ChangedAt, entry.ProductId),
-            ProductEventData.From(entry.ProductId, entry.Product),
+            data,
             Webhook.Bookmark with
             {
                 Position = entry.Position,
                 Ticks = entry.ChangedAt.Ticks,
             }
         );
+
+    private async ValueTask<ProductEventData> CreateDataAsync(int id, Product? product, CancellationToken cancellationToken)
+    {
+        _currency ??= (await StoredShop.ReadAsync(_db, cancellationToken)).Identity.Currency;
+        return new ProductEventData(id, product is null ? null : ProductResponse.From(product), Url: null, ImageUrl: null, _currency);
+    }
 
     private async Task<List<WebhookMessage>> ReadRequestsAsync(CancellationToken cancellationToken)
     {
@@ -181,7 +191,7 @@ public sealed class WebhookRound
             object? data = request switch
             {
                 { ProductId: { } id, Type: WebhookTypes.LikesChanged } => new LikesEventData(id, product?.Likes ?? 0),
-                { ProductId: { } id } => ProductEventData.From(id, product),
+                { ProductId: { } id } => await CreateDataAsync(id, product, cancellationToken),
                 _ => null,
             };
             messages.Add(new WebhookMessage(request, data));
@@ -220,10 +230,11 @@ public sealed class WebhookRound
 
         foreach (var message in sent.Where(message => !message.IsRequested || message.Attempt.IsGone))
         {
-            if (message.Attempt.IsDelivered)
+            // An administrator can have skipped the event while this attempt was running.
+            if (message.Attempt.IsDone)
                 stored.ForgetFailures();
-            else
-                stored.AddFailure(message.Attempt, Now);
+            else if (message.IsRequested || message.Attempt.MessageId != stored.SkippedId)
+                stored.AddFailure(message, Now);
         }
     }
 

@@ -22,7 +22,13 @@ internal sealed class WebhookTotals(AdminDbContext db, int webhookId)
 
     private IQueryable<WebhookTotal> Rows => db.Set<WebhookTotal>().AsNoTracking().Where(row => row.WebhookId == webhookId);
 
-    /// <param name="announces">False for a new endpoint, which begins with the current totals.</param>
+    /// <summary>Begins with the current totals, and announces none of them.</summary>
+    internal async Task StartAsync(DateTime now, CancellationToken cancellationToken)
+    {
+        await Rows.ExecuteDeleteAsync(cancellationToken);
+        await CompareAllAsync(now, announces: false, cancellationToken);
+    }
+
     internal async Task CompareAllAsync(DateTime now, bool announces, CancellationToken cancellationToken)
     {
         var changed = await db.ReadRowsAsync(

@@ -19,10 +19,10 @@ public static class WebhookTypes
 }
 
 /// <param name="Product">The product at the time of the attempt, including later changes. It is null if the product is deleted by then.</param>
-public sealed record ProductEventData(int ProductId, ProductResponse? Product)
-{
-    internal static ProductEventData From(int id, Product? product) => new(id, product is null ? null : ProductResponse.From(product));
-}
+/// <param name="Url">The absolute address of the product's page. It is null if Admin.Worker doesn't know the address of the shop.</param>
+/// <param name="ImageUrl">The absolute address of the first picture. It is also null for a deleted product.</param>
+/// <param name="Currency">The ISO 4217 code of the price.</param>
+public sealed record ProductEventData(int ProductId, ProductResponse? Product, string? Url, string? ImageUrl, string Currency);
 
 /// <param name="Likes">The current total. Several likes can share one event.</param>
 public sealed record LikesEventData(int ProductId, ulong Likes);

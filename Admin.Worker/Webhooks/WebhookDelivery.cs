@@ -80,9 +80,16 @@ internal sealed partial class WebhookDelivery(
                 if (!round.HasTime)
                     return true;
 
-                var attempt = await sender.SendAsync(round.Webhook, message, stopping);
+                var attempt =
+                    !message.IsRequested && message.Attempt.MessageId == round.Webhook.SkippedId
+                        ? message.Attempt with
+                        {
+                            IsSkipped = true,
+                            SentAt = Now,
+                        }
+                        : await sender.SendAsync(round.Webhook, message, stopping);
                 sent.Add(message.WithOutcome(attempt));
-                if (!attempt.IsDelivered)
+                if (!attempt.IsDone)
                     return false;
             }
         }
@@ -104,7 +111,7 @@ internal sealed partial class WebhookDelivery(
 
         using var span = Traces.StartActivity("job webhooks", ActivityKind.Internal, parentContext: default, startTime: started);
         span?.SetTag("job.items", sent.Count).SetTag("webhook.id", id).SetEndTime(Now);
-        if (last.Attempt is { IsDelivered: false })
+        if (last.Attempt is { IsDone: false })
             span?.SetStatus(ActivityStatusCode.Error);
     }
 
@@ -120,7 +127,7 @@ internal sealed partial class WebhookDelivery(
     private async Task FinishAsync(WebhookRound round, List<WebhookMessage> sent)
     {
         using var timeout = new CancellationTokenSource(SavingTime);
-        if (await round.FinishAsync(sent, timeout.Token) is not { } webhook || sent is not [.., { Attempt: { IsDelivered: false } failed }])
+        if (await round.FinishAsync(sent, timeout.Token) is not { } webhook || sent is not [.., { Attempt: { IsDone: false } failed }])
             return;
 
         var outcome = $"{failed.Status}{failed.Fault}";

@@ -20,6 +20,7 @@ internal static class WebhookExtensions
     {
         builder.AddSettings<WebhookOptions>(WebhookOptions.SectionName);
         builder.Services.AddSingleton<WebhookMetrics>();
+        builder.Services.AddSingleton<ShopAddresses>();
         builder.Services.AddSingleton<WebhookSender>();
         builder.Services.AddHostedService<WebhookService>();
     }

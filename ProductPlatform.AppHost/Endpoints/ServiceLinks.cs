@@ -31,24 +31,19 @@ internal static class ServiceLinks
         return service;
     }
 
-    /// <summary>Passes the public address of the shop to both APIs. Without one, the dashboard links to the shop's endpoint.</summary>
-    public static void WithStorefront(this IResourceBuilder<ProjectResource> dashboard, IResourceBuilder<ProjectResource> storefront)
+    /// <summary>Passes the public address of the shop to it and to the services that link to it. Without one, they link to its endpoint.</summary>
+    public static void PassAddressTo(this IResourceBuilder<ProjectResource> storefront, params IResourceBuilder<ProjectResource>[] services)
     {
         const string variable = "Storefront__Address";
-        var builder = dashboard.ApplicationBuilder;
-        if (builder.ExecutionContext.IsPublishMode)
+        var builder = storefront.ApplicationBuilder;
+        foreach (var service in services.Append(storefront))
         {
-            dashboard.WithParameter(variable, "storefront-address", defaultValue: null);
-            storefront.WithParameter(variable, "storefront-address", defaultValue: null);
-        }
-        else if (builder.Configuration["Storefront:Address"] is { Length: > 0 } address)
-        {
-            dashboard.WithEnvironment(variable, address);
-            storefront.WithEnvironment(variable, address);
-        }
-        else
-        {
-            dashboard.WithEnvironment(variable, storefront.GetEndpoint("http"));
+            if (builder.ExecutionContext.IsPublishMode)
+                service.WithParameter(variable, "storefront-address", defaultValue: null);
+            else if (builder.Configuration["Storefront:Address"] is { Length: > 0 } address)
+                service.WithEnvironment(variable, address);
+            else if (service != storefront)
+                service.WithEnvironment(variable, storefront.GetEndpoint("http"));
         }
     }
 

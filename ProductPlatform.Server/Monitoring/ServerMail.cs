@@ -71,7 +71,9 @@ internal static class ServerMail
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // Catch everything: the client reports failures of the network, of TLS and of the protocol with unrelated types.
-            var reason = timeout.IsCancellationRequested ? "no answer" : exception.GetBaseException().Message.Split('\n')[0].TrimEnd('.');
+            var reason = timeout.IsCancellationRequested
+                ? "no answer; some providers block the ports 25, 465 and 587"
+                : exception.GetBaseException().Message.Split('\n')[0].TrimEnd('.');
             var names = exception switch
             {
                 MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException => "Smtp__User and Smtp__Password",

@@ -38,13 +38,13 @@ public abstract class OutboundOptions : IValidatableObject
     /// Creates a client that checks each address at the moment of connecting, because a name can resolve differently each time. It follows
     /// no redirect, and uses no proxy, which would connect in its place.
     /// </summary>
-    public HttpClient CreateClient() =>
+    public HttpClient CreateClient(bool reusesConnections = true) =>
         new(
             new SocketsHttpHandler
             {
                 ConnectCallback = ConnectAsync,
                 ConnectTimeout = TimeSpan.FromSeconds(10),
-                PooledConnectionLifetime = TimeSpan.FromMinutes(1),
+                PooledConnectionLifetime = reusesConnections ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
                 MaxResponseDrainSize = 64 * 1024,
                 AllowAutoRedirect = false,
                 UseProxy = false,

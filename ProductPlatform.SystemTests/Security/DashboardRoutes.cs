@@ -94,7 +94,17 @@ internal static class DashboardRoutes
             "/admin/products/import" => ["", "?handler=Wrong", "?handler=Columns"],
             "/admin/weekly-mail" => ["", "?handler=Send"],
             "/admin/webhooks" => ["?handler=Allow"],
-            "/admin/webhooks/{id:int}" => ["", "?handler=State", "?handler=Secret", "?handler=Test", "?handler=Repeat", "?handler=Delete"],
+            "/admin/webhooks/{id:int}" =>
+            [
+                "",
+                "?handler=State",
+                "?handler=Secret",
+                "?handler=Test",
+                "?handler=Product",
+                "?handler=Repeat",
+                "?handler=Skip",
+                "?handler=Delete",
+            ],
             _ => [""],
         };
 }

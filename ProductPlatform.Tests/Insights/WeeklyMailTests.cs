@@ -24,7 +24,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
     public async Task InitializeAsync()
     {
         await dashboard.QueryAsync(db => db.WeeklySubscriptions.ExecuteDeleteAsync());
-        _app = dashboard.Start(Server.Settings);
+        _app = dashboard.Start([.. Server.Settings, ("Storefront:Address", "https://shop.example")]);
         await _app.Services.GetServices<IHostedService>().OfType<WeeklySender>().Single().StopAsync(default);
     }
 
@@ -49,27 +49,36 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         Server.Errors.Clear();
         Server.Errors["RCPT"] = 451;
         await SendDueAsync(monday);
+        Server.Errors["RCPT"] = 553;
+        Server.ErrorText = "5.7.1 <shop@example.org>: Sender address rejected: not owned by user dashboard";
+        await SendDueAsync(monday);
         Assert.Empty(ListMails(english));
         Server.Errors.Clear();
         await Task.WhenAll(Enumerable.Repeat(monday.AddDays(1), 3).Select(SendDueAsync));
         await SendDueAsync(monday.AddDays(6));
 
         var mail = Assert.Single(ListMails(english));
-        Assert.Matches(@"(?s)Views: 1,500 \(\+50% on the week before\).*<b>Mug.*Instagram: 7.*<i>market: 2", mail.TextBody);
-        Assert.Matches("(?s)&lt;b&gt;Mug.*&lt;i&gt;market", mail.HtmlBody);
+        Assert.Matches(
+            @"(?s)Views: 1,500 \(\+50% on the week before\).*<b>Mug.*Instagram: 7.*“see shop-help\[\.\]example”: 2",
+            mail.TextBody
+        );
+        Assert.Matches("""<a href="https://shop.example/products/\d+"[^>]*>&lt;b&gt;Mug</a>""", mail.HtmlBody);
+        Assert.EndsWith("@example.org", mail.MessageId, StringComparison.Ordinal);
         Assert.Contains("Aufrufe: 1.500", Assert.Single(ListMails(german)).TextBody, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_mail_that_the_server_has_not_confirmed_is_never_repeated()
+    public async Task A_mail_that_the_server_has_not_confirmed_is_never_repeated_and_holds_up_no_other()
     {
         var monday = new DateOnly(2093, 3, 2);
         using var reader = await SubscribeAsync();
+        using var next = await SubscribeAsync();
         await CountAsync(monday.AddDays(-1), views: 1);
 
-        Server.FallsSilent = true;
+        Server.SilentFor = reader.User!.Email;
         await SendDueAsync(monday);
-        Server.FallsSilent = false;
+        Assert.Single(ListMails(next));
+        Server.SilentFor = null;
         await SendDueAsync(monday.AddDays(1));
 
         Assert.Single(ListMails(reader));
@@ -151,7 +160,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         var mug = await new ProductStore(db, TimeProvider.System).CreateAsync(new("<b>Mug", "mug.png"), 0, "test", default);
         var arrivals = new ArrivalsCounted(day, [new("l.instagram.com", 4), new("com.instagram.android", 3)])
         {
-            Campaigns = [new("<i>market", 2)],
+            Campaigns = [new("see: shop-help.example", 2)],
         };
         await db.InTransactionAsync(
             async token =>

@@ -50,7 +50,7 @@ public sealed class DeliveryTests : IAsyncLifetime
         Assert.Equal(601, attempts.DistinctBy(attempt => attempt.Id).Count());
         Assert.Equal(("product.created", "Mug ☕"), (attempts[0].Type, (string)attempts[0].Data["product"]!["title"]!));
         Assert.Matches(
-            """^{"type":"product.deleted","timestamp":"[-\dT:.]+Z","data":{"productId":\d+,"product":null}}$""",
+            """^{"type":"product.deleted","timestamp":"[-\dT:.]+Z","data":{"productId":\d+,"product":null,"url":null,"imageUrl":null,"currency":"USD"}}$""",
             attempts[^1].Body
         );
         Assert.All(attempts, attempt => attempt.Verify(webhook.Secret));
@@ -234,8 +234,10 @@ public sealed class DeliveryTests : IAsyncLifetime
         Assert.Empty(_receiver.Attempts);
     }
 
-    [Fact]
-    public async Task A_redirect_is_a_failure()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_redirect_is_never_followed_and_counts_only_on_request(bool isAccepted)
     {
         await using var target = await WebhookReceiver.StartAsync();
         _receiver.Complete = context =>
@@ -244,12 +246,74 @@ public sealed class DeliveryTests : IAsyncLifetime
             return Task.CompletedTask;
         };
         var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _db.Database.ExecuteSqlAsync($"UPDATE webhooks SET accepts_redirects = {isAccepted}");
         await _scenario.AddMugsAsync();
 
         await _scenario.StartWebhooksAsync();
 
-        Assert.True(await WaitForAttemptAsync(webhook) is { Status: 307, IsDelivered: false });
+        var attempt = await WaitForAttemptAsync(webhook);
+        Assert.Equal((307, isAccepted, isAccepted ? null : target.Url), (attempt.Status, attempt.IsDelivered, attempt.Answer));
         Assert.Empty(target.Attempts);
+    }
+
+    [Fact]
+    public async Task A_receiver_that_closes_a_used_connection_has_no_failure()
+    {
+        ConcurrentDictionary<string, int> requests = new();
+        _receiver.Complete = context =>
+        {
+            if (requests.AddOrUpdate(context.Connection.Id, 1, (_, count) => count + 1) > 1)
+                context.Abort();
+            return Task.CompletedTask;
+        };
+        await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync(8);
+
+        await _scenario.StartWebhooksAsync();
+        await _scenario.WaitForWebhooksAsync();
+
+        Assert.Contains(2, requests.Values);
+        Assert.Equal(Enumerable.Repeat<int?>(204, 8), await _db.WebhookAttempts.Select(attempt => attempt.Status).ToListAsync());
+    }
+
+    [Fact]
+    public async Task A_refusal_keeps_the_beginning_of_an_endless_answer()
+    {
+        _receiver.Status = _ => 422;
+        _receiver.Complete = async context =>
+        {
+            await context.Response.WriteAsync("price\r\n\0 is missing ", context.RequestAborted);
+            while (!context.RequestAborted.IsCancellationRequested)
+                await context.Response.WriteAsync("🏺", context.RequestAborted);
+        };
+        var webhook = await _receiver.SubscribeAsync(_scenario);
+        await _scenario.AddMugsAsync();
+
+        await _scenario.StartWebhooksAsync();
+
+        Assert.Matches("^price is missing (🏺){282}…$", (await WaitForAttemptAsync(webhook)).Answer);
+    }
+
+    [Theory]
+    [InlineData("mug.png", "https://shop.example/mug.png")]
+    [InlineData("https://cdn.example/a mug.jpg", "https://cdn.example/a%20mug.jpg")]
+    [InlineData(
+        "http://old.example/pictures/0123456789abcdef0123456789abcdef.webp",
+        "https://shop.example/pictures/0123456789abcdef0123456789abcdef.webp"
+    )]
+    [InlineData("javascript:go()", null)]
+    public async Task The_event_of_a_product_has_absolute_addresses_and_the_currency(string image, string? expected)
+    {
+        await _receiver.SubscribeAsync(_scenario);
+        var mug = await new ProductStore(_db, TimeProvider.System).CreateAsync(new("Mug", image), 0, "test", default);
+
+        await _scenario.StartWebhooksAsync(shop: "https://shop.example/");
+
+        var data = (await _receiver.WaitForAsync(1))[0].Data;
+        Assert.Equal(
+            ($"https://shop.example/products/{mug.Id}", expected, "USD"),
+            ((string?)data["url"], (string?)data["imageUrl"], (string?)data["currency"])
+        );
     }
 
     private async Task<WebhookAttempt> WaitForAttemptAsync(Webhook webhook)

@@ -47,7 +47,7 @@ public sealed class ScheduleTests
             Status = 503,
             RetryAfter = TimeSpan.FromSeconds(retryAfter),
         };
-        webhook.AddFailure(attempt, Now);
+        webhook.AddFailure(new WebhookMessage(attempt), Now);
         return (int)(webhook.RetryAt!.Value - Now).TotalSeconds;
     }
 }

@@ -1,5 +1,6 @@
 using MailKit.Net.Smtp;
 using MimeKit;
+using MimeKit.Utils;
 using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Mail;
@@ -17,6 +18,7 @@ public static class SmtpExtensions
             string.IsNullOrWhiteSpace(server.CaFile) ? null : server.CaFile,
             recordsExpiry: false
         ).Verify;
+        client.LocalDomain = FindDomain(server);
         await client.ConnectAsync(server.Host!, server.Port, server.Security, cancellationToken);
         if (!string.IsNullOrEmpty(server.User))
             await client.AuthenticateAsync(server.User, server.Password ?? "", cancellationToken);
@@ -28,8 +30,15 @@ public static class SmtpExtensions
             From = { MailboxAddress.Parse(server.From!) },
             To = { recipient },
             Subject = subject,
+            MessageId = FindDomain(server) is { } domain ? MimeUtils.GenerateMessageId(domain) : MimeUtils.GenerateMessageId(),
             Body = new TextPart { Text = text },
             // Asks out-of-office assistants not to reply (RFC 3834).
             Headers = { { HeaderId.AutoSubmitted, "auto-generated" } },
         };
+
+    /// <summary>Returns the domain of the sender. Strict servers refuse the bare name of a machine in the greeting and in the ID of a mail.</summary>
+    private static string? FindDomain(SmtpOptions server) =>
+        MailboxAddress.Parse(server.From!).GetAddress(idnEncode: true).Split('@') is [_, .., var domain] && domain.Contains('.')
+            ? domain
+            : null;
 }

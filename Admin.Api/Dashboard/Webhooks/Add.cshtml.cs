@@ -24,9 +24,13 @@ internal sealed class AddModel(AdminDbContext db, WebhookStore store, AuditLog a
         if (!ModelState.IsValid)
             return;
 
-        Added = await store.AddAsync(form.Url!, form.Events, AddAuditEntry, cancellationToken);
+        Added = await store.AddAsync(form.Url!, form.Events, Complete, cancellationToken);
         NewSecret.ShowToRepetitions(this, Added);
     }
 
-    private void AddAuditEntry(Webhook webhook) => audit.AddWebhook(HttpContext, AuditPhrase.WebhookAdded, webhook);
+    private void Complete(Webhook webhook)
+    {
+        webhook.AcceptsRedirects = Form.Redirects == true;
+        audit.AddWebhook(HttpContext, AuditPhrase.WebhookAdded, webhook);
+    }
 }

@@ -17,6 +17,15 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
     internal WebhookForm Form { get; private set; } = null!;
     internal bool ShowsSecret { get; private set; }
 
+    /// <summary>The number of waiting events that the form would drop.</summary>
+    internal int Dropped { get; private set; }
+
+    /// <summary>The last attempt of the event for which the later ones wait.</summary>
+    internal WebhookAttempt? Blocking =>
+        Webhook is { Failures: > 0, IsHeld: false }
+            ? Attempts.Find(attempt => attempt.SentAt is not null && attempt.MessageId == Webhook.FailedId)
+            : null;
+
     public override async Task OnPageHandlerExecutionAsync(PageHandlerExecutingContext context, PageHandlerExecutionDelegate next)
     {
         var cancellationToken = HttpContext.RequestAborted;
@@ -27,7 +36,12 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
         }
 
         Webhook = webhook;
-        Form = new WebhookForm { Url = webhook.Url, Events = [.. WebhookTypes.Optional.Where(webhook.Wants)] };
+        Form = new WebhookForm
+        {
+            Url = webhook.Url,
+            Events = [.. WebhookTypes.Optional.Where(webhook.Wants)],
+            Redirects = webhook.AcceptsRedirects,
+        };
         Backlog = await store.ReadBacklogAsync(webhook, cancellationToken);
         Attempts = await db
             .WebhookAttempts.AsNoTracking()
@@ -39,22 +53,39 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
 
     public void OnGet() => ShowsSecret = NewSecret.IsRepeated(this, Webhook);
 
-    public async Task<IActionResult> OnPostAsync([FromForm(Name = "")] WebhookForm form)
+    public async Task<IActionResult> OnPostAsync([FromForm(Name = "")] WebhookForm form, CancellationToken cancellationToken)
     {
         Form = form;
+        form.Redirects ??= Webhook.AcceptsRedirects;
         if (!form.Check(ModelState))
             return Page();
 
+        Dropped = await store.CountDroppedAsync(Webhook, form.Events, cancellationToken);
+        if (Dropped > 0 && !form.Drop)
+            return Page();
+
+        await store.ChangeAsync(Id, webhook => SaveAsync(webhook, cancellationToken), cancellationToken);
+        TempData.Add(Flash.Done(T("The webhook was changed.")));
+        return RedirectToPage();
+    }
+
+    /// <param name="message">The event that the page has shown. An outdated page must not skip a later one.</param>
+    public async Task<IActionResult> OnPostSkipAsync(string? message)
+    {
+        var flash = Flash.Warn(T("This event no longer holds up the others. Nothing was skipped."));
         await ChangeAsync(
-            AuditPhrase.WebhookChanged,
+            phrase: null,
             webhook =>
             {
-                webhook.Url = form.Url!;
-                webhook.Events = string.Join(' ', form.Events);
-                webhook.ForgetFailures();
+                if (Blocking is not { } failed || failed.MessageId != message || webhook.FailedId != message)
+                    return;
+
+                webhook.SkipFailed();
+                audit.AddWebhook(HttpContext, AuditPhrase.WebhookSkipped, webhook, failed.GetName());
+                flash = Flash.Done(T("The event is skipped. The next ones follow in a few seconds."));
             }
         );
-        TempData.Add(Flash.Done(T("The webhook was changed.")));
+        TempData.Add(flash);
         return RedirectToPage();
     }
 
@@ -100,7 +131,33 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
     public Task<IActionResult> OnPostTestAsync() =>
         RequestAsync(WebhookAttempt.Create(Webhook, WebhookTypes.Test, "test", HttpContext.UtcNow()));
 
+    /// <summary>Sends the newest product, from which tools such as Zapier learn the fields. It prefers one that is in the shop.</summary>
+    public async Task<IActionResult> OnPostProductAsync(CancellationToken cancellationToken)
+    {
+        var id =
+            await db.Products.Where(product => product.HiddenAt == null).MaxAsync(product => (int?)product.Id, cancellationToken)
+            ?? await db.Products.MaxAsync(product => (int?)product.Id, cancellationToken);
+        if (id is not null)
+            return await RequestAsync(
+                WebhookAttempt.Create(Webhook, WebhookTypes.ByKind[RevisionKind.Updated], "test", HttpContext.UtcNow(), id)
+            );
+
+        TempData.Add(Flash.Warn(T("Add a product first.")));
+        return RedirectToPage();
+    }
+
     public Task<IActionResult> OnPostRepeatAsync(string? message) => RequestAsync(Attempts.Find(attempt => attempt.MessageId == message));
+
+    private async Task SaveAsync(Webhook webhook, CancellationToken cancellationToken)
+    {
+        webhook.Url = Form.Url!;
+        webhook.AcceptsRedirects = Form.Redirects == true;
+        await store.ChooseEventsAsync(webhook, Form.Events, cancellationToken);
+        webhook.ForgetFailures();
+        audit.AddWebhook(HttpContext, AuditPhrase.WebhookChanged, webhook);
+        if (Dropped > 0)
+            audit.AddWebhook(HttpContext, AuditPhrase.WebhookDropped, webhook, Dropped);
+    }
 
     private async Task<IActionResult> RequestAsync(WebhookAttempt? request)
     {

@@ -11,6 +11,12 @@ internal sealed class WebhookForm
 
     public List<string> Events { get; set; } = [];
 
+    /// <summary>Whether a redirect counts as a delivery. Null, in a form without this field, keeps the stored value.</summary>
+    public bool? Redirects { get; set; }
+
+    /// <summary>Whether the user has agreed to drop the waiting events of the types that are no longer ticked.</summary>
+    public bool Drop { get; set; }
+
     /// <summary>Adds the errors of the fields. Admin.Worker checks whether the host is public, each time that it connects.</summary>
     internal bool Check(ModelStateDictionary state)
     {

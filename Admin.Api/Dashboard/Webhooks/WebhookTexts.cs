@@ -8,7 +8,11 @@ internal static class WebhookTexts
         attempt switch
         {
             { SentAt: null } => T("Waiting. Reload this page in a few seconds."),
-            { Status: >= 300 and < 400 } => T("HTTP {0}. Redirects aren’t followed, so enter the final address.", attempt.Status),
+            { IsSkipped: true } => T("Skipped"),
+            { IsRedirect: true, IsDelivered: false } => T(
+                "HTTP {0}. Redirects aren’t followed. Enter the final address, or count a redirect as delivered.",
+                attempt.Status
+            ),
             { Status: { } status } => $"HTTP {status}",
             { Fault: WebhookFault.NotPublic } => T(
                 "The address isn’t public. The setting {0} of Admin.Worker can allow it.",
@@ -19,6 +23,14 @@ internal static class WebhookTexts
             _ => T("The receiver can’t be reached."),
         };
 
-    internal static void AddWebhook(this AuditLog audit, HttpContext context, AuditPhrase phrase, Webhook webhook) =>
-        audit.Add(context, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With(webhook.Host));
+    /// <summary>Returns the type of an event, with the ID of its product.</summary>
+    internal static string GetName(this WebhookAttempt attempt) => attempt.ProductId is { } id ? $"{attempt.Type} #{id}" : attempt.Type;
+
+    internal static void AddWebhook(
+        this AuditLog audit,
+        HttpContext context,
+        AuditPhrase phrase,
+        Webhook webhook,
+        params AuditText[] more
+    ) => audit.Add(context, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With([webhook.Host, .. more]));
 }

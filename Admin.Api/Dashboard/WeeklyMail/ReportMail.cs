@@ -19,8 +19,14 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
         <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>{1}</title></head>
         <body style="margin:0;padding:12px;background:#f4f6f8;color:#18212b;font:16px/1.45 Helvetica,Arial,sans-serif">
         <div role="main" style="max-width:540px;margin:0 auto;padding:20px;border-radius:10px;background:#ffffff;word-break:break-word">
-        <h1 style="margin:0;font-size:22px">{1}</h1>
-        <p style="margin:4px 0 0;color:#56616e">{2}</p>
+
+        """;
+
+    private const string Logo = """<img src="{0}" alt="" width="{1}" height="{2}" style="display:block;margin-bottom:14px">""";
+
+    private const string Title = """
+        <h1 style="margin:0;font-size:22px">{0}</h1>
+        <p style="margin:4px 0 0;color:#56616e">{1}</p>
 
         """;
 
@@ -36,6 +42,10 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
         """;
 
     private const string Link = """<p style="margin:22px 0 0"><a href="{1}" style="color:{2}">{0}</a></p>""";
+
+    private const string ProductLink = """<a href="{1}" style="color:inherit">{0}</a>""";
+    private const double MaxLogoWidth = 240;
+    private const double MaxLogoHeight = 56;
 
     private static readonly HtmlEncoder Encoder = HtmlEncoder.Create(UnicodeRanges.All);
 
@@ -69,7 +79,14 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
     /// <summary>The builder encodes all arguments. Visitors choose the texts of searches and campaigns.</summary>
     internal string WriteHtml()
     {
-        var html = new HtmlContentBuilder().AppendFormat(Start, Language.Current.Code, report.Title, report.Period);
+        var html = new HtmlContentBuilder().AppendFormat(Start, Language.Current.Code, report.Title);
+        if (report is { Logo: { } source, Shop.Logo: { } logo })
+        {
+            var scale = Math.Min(MaxLogoWidth / logo.Width, MaxLogoHeight / logo.Height);
+            html.AppendFormat(Logo, source, (int)Math.Ceiling(logo.Width * scale), (int)Math.Ceiling(logo.Height * scale));
+        }
+
+        html.AppendFormat(Title, report.Title, report.Period);
         foreach (var section in report.Sections)
         {
             html.AppendFormat(Heading, section.Heading);
@@ -78,7 +95,7 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
                 html.AppendHtml(LineStart);
                 if (line.Picture is not null)
                     html.AppendFormat(Picture, line.Picture);
-                html.AppendFormat(LineEnd, line.Text, line.Note, line.Value);
+                html.AppendFormat(LineEnd, WriteHtml(line), line.Note, line.Value);
             }
         }
 
@@ -90,8 +107,16 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
         return writer.ToString();
     }
 
+    private static IHtmlContent WriteHtml(ReportLine line) =>
+        line.Link is null
+            ? new HtmlContentBuilder().Append(line.Text)
+            : new HtmlContentBuilder().AppendFormat(ProductLink, line.Text, line.Link);
+
     private static string WriteText(ReportLine line) =>
-        $"- {line.Text.ReplaceLineEndings(" ")}{(line.Value == "" ? "" : $": {line.Value}")}{(line.Note == "" ? "" : $" ({line.Note})")}";
+        $"- {line.Text.ReplaceLineEndings(" ")}"
+        + (line.Value == "" ? "" : $": {line.Value}")
+        + (line.Note == "" ? "" : $" ({line.Note})")
+        + (line.Link is null ? "" : $"\n  {line.Link}");
 
     private string WriteText()
     {

@@ -6,7 +6,11 @@ using ProductPlatform.Pictures;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
 
-internal sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null);
+internal sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null)
+{
+    /// <summary>The page of the product in the shop.</summary>
+    internal string? Link { get; init; }
+}
 
 internal sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> Lines);
 
@@ -15,6 +19,9 @@ internal sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> L
 internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyList<ReportSection> Sections, bool HasActivity)
 {
     private const int Listed = 5;
+
+    /// <summary>The address of the shop's logo.</summary>
+    internal string? Logo { get; private init; }
 
     internal string Period =>
         T("{0} to {1}", Times.Date(Week.From.ToDateTime(TimeOnly.MinValue)), Times.Date(Week.To.ToDateTime(TimeOnly.MinValue)));
@@ -41,10 +48,7 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
         ReportSection[] sections =
         [
             new(T("The week in figures"), DescribeTotals(days, hasVisits: shop.CountsVisits || days.Total.Views > 0)),
-            new(
-                T("What stands out in 30 days"),
-                findings.ConvertAll(finding => new ReportLine(T(finding.Sentence, [finding.Subject, .. finding.Figures])))
-            ),
+            new(T("What stands out in 30 days"), findings.ConvertAll(finding => Describe(finding, storefront))),
             new(T("Top products this week"), top.ConvertAll(product => Describe(product, storefront))),
             new(T("Where visitors come from"), sites.ConvertAll(Describe)),
             new(T("Campaigns"), campaigns.ConvertAll(Describe)),
@@ -54,7 +58,10 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
             week,
             [.. sections.Where(section => section.Lines.Count > 0)],
             days.Total != default || sites.Count > 0
-        );
+        )
+        {
+            Logo = FindPicture(shop.Logo?.Picture, storefront),
+        };
     }
 
     private static ReportLine[] DescribeTotals(ComparedDays days, bool hasVisits)
@@ -68,7 +75,11 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
             new(name, Numbers.Format(total), trend.Change is { } change ? $"{change} {T("on the week before")}" : trend.Explanation);
     }
 
-    /// <summary>Not all mail programs show WebP, and a picture of another site would tell that site who reads the mail.</summary>
+    private static ReportLine Describe(Finding finding, StorefrontOptions storefront) =>
+        finding.Product is { } id
+            ? new(T(finding.Sentence, [finding.Subject, .. finding.Figures])) { Link = storefront.Find(id) }
+            : new(T(finding.Sentence, [VisitorText.Defuse(finding.Subject), .. finding.Figures]));
+
     private static ReportLine Describe(ObservedProduct product, StorefrontOptions storefront)
     {
         var (views, likes, clicks) = product.Figures;
@@ -78,12 +89,25 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
             likes > 0 ? Counted(likes, "{0} like", "{0} likes") : null,
             clicks > 0 ? Counted(clicks, "{0} click", "{0} clicks") : null,
         ];
-        var picture = PictureName.FromAddress(product.Image) is { } name
-            ? storefront.Find($"{PictureName.Path}/{PictureName.PreviewFile(name)}")
-            : null;
-        return new ReportLine(product.Product.Title, Note: string.Join(", ", figures.OfType<string>()), Picture: picture);
+        var picture = FindPicture(PictureName.FromAddress(product.Image), storefront);
+        return new ReportLine(product.Product.Title, Note: string.Join(", ", figures.OfType<string>()), Picture: picture)
+        {
+            Link = product.IsHidden ? null : storefront.Find(product.Product.Id),
+        };
     }
 
-    private static ReportLine Describe(SourceSum sum) =>
-        new(sum.Source == "" ? T("direct or unknown") : sum.Source ?? T("other"), Numbers.Format(sum.Arrivals));
+    private static ReportLine Describe(SourceSum sum)
+    {
+        var name = sum.Source switch
+        {
+            null => T("other"),
+            "" => T("direct or unknown"),
+            _ => sum.IsKnownSite ? sum.Source : VisitorText.Quote(sum.Source),
+        };
+        return new ReportLine(name, Numbers.Format(sum.Arrivals));
+    }
+
+    /// <summary>Only uploaded pictures are shown, because another site would learn who reads the mail. Not all mail programs show WebP.</summary>
+    private static string? FindPicture(string? name, StorefrontOptions storefront) =>
+        name is null ? null : storefront.Find($"{PictureName.Path}/{PictureName.PreviewFile(name)}");
 }

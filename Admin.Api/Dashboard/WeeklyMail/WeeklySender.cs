@@ -40,9 +40,9 @@ internal sealed class WeeklySender(
 
             var dashboard = settings["Proxy:PublicAddress"] is { Length: > 0 } address ? address.TrimEnd('/') : subscription.Dashboard;
             var failure = await new ReportMail(report, dashboard, subscription.Key).TrySendAsync(mailer, user, claim.TryTakeAsync);
-            if (failure is { MayHaveArrived: false, Fault: not MailFault.Recipient })
+            if (failure is { CanBeRepeated: true })
                 await claim.ReturnAsync();
-            if (failure is { Fault: MailFault.Unreachable or MailFault.Connection })
+            if (failure is { AffectsAllMails: true })
                 break;
         }
 

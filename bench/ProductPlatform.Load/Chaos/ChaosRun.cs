@@ -75,6 +75,7 @@ internal static class ChaosRun
             .. slowReaders.Counts,
             .. load.Visitors.Counts,
             new("failure of the webhook receiver", mirror.Failures),
+            new("connection closed by the webhook receiver", mirror.ClosedConnections),
         ]);
         var never = happened.Count(kind => kind.Value == 0);
         var report = new Report()

@@ -6,7 +6,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Load.Traffic;
 
-/// <summary>Keeps a copy of Admin's products by webhooks alone. It fails at random, before or after it has applied an event.</summary>
+/// <summary>Keeps a copy of Admin's products by webhooks alone. It fails at random, before or after it has applied an event, and closes connections.</summary>
 internal sealed class WebhookMirror(Scenario scenario, int seed)
 {
     private const int EventsPerFailure = 50;
@@ -24,6 +24,8 @@ internal sealed class WebhookMirror(Scenario scenario, int seed)
 
     internal int Failures { get; private set; }
 
+    internal int ClosedConnections { get; private set; }
+
     internal async Task SubscribeAsync(WebhookReceiver receiver)
     {
         var webhook = await receiver.SubscribeAsync(scenario);
@@ -32,6 +34,19 @@ internal sealed class WebhookMirror(Scenario scenario, int seed)
             received.Verify(webhook.Secret);
             lock (_lock)
                 return (int)Receive(received);
+        };
+        receiver.Complete = context =>
+        {
+            lock (_lock)
+            {
+                if (_isFailing && _random.Next(EventsPerFailure) == 0)
+                {
+                    ClosedConnections++;
+                    context.Abort();
+                }
+            }
+
+            return Task.CompletedTask;
         };
     }
 

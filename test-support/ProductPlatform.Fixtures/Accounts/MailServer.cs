@@ -50,8 +50,11 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     /// <summary>The reply codes of commands that fail.</summary>
     internal ConcurrentDictionary<string, int> Errors { get; } = new();
 
-    /// <summary>Whether the server keeps a mail, and then never confirms it.</summary>
-    internal bool FallsSilent { get; set; }
+    /// <summary>The text of those replies.</summary>
+    internal string ErrorText { get; set; } = "Error";
+
+    /// <summary>The recipient whose mail the server keeps, and then never confirms.</summary>
+    internal string? SilentFor { get; set; }
 
     internal int Port { get; private set; }
 
@@ -84,8 +87,9 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     )
     {
         using var stream = new MemoryStream(buffer.ToArray());
-        _received.Add(await MimeMessage.LoadAsync(stream, cancellationToken));
-        if (FallsSilent)
+        var message = await MimeMessage.LoadAsync(stream, cancellationToken);
+        _received.Add(message);
+        if (message.To.Mailboxes.First().Address == SilentFor)
             await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return SmtpResponse.Ok;
     }
@@ -98,5 +102,7 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     }
 
     private bool Accept(string command) =>
-        Errors.TryGetValue(command, out var code) ? throw new SmtpResponseException(new SmtpResponse((SmtpReplyCode)code, "Error")) : true;
+        Errors.TryGetValue(command, out var code)
+            ? throw new SmtpResponseException(new SmtpResponse((SmtpReplyCode)code, ErrorText))
+            : true;
 }

@@ -14,7 +14,8 @@ internal static class WebhookScenario
     internal static Task<IHost> StartWebhooksAsync(
         this Scenario scenario,
         string allowedHosts = WebhookReceiver.Host,
-        string timeout = "00:00:15"
+        string timeout = "00:00:15",
+        string shop = ""
     ) =>
         scenario.StartAsync(
             "Admin.Worker",
@@ -24,7 +25,8 @@ internal static class WebhookScenario
                 builder.AddWebhooks();
             },
             ("Webhooks:AllowedHosts", allowedHosts),
-            ("Webhooks:Timeout", timeout)
+            ("Webhooks:Timeout", timeout),
+            ("Storefront:Address", shop)
         );
 
     internal static async Task<int[]> AddMugsAsync(this Scenario scenario, int count = 1)
