@@ -30,10 +30,6 @@ internal sealed class IndexModel(
 ) : PageModel
 {
     private const int RecentCount = 10;
-    private const int EditedCount = 6;
-
-    /// <summary>The number of changes in which the products of the user are looked for.</summary>
-    private const int SearchedChanges = 500;
     private const int TopCount = 5;
     private const int TopDays = 7;
     private const int ChartDays = 30;
@@ -69,9 +65,6 @@ internal sealed class IndexModel(
     internal IReadOnlyList<QueueState>? Queues { get; private set; }
     internal long LikesToday { get; private set; }
     internal int ProductCount { get; private set; }
-
-    /// <summary>The products that the user has edited last; those of everyone if there are none.</summary>
-    internal IReadOnlyList<Product> Edited { get; private set; } = [];
     internal IReadOnlyList<Change> Recent { get; private set; } = [];
 
     /// <summary>The links of the recent changes; null without permission for changes.</summary>
@@ -125,7 +118,6 @@ internal sealed class IndexModel(
         LikesToday = await likes.TodayAsync(HttpContext.Zone(), cancellationToken);
         ProductCount = await products.CountAsync(cancellationToken);
         Steps = await NextSteps.FindAsync(HttpContext, db, OffersSampleRemoval);
-        Edited = await FindEditedAsync(cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);
         Week = await WeekInsights.ReadAsync(db, time, cancellationToken);
         Top = IsTopByViews ? Week!.MostViewed : await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);
@@ -135,20 +127,6 @@ internal sealed class IndexModel(
     private static bool IsSetup(Change change) =>
         change.Entry is { Subject: "user admin", Kind: AuditKind.UserAdded or AuditKind.UserChanged }
         && change.Actor.StartsWith("command line", StringComparison.Ordinal);
-
-    private async Task<IReadOnlyList<Product>> FindEditedAsync(CancellationToken cancellationToken)
-    {
-        var changes = await db
-            .ProductHistory.OrderByDescending(entry => entry.Id)
-            .Take(SearchedChanges)
-            .Select(entry => new { entry.ProductId, entry.Actor })
-            .ToListAsync(cancellationToken);
-        var name = User.Name();
-        var own = changes.Where(change => change.Actor == name).ToList();
-        var ids = (own.Count > 0 ? own : changes).Select(change => change.ProductId).Distinct().Take(2 * EditedCount).ToList();
-        var edited = await db.Products.AsNoTracking().Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken);
-        return [.. edited.OrderBy(product => ids.IndexOf(product.Id)).Take(EditedCount)];
-    }
 
     private async Task ReadRecentAsync(CancellationToken cancellationToken)
     {

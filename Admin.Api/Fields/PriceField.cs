@@ -1,9 +1,8 @@
-using Admin.Api.Spreadsheets;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Fields;
 
-internal sealed class PriceField : DetailField
+internal sealed class PriceField : AmountField
 {
     internal override string Name => "price";
 
@@ -15,36 +14,6 @@ internal sealed class PriceField : DetailField
             "Preis, regulärer Preis, Verkaufspreis, Bruttopreis, Preis brutto, Preis in, Preis in EUR, Preis EUR, Preis CHF",
             "precio, precio normal, PVP, prix, tarif régulier, tarif, prix TTC"
         );
-
-    internal override string Format(ProductContent content) =>
-        content.Details.Price is { } price ? PriceText.Format(price, PriceMarks.UserSeparator) : "";
-
-    internal override object Export(Product product) => product.Price is { } price ? price : "";
-
-    internal override ProductContent Copy(ProductContent source, ProductContent target) => WithPrice(target, source.Details.Price);
-
-    internal override string Read(Cell cell) => cell.IsDate ? cell.Text : cell.Number ?? cell.Text;
-
-    internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
-    {
-        if (string.IsNullOrWhiteSpace(text))
-            return WithPrice(content, null);
-
-        var written = PriceText.Parse(text);
-        if (written.GetValue(PriceMarks.FindByLanguage(text)) is not { } price)
-        {
-            errors.Add(DescribeUnreadable(label, text, written));
-            return content;
-        }
-
-        if (Prices.Check(price) is { } fault)
-        {
-            errors.Add(Describe(fault, label));
-            return content;
-        }
-
-        return WithPrice(content, price);
-    }
 
     /// <summary>Rewrites a price with two meanings, if the currency decides between them.</summary>
     internal static string Resolve(string text, string currency) =>
@@ -58,37 +27,24 @@ internal sealed class PriceField : DetailField
             ? null
             : T("{0}: The currency is {1}, but the shop shows the same amount in {2}. Prices aren’t converted.", label, sign, currency);
 
-    private static string Describe(FieldFault fault, string label) =>
-        fault switch
-        {
-            FieldFault.Negative => FieldErrors.Negative(label),
-            FieldFault.TooLarge => FieldErrors.TooLarge(label, PriceText.Format(Prices.Max, PriceMarks.UserSeparator)),
-            _ => T("{0} can have up to {1} decimal places.", label, Prices.Decimals),
-        };
+    protected override decimal? GetAmount(ProductDetails details) => details.Price;
 
-    private static string DescribeUnreadable(string label, string text, PriceText written)
-    {
-        if (written.IsAmbiguous)
-            return DescribeAmbiguity(label, text, written);
-        if (text.TrimStart() is ['-' or '−', _, ..])
-            return FieldErrors.Negative(label);
+    protected override ProductDetails SetAmount(ProductDetails details, decimal? amount) => details with { Price = amount };
+}
 
-        var example = PriceText.Format(19.9m, PriceMarks.UserSeparator);
-        return T("{0}: “{1}” is not a price. Write a number such as {2}.", label, Excerpt.From(text), example);
-    }
+internal sealed class FormerPriceField : AmountField
+{
+    internal override string Name => "formerPrice";
 
-    internal static string DescribeAmbiguity(string label, string text, PriceText written) =>
-        T(
-            "{0}: “{1}” can mean {2} or {3}. Write one of these.",
-            label,
-            text,
-            PriceText.Format(written.WithPoint!.Value, PriceMarks.UserSeparator),
-            PriceText.Format(written.WithComma!.Value, PriceMarks.UserSeparator)
+    internal override string Label => T("Former price");
+
+    internal override Vocabulary Headings { get; } =
+        new(
+            "former price, compare at price, variant compare at price, old price, was price",
+            "früherer Preis, alter Preis, Streichpreis, precio anterior, ancien prix, prix barré"
         );
 
-    private static ProductContent WithPrice(ProductContent content, decimal? price) =>
-        content with
-        {
-            Details = content.Details with { Price = price },
-        };
+    protected override decimal? GetAmount(ProductDetails details) => details.FormerPrice;
+
+    protected override ProductDetails SetAmount(ProductDetails details, decimal? amount) => details with { FormerPrice = amount };
 }

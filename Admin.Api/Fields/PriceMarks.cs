@@ -27,7 +27,8 @@ internal static class PriceMarks
         .SelectMany(currency => currency.Names.Split(' '), (currency, name) => KeyValuePair.Create(name, currency.Sign))
         .ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    internal static char UserSeparator => UserFormat.NumberDecimalSeparator == "," ? ',' : '.';
+    /// <summary>That of prices in lists. In French-speaking Switzerland, other numbers have another one.</summary>
+    internal static char UserSeparator => UserFormat.CurrencyDecimalSeparator == "," ? ',' : '.';
 
     private static NumberFormatInfo UserFormat => PageCulture.Current.NumberFormat;
 
@@ -53,7 +54,7 @@ internal static class PriceMarks
 
     /// <summary>A language may not use the mark at all. For example, French numbers have no point.</summary>
     internal static char? FindByLanguage(string text) =>
-        GetMark(text).ToString() is var mark && (mark == UserFormat.NumberDecimalSeparator || mark == UserFormat.NumberGroupSeparator)
+        GetMark(text).ToString() is var mark && (mark == UserFormat.CurrencyDecimalSeparator || mark == UserFormat.CurrencyGroupSeparator)
             ? UserSeparator
             : null;
 

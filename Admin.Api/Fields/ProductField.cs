@@ -18,6 +18,8 @@ internal abstract class ProductField
     internal static readonly GalleryField Gallery = new();
     internal static readonly SoldOutField SoldOut = new();
     internal static readonly FeaturedField Featured = new();
+    internal static readonly FormerPriceField FormerPrice = new();
+    internal static readonly ReservedField Reserved = new();
 
     /// <summary>The fields in the order of an export. Programs rely on this order, so add new fields at the end.</summary>
     internal static readonly IReadOnlyList<ProductField> All =
@@ -35,6 +37,8 @@ internal abstract class ProductField
         Gallery,
         SoldOut,
         Featured,
+        FormerPrice,
+        Reserved,
     ];
 
     /// <summary>The fields that staff can edit.</summary>

@@ -58,11 +58,38 @@ internal sealed class ColumnMap
     internal bool HasKeys =>
         (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
 
+    /// <summary>A column of sale prices already has the discounts in it.</summary>
+    internal bool HasDiscounts =>
+        Format.Discounts.Column is not null && GetColumns(ProductField.Price) is [var only] && !Format.Prices.IsSale(only);
+
+    /// <summary>Whether the file says which products are reduced.</summary>
+    internal bool HasFormerPrices => Find(ProductField.FormerPrice) is not null || HasDiscounts || HasRegularPrices;
+
+    private bool HasRegularPrices => Format.ShowsRegularPrices && GetColumns(ProductField.Price).Count == 2;
+
+    /// <summary>Returns the price that customers pay, and the one that they see struck through.</summary>
+    internal (Cell Current, Cell Former) PickPrices(SheetRow row)
+    {
+        var price = Format.Prices.Pick(row, GetColumns(ProductField.Price));
+        var former = GetCell(row, ProductField.FormerPrice);
+        if (former.IsEmpty && HasRegularPrices)
+            former = row[GetColumns(ProductField.Price)[1]];
+
+        // Other programs write 0 or the price itself for a product that isn't reduced.
+        var amount = PriceColumns.ReadAmount(former);
+        var isFiller = Format.Kind != FormatKind.Export && (amount == 0 || former.Text == price.Text);
+        return (price, isFiller ? Cell.Empty : former);
+    }
+
     internal int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
 
     internal IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
-    internal bool IsUsed(int column) => _used.Contains(column) || column == Format.HandleColumn || column == Format.PicturePositionColumn;
+    internal bool IsUsed(int column) =>
+        _used.Contains(column)
+        || column == Format.HandleColumn
+        || column == Format.PicturePositionColumn
+        || (HasDiscounts && Format.Discounts.Contains(column));
 
     internal bool IsReason(int column) =>
         !IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);

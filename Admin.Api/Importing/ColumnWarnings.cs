@@ -16,6 +16,7 @@ internal sealed class ColumnWarnings
     private readonly List<string> _warnings = [];
     private int? _openCurrency;
     private bool _hasSale;
+    private bool _hasDiscount;
 
     internal ColumnWarnings(ColumnMap map, string currency)
     {
@@ -70,6 +71,7 @@ internal sealed class ColumnWarnings
         if (row[_openCurrency] is { IsEmpty: false } currency && AddCurrency(currency.Column, Excerpt.From(currency.Text.Trim())))
             _openCurrency = null;
 
+        _hasDiscount |= _map.Format.Discounts.Read(row) is not null;
         _hasSale |= _map.GetColumns(ProductField.Price) is [var sale, _] && !row[sale].IsEmpty && PriceColumns.ReadAmount(row[sale]) != 0;
     }
 
@@ -84,6 +86,18 @@ internal sealed class ColumnWarnings
                     GetHeading(sale),
                     GetHeading(regular)
                 )
+            );
+        }
+
+        if (_hasDiscount && _map.Format.Discounts.Column is { } discounts)
+        {
+            warnings.Add(
+                _map.HasDiscounts
+                    ? T(
+                        "The column “{0}” has discounts. Where one is applied, the price in the file becomes the former price.",
+                        GetHeading(discounts)
+                    )
+                    : T("The column “{0}” has discounts, which aren’t applied. Check the prices.", GetHeading(discounts))
             );
         }
 

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Values;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
@@ -21,7 +22,8 @@ internal sealed class ProductRow
         Error = CheckValueCount(row, map);
         Id = Numbers.ParsePositive(ProductField.Id.Read(row[map.IdColumn]).Trim());
         Handle = row[map.Format.HandleColumn].Text.Trim();
-        Price = map.Format.Prices.Pick(row, map.GetColumns(ProductField.Price));
+        (Price, FormerPrice) = map.PickPrices(row);
+        Discount = map.HasDiscounts ? map.Format.Discounts.Read(row) : null;
         var sku = map.Read(map.HasSkus ? map.GetCell(row, ProductField.Sku) : Cell.Empty, ProductField.Sku);
         WrittenSku = sku.Text;
         Sku = SkuCells.Read(sku);
@@ -44,6 +46,12 @@ internal sealed class ProductRow
 
     /// <summary>What customers pay, which can be the price of a variant.</summary>
     internal Cell Price { get; set; }
+
+    /// <summary>The price that belongs struck through beside <see cref="Price"/>.</summary>
+    internal Cell FormerPrice { get; set; }
+
+    /// <summary>What customers get off <see cref="Price"/>; null for nothing.</summary>
+    internal Discount? Discount { get; }
 
     /// <summary>Whether the product can be bought, which can depend on its variants.</summary>
     internal Stock Stock { get; set; }

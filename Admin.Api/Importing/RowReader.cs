@@ -22,7 +22,11 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
 {
     private readonly ColumnMap _map = table.Map;
     private readonly ImportFormat _format = table.Map.Format;
-    private readonly PriceCells _prices = new(table.Products.Select(row => row.Price), table.Map.Format, table.Settings.Currency);
+    private readonly PriceCells _prices = new(
+        table.Products.SelectMany(row => new[] { row.Price, row.FormerPrice }),
+        table.Map.Format,
+        table.Settings.Currency
+    );
 
     private readonly PictureCells _pictures = new(table.Map, known.Photos);
 
@@ -35,6 +39,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         foreach (var field in ProductField.Content.Where(HasOneCell))
             content = ReadField(field, row, stored, content, notes);
 
+        content = ReadSale(row, stored, content, notes);
         content = ReadGallery(row, stored, content, notes);
         content = _map.Stock is null ? content : ReadStock(row, content, notes);
         return new ProductDraft(stored?.Id, content, ReadLikes(row, stored is null, notes))
@@ -44,11 +49,18 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     }
 
     private bool HasOneCell(ContentField field) =>
-        _map.Find(field) is not null && field != ProductField.Gallery && (field != ProductField.SoldOut || _map.Stock is null);
+        _map.Find(field) is not null
+        && field is not (GalleryField or FormerPriceField)
+        && (field != ProductField.SoldOut || _map.Stock is null);
 
     private ProductContent ReadField(ContentField field, ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
-        var cell = field == ProductField.Price ? row.Price : _map.GetCell(row.Cells, field);
+        var cell = field switch
+        {
+            PriceField => row.Price,
+            FormerPriceField => row.FormerPrice,
+            _ => _map.GetCell(row.Cells, field),
+        };
         var current = stored is null ? null : field.Format(stored.Content);
         if (current is not null && Repeats(field, cell, current))
             return content;
@@ -82,6 +94,37 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         return isLeftOut ? content : parsed;
     }
 
+    private ProductContent ReadSale(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
+    {
+        if (!row.FormerPrice.IsEmpty)
+        {
+            if (row.Discount is not null)
+                notes.Warnings.Add(T("The discount isn’t applied, because the row already has a former price."));
+            return ReadField(ProductField.FormerPrice, row, stored, content, notes);
+        }
+
+        if (row.Discount is { } discount)
+        {
+            // The content can have the stored price, from which the discount was already taken.
+            var regular = ReadField(ProductField.Price, row, stored: null, ProductContent.Empty, new RowNotes()).Details.Price;
+            if (regular is { } former && discount.Apply(former, table.Settings.Currency) is { } price)
+                return content with { Details = content.Details with { Price = price, FormerPrice = former } };
+
+            var cell = row.Cells[_format.Discounts.Column];
+            notes.Warnings.Add(
+                T(
+                    "{0}: The discount “{1}” isn’t applied. Write it with % or a currency, and less than the price.",
+                    _map.Table.GetHeading(cell.Column),
+                    Excerpt.From(cell.Text)
+                )
+            );
+        }
+
+        // A sale that has ended in the other shop must not stay visible here.
+        var hasEnded = _map.HasFormerPrices && (_format.EmptyCellsRemove || !row.Price.IsEmpty);
+        return hasEnded ? ProductField.FormerPrice.Copy(ProductContent.Empty, content) : content;
+    }
+
     private ProductContent ReadStock(ProductRow row, ProductContent content, RowNotes notes)
     {
         if (row.Stock.Unknown is { } cell)
@@ -93,7 +136,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         }
 
         var isRemoved = _format.EmptyCellsRemove && _map.Find(ProductField.SoldOut) is not null && row.Stock.Unknown is null;
-        return row.Stock.IsSoldOut is not null || isRemoved ? SoldOutField.Write(content, row.Stock.IsSoldOut == true) : content;
+        return row.Stock.IsSoldOut is not null || isRemoved ? ProductField.SoldOut.Write(content, row.Stock.IsSoldOut == true) : content;
     }
 
     private ProductContent ReadGallery(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
@@ -118,7 +161,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     private bool Repeats(ContentField field, Cell cell, string current)
     {
         // A price has other meanings in other languages. The name of a photo that was uploaded meanwhile now finds it.
-        if (field == ProductField.Price || (field == ProductField.Image && !usesIds && known.Photos.ContainsKey(cell.Text.Trim())))
+        if (field is AmountField || (field == ProductField.Image && !usesIds && known.Photos.ContainsKey(cell.Text.Trim())))
             return false;
 
         // An empty cell can still give the product its handle as its SKU.
@@ -128,7 +171,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     private CellValue Interpret(ContentField field, ProductRow row, CellInput input, Product? stored) =>
         field switch
         {
-            PriceField => _prices.Read(input),
+            AmountField => _prices.Read(input),
             ImageField => _pictures.ReadFirst(input, stored),
             FeaturedField => new CellValue(FeaturedField.KeepPlace(input.Heading, input.Text, stored?.Featured)),
             SkuField => ReadSku(row, input, stored?.Sku),

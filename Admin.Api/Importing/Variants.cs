@@ -9,14 +9,14 @@ internal sealed class Variants(ColumnMap map)
 {
     private readonly HashSet<string> _handles = [];
     private readonly HashSet<ProductRow> _aboveVariants = [];
-    private readonly Dictionary<string, Cell> _pricesByParent = [];
+    private readonly Dictionary<string, (Cell Current, Cell Former)> _pricesByParent = [];
     private readonly VariantPictures _pictures = new(map);
     private readonly VariantStock _stock = new(map);
 
     /// <param name="previous">The last product above the variant.</param>
     internal void Add(SheetRow variant, ProductRow? previous)
     {
-        var price = map.Format.Prices.Pick(variant, map.GetColumns(ProductField.Price));
+        var (price, former) = map.PickPrices(variant);
         // A row without a price and a SKU only adds a picture.
         var isOffer = !price.IsEmpty || (map.HasSkus && !map.GetCell(variant, ProductField.Sku).IsEmpty);
         if (isOffer)
@@ -27,7 +27,7 @@ internal sealed class Variants(ColumnMap map)
         }
 
         foreach (var parent in price.IsEmpty ? [] : map.Format.GetParentKeys(variant))
-            _pricesByParent.TryAdd(parent, price);
+            _pricesByParent.TryAdd(parent, (price, former));
 
         _pictures.Add(variant);
         _stock.Add(variant, previous, isOffer);
@@ -40,11 +40,8 @@ internal sealed class Variants(ColumnMap map)
         products.ForEach(_stock.Complete);
         foreach (var product in products.Where(product => product.Price.IsEmpty))
         {
-            product.Price = map
-                .Format.GetKeys(product.Cells)
-                .Select(_pricesByParent.GetValueOrDefault)
-                .OfType<Cell>()
-                .FirstOrDefault(Cell.Empty);
+            if (Array.Find(map.Format.GetKeys(product.Cells), _pricesByParent.ContainsKey) is { } key)
+                (product.Price, product.FormerPrice) = _pricesByParent[key];
         }
 
         // Beside a handle, a SKU is optional, can be repeated, and belongs to one variant.

@@ -23,6 +23,9 @@ internal static class Texts
     /// <summary>Marks a literal that is passed to <see cref="T(string)"/> later, for example in a static table.</summary>
     internal static string Translatable(string english) => english;
 
+    /// <inheritdoc cref="Translations.FindLabel"/>
+    internal static string? FindLabel(string english) => Translations.FindLabel(english);
+
     /// <inheritdoc cref="Translations.ForScripts"/>
     internal static IHtmlContent? ForScripts() => Translations.ForScripts();
 }

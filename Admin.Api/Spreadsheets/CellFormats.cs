@@ -53,6 +53,7 @@ internal sealed class CellFormats
         {
             Number = plain,
             IsDate = format is { IsDateTimeFormat: true },
+            IsPercentage = format is not null && HasPercentSign(format.FormatString),
             ShownNumber = amount is null ? null : amounts?.Round(amount.Value),
             Currency = amount is null ? null : amounts?.FindCurrency(amount.Value),
         };
@@ -91,6 +92,11 @@ internal sealed class CellFormats
     /// <summary>Writes the 15 digits that Excel keeps, without an exponent if the number fits into a decimal.</summary>
     private static string ToPlain(double value) =>
         Math.Abs(value) is > 1e-13 and < 1e28 ? ((decimal)value).ToString(Culture) : value.ToString(Culture);
+
+    /// <summary>A sign in quotation marks or after a backslash is only text, and doesn't multiply the number.</summary>
+    private static bool HasPercentSign(string code) =>
+        code.Contains('%')
+        && code.Replace(@"\%", "", StringComparison.Ordinal).Split('"').Where((_, index) => index % 2 == 0).Any(part => part.Contains('%'));
 
     private static string GetDigits(string text) => string.Concat(text.Where(char.IsAsciiDigit));
 

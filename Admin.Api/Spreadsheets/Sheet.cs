@@ -37,6 +37,9 @@ internal sealed record Cell(int Column, string Text)
     /// <summary>The stored number without its format, such as <c>1250.5</c>; null for other values.</summary>
     internal string? Number { get; init; }
 
+    /// <summary>Whether the sheet shows <see cref="Number"/> as a percentage, such as 0.125 as 13 %.</summary>
+    internal bool IsPercentage { get; init; }
+
     /// <summary>
     /// The number, rounded to the decimal places that its format shows. Null for General, text, dates, times, percentages, fractions,
     /// exponents and thousands as the unit.

@@ -132,6 +132,26 @@ public abstract class ProductFields
         }
     }
 
+    /// <summary>The price before a reduction, like `price`. The shop shows it only while it is higher.</summary>
+    [Price, JsonConverter(typeof(NumberAsTextConverter))]
+    public string? FormerPrice
+    {
+        get;
+        init =>
+            field = Supply(value, (content, text) => content with { Details = content.Details with { FormerPrice = Prices.Parse(text) } });
+    }
+
+    /// <summary>A reserved product keeps its place, its hearts and its button. `soldOut` takes precedence.</summary>
+    public bool? Reserved
+    {
+        get;
+        init
+        {
+            _changes.Add(content => content with { Display = content.Display with { Reserved = value == true } });
+            field = value;
+        }
+    }
+
     /// <summary>Whether the shop shows the product. Without this field, a new product is visible and an existing one stays as it is.</summary>
     public bool Visible
     {

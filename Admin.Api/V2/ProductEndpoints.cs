@@ -69,7 +69,7 @@ internal static class ProductEndpoints
             .WithName("putProductBySku")
             .WithSummary("Create or replace a product by its SKU")
             .WithDescription(
-                "Safe to repeat: equal content makes no change. Absent fields are cleared, except `image`, `visible`, `gallery`, `soldOut` and `featured`."
+                "Safe to repeat: equal content makes no change. Absent fields are cleared, except `image`, `visible`, `gallery`, `soldOut`, `featured`, `formerPrice` and `reserved`."
             )
             .ProducesProblem(412)
             .DescribeIfMatch()

@@ -857,6 +857,11 @@ namespace Admin.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("featured");
 
+                    b.Property<decimal?>("FormerPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("former_price");
+
                     b.Property<string>("GalleryJson")
                         .HasColumnType("text")
                         .HasColumnName("gallery");
@@ -895,6 +900,10 @@ namespace Admin.Data.Migrations
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
                         .HasColumnName("price");
+
+                    b.Property<bool>("Reserved")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("reserved");
 
                     b.Property<string>("Sku")
                         .HasMaxLength(100)
@@ -1025,6 +1034,11 @@ namespace Admin.Data.Migrations
                         .HasColumnType("bigint")
                         .HasColumnName("feed_position");
 
+                    b.Property<decimal?>("FormerPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("former_price");
+
                     b.Property<string>("GalleryJson")
                         .HasColumnType("text")
                         .HasColumnName("gallery");
@@ -1079,6 +1093,10 @@ namespace Admin.Data.Migrations
                     b.Property<int>("ProductId")
                         .HasColumnType("int")
                         .HasColumnName("product_id");
+
+                    b.Property<bool>("Reserved")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("reserved");
 
                     b.Property<string>("Sku")
                         .HasMaxLength(100)

@@ -9,6 +9,8 @@ namespace Admin.Data.Products;
 /// <param name="UpdatedAt">The time of the last change. Likes don't count as changes.</param>
 /// <param name="Gallery">The addresses of the pictures after `image`.</param>
 /// <param name="Featured">The place at the start of the home page, from 1.</param>
+/// <param name="FormerPrice">The price before a reduction. The shop shows it only while it is higher than `price`.</param>
+/// <param name="Reserved">Whether a buyer has asked for the product. `soldOut` takes precedence.</param>
 public sealed record ProductResponse(
     int Id,
     string Title,
@@ -24,7 +26,9 @@ public sealed record ProductResponse(
     DateTime UpdatedAt,
     IReadOnlyList<string> Gallery,
     bool SoldOut,
-    int? Featured
+    int? Featured,
+    string? FormerPrice,
+    bool Reserved
 )
 {
     public static ProductResponse From(Product product) =>
@@ -43,6 +47,8 @@ public sealed record ProductResponse(
             DateTime.SpecifyKind(product.UpdatedAt, DateTimeKind.Utc),
             product.Content.Display.Gallery,
             product.SoldOut,
-            product.Featured
+            product.Featured,
+            product.FormerPrice?.ToString(CultureInfo.InvariantCulture),
+            product.Reserved
         );
 }

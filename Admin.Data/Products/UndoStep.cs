@@ -13,7 +13,7 @@ public enum UndoAction
 /// <param name="Product">The product as it is now; null if it is deleted.</param>
 public sealed record UndoStep(ChangedRevision Change, Product? Product)
 {
-    /// <summary>The fields of a group return together. Otherwise, a picture that has changed places could be lost.</summary>
+    /// <summary>The fields of a group return together. Otherwise, a picture that has changed places, or a regular price, could be lost.</summary>
     private static readonly CopyField[][] Groups =
     [
         [(source, target) => target with { Title = source.Title }],
@@ -21,7 +21,10 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
             (source, target) => target with { Image = source.Image },
             (source, target) => target with { Display = target.Display with { Gallery = source.Display.Gallery } },
         ],
-        .. DetailMembers.All.Where(member => member.Name != "gallery").Select(member => new CopyField[] { member.Copy }),
+        [.. DetailMembers.All.Where(member => member.Name is "price" or "formerPrice").Select(member => (CopyField)member.Copy)],
+        .. DetailMembers
+            .All.Where(member => member.Name is not ("gallery" or "price" or "formerPrice"))
+            .Select(member => new CopyField[] { member.Copy }),
     ];
 
     /// <summary>Returns <paramref name="target"/> with the value that a field has in <paramref name="source"/>.</summary>

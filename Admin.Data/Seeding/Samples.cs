@@ -7,6 +7,8 @@ internal sealed record SampleProduct(int Id, string Title, string Image, string 
 {
     internal string Sku => $"SAMPLE-{Id:00}";
 
+    internal decimal? FormerPrice { get; init; }
+
     internal ProductDisplay Display { get; init; } = ProductDisplay.None;
 
     /// <summary>The views on an average day.</summary>
@@ -23,6 +25,7 @@ internal sealed record SampleProduct(int Id, string Title, string Image, string 
             {
                 Description = Description,
                 Price = Price,
+                FormerPrice = FormerPrice,
                 Sku = Sku,
                 Category = Category,
             },
@@ -114,7 +117,10 @@ internal static class Samples
         {
             Views = 11,
         },
-        new(6, "City bicycle", "/pictures/bicycle.svg", "Travel", 649.00m, "Seven gears, lights and mudguards for every day."),
+        new(6, "City bicycle", "/pictures/bicycle.svg", "Travel", 649.00m, "Seven gears, lights and mudguards for every day.")
+        {
+            Display = new() { Reserved = true },
+        },
         new(7, "Rubber plant", "/pictures/plant.svg", "Living", 24.00m, "About 60 cm tall. Water it once a week.")
         {
             Views = 9,
@@ -125,7 +131,7 @@ internal static class Samples
             Views = 4,
             ClicksPerView = 0.24,
         },
-        new(9, "Wall clock", "/pictures/clock.svg", "Living", 39.00m, "A silent clock, 30 cm wide."),
+        new(9, "Wall clock", "/pictures/clock.svg", "Living", 39.00m, "A silent clock, 30 cm wide.") { FormerPrice = 49.00m },
         new(10, "Canvas backpack", "/pictures/backpack.svg", "Travel", 79.00m, "Waxed canvas with a padded pocket for a laptop.")
         {
             Views = 8,

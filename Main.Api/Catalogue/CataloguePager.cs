@@ -5,7 +5,7 @@ using static Main.Api.Catalogue.CataloguePage;
 namespace Main.Api.Catalogue;
 
 /// <summary>Divides the shop's lists and searches into pages.</summary>
-internal sealed class CataloguePager(CatalogueReader reader)
+internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, RequestVersion version)
 {
     /// <summary>A search that finds at most this many titles also shows similar ones. Matches in descriptions don't count.</summary>
     private const int MaxFewResults = 5;
@@ -18,14 +18,15 @@ internal sealed class CataloguePager(CatalogueReader reader)
         var catalogue = state.Snapshot;
         if (query.Category is { } name)
             query = query with { Category = catalogue.Categories.Find(name).Name };
+        var order = await FindOrderAsync(query);
         if (query.Search.Length > 0)
-            return await SearchAsync(state, query, cancellationToken);
+            return await SearchAsync(state, query, order, cancellationToken);
 
-        return await ReadPageAsync(catalogue, query, [Select(catalogue, query, matches: null)], cancellationToken);
+        return await ReadPageAsync(catalogue, query, [catalogue.Select(order, query.Category)], cancellationToken);
     }
 
     /// <summary>Returns a page of these products. They keep their order unless the query has one.</summary>
-    internal Task<CataloguePage> ListAsync(
+    internal async Task<CataloguePage> ListAsync(
         CatalogueSnapshot catalogue,
         List<Listing> products,
         CatalogueQuery query,
@@ -35,11 +36,16 @@ internal sealed class CataloguePager(CatalogueReader reader)
         var ids =
             query.Sort == CatalogueQuery.DefaultSort
                 ? products.Select(product => product.Id)
-                : CatalogueSnapshot.Sort(products, query.Sort.ForPages()).From(0);
-        return ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
+                : CatalogueSnapshot.Sort(products, await FindOrderAsync(query)).From(0);
+        return await ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
     }
 
-    private async Task<CataloguePage> SearchAsync(CatalogueState state, CatalogueQuery query, CancellationToken cancellationToken)
+    private async Task<CataloguePage> SearchAsync(
+        CatalogueState state,
+        CatalogueQuery query,
+        Sorting order,
+        CancellationToken cancellationToken
+    )
     {
         var catalogue = state.Snapshot;
         var words = new TitleQuery(query.Search);
@@ -47,15 +53,27 @@ internal sealed class CataloguePager(CatalogueReader reader)
         List<int> described = [.. state.Descriptions.Find(words)];
         var isRanked = query.Sort == CatalogueQuery.DefaultSort;
         var named = isRanked ? Relevance.Group(titles, words, catalogue) : [titles.FindExact()];
-        List<Selection> exact = [.. named.Select(matches => Select(catalogue, query, matches))];
+        List<Selection> exact = [.. named.Select(matches => catalogue.Select(order, query.Category, matches))];
         var hasFewTitles = exact.Sum(group => group.Count) <= MaxFewResults;
         if (described.Count > 0 && isRanked)
-            exact.Add(Select(catalogue, query, TitleMatches.From(described.Where(id => !named.Exists(matches => matches.Contains(id))))));
+            exact.Add(
+                catalogue.Select(
+                    order,
+                    query.Category,
+                    TitleMatches.From(described.Where(id => !named.Exists(matches => matches.Contains(id))))
+                )
+            );
         else if (described.Count > 0)
-            exact = [Select(catalogue, query, named[0].Union(described))];
+            exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
 
         return hasFewTitles
-            ? await ReadWithSimilarAsync(catalogue, query, exact, Select(catalogue, query, titles.FindSimilar()), cancellationToken)
+            ? await ReadWithSimilarAsync(
+                catalogue,
+                query,
+                exact,
+                catalogue.Select(order, query.Category, titles.FindSimilar()),
+                cancellationToken
+            )
             : await ReadPageAsync(catalogue, query, exact, cancellationToken);
     }
 
@@ -81,8 +99,7 @@ internal sealed class CataloguePager(CatalogueReader reader)
         return page with { Similar = page.Items.Count(item => added.Contains(item.Id)) };
     }
 
-    private static Selection Select(CatalogueSnapshot catalogue, CatalogueQuery query, TitleMatches? matches) =>
-        catalogue.Select(query.Sort.ForPages(), query.Category, matches);
+    private async ValueTask<Sorting> FindOrderAsync(CatalogueQuery query) => query.Sort.ForPages((await shop.GetAsync(version)).Identity);
 
     /// <param name="groups">The parts of the list, which follow each other.</param>
     private Task<CataloguePage> ReadPageAsync(

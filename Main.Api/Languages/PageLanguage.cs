@@ -14,26 +14,29 @@ internal static class PageLanguage
         .ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns a text that is equal for all requests that get the same language and number format.</summary>
-    internal static string GetVariant(HttpRequest request) =>
-        $"{Language.FindPreferred(request)?.Code} {FindCulture(Language.Accepted(request))?.Name}";
+    internal static string GetVariant(HttpRequest request) => $"{FindPreferred(request)} {FindCulture(Language.Accepted(request))?.Name}";
 
     /// <summary>The language applies until the calling asynchronous method returns.</summary>
     internal static void Apply(HttpContext context, ShopIdentity shop)
     {
         // The culture of prices and counts includes the region, and the pages don't have to be translated to it.
-        Apply(Language.FindPreferred(context.Request), FindCulture(Language.Accepted(context.Request)), shop);
+        Apply(FindPreferred(context.Request), FindCulture(Language.Accepted(context.Request)), shop);
         context.Response.AddVary(HeaderNames.AcceptLanguage);
     }
 
     /// <summary>Applies the language of the shop, for a response that is the same for all readers.</summary>
     internal static void ApplyOwn(ShopIdentity shop) => Apply(preferred: null, numbers: null, shop);
 
-    private static void Apply(Language? preferred, CultureInfo? numbers, ShopIdentity shop)
+    /// <summary>A shop in a language without translations has English buttons, and the formats of its own language.</summary>
+    private static void Apply(string? preferred, CultureInfo? numbers, ShopIdentity shop)
     {
-        var language = preferred ?? Language.Find(shop.Language) ?? Language.English;
-        CultureInfo.CurrentUICulture = language.Culture;
-        PageCulture.Current = numbers ?? FindCulture([$"{language.Code}-{shop.Country}"]) ?? language.Culture;
+        var own = shop.Language ?? Language.English.Code;
+        var language = CultureInfo.GetCultureInfo(preferred ?? (IsTranslatedTo(own) ? own : Language.English.Code));
+        CultureInfo.CurrentUICulture = language;
+        PageCulture.Current = numbers ?? FindCulture([$"{preferred ?? own}-{shop.Country}", preferred ?? own]) ?? language;
     }
+
+    private static string? FindPreferred(HttpRequest request) => Language.AcceptedCodes(request).FirstOrDefault(IsTranslatedTo);
 
     private static CultureInfo? FindCulture(IEnumerable<string> names) =>
         names.FirstOrDefault(KnownCultures.Contains) is { } name ? CultureInfo.GetCultureInfo(name) : null;

@@ -7,6 +7,9 @@ internal static class Texts
 {
     private static readonly Translations Translations = new(typeof(Texts));
 
+    /// <inheritdoc cref="Translations.Has"/>
+    internal static bool IsTranslatedTo(string? code) => Translations.Has(code);
+
     internal static string T(string english) => Translations.Find(english);
 
     /// <inheritdoc cref="Translations.Format"/>

@@ -49,6 +49,17 @@ internal sealed record Enquiry(string Link)
         return contact.WithMail(subject, [.. lines, "…", whole]);
     }
 
+    /// <summary>Returns the email addresses and phone numbers of the shop, or else one of the products.</summary>
+    internal static IEnumerable<string> ListContacts(ShopIdentity shop, IEnumerable<Item> items) =>
+        shop
+            .FooterLinks.Select(link => link.Address)
+            .Prepend(shop.FindContact([]) ?? shop.FindContact(items.Select(item => item.Content)))
+            .Append(shop.DefaultLink)
+            .Select(link => From(link)?.Address)
+            .OfType<string>()
+            .Where(address => address.Length > 0)
+            .Distinct();
+
     private static Enquiry? From(string? link) => ProductDetails.IsContactLink(link) ? new Enquiry(link!) : null;
 
     private static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>

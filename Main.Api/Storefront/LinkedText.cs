@@ -2,14 +2,14 @@ using Microsoft.AspNetCore.Html;
 
 namespace Main.Api.Storefront;
 
-/// <summary>Encodes plain text as HTML in which web and email addresses are links.</summary>
+/// <summary>Encodes plain text as HTML in which web addresses, email addresses and phone numbers are links.</summary>
 internal static class LinkedText
 {
-    internal static IHtmlContent Create(string text)
+    internal static IHtmlContent Create(string text, string? country = null)
     {
         var html = new HtmlContentBuilder();
         var end = 0;
-        foreach (var link in TypedLinks.Find(text))
+        foreach (var link in TypedLinks.FindWithPhoneNumbers(text, country))
         {
             html.Append(text[end..link.Index])
                 .AppendFormat("""<a href="{0}">{1}</a>""", link.Address, text.Substring(link.Index, link.Length));

@@ -105,14 +105,25 @@ internal static class ProductFeed
     /// <summary>Readers take a description for HTML. It repeats the picture for those that ignore Media RSS.</summary>
     private static string Describe(Item item, ShopIdentity shop, Uri? picture)
     {
-        var price = item.Details.Price is { } amount ? $"{Currencies.Format(amount, shop.Currency)} {shop.PriceNote}".TrimEnd() : null;
-        var paragraphs = new[] { item.Details.Description, price, item.IsSoldOut ? T("Sold out") : null }
-            .OfType<string>()
-            .DefaultIfEmpty(item.Content.Title)
-            .Select(text => $"<p>{WebUtility.HtmlEncode(text).ReplaceLineEndings("<br>")}</p>");
+        string?[] texts = [Encode(item.Details.Description), DescribePrice(item, shop), Encode(item.FindLabel(shop))];
+        var paragraphs = texts.OfType<string>().DefaultIfEmpty(Encode(item.Content.Title)).Select(html => $"<p>{html}</p>");
         var image = picture is null ? "" : $"""<p><img src="{WebUtility.HtmlEncode(picture.AbsoluteUri)}" alt="" width="400"></p>""";
         return image + string.Concat(paragraphs);
     }
+
+    /// <summary>The former price has a label, because newsletters can drop its markup.</summary>
+    private static string? DescribePrice(Item item, ShopIdentity shop)
+    {
+        if (shop.FindShownPrice(item.Content) is not var (price, former))
+            return null;
+
+        var current = Encode($"{Currencies.Format(price, shop.Currency)} {shop.PriceNote}".TrimEnd());
+        return former is { } struck
+            ? $"{current}<br>{Encode(T("Former price:"))} <s>{Encode(Currencies.Format(struck, shop.Currency))}</s>"
+            : current;
+    }
+
+    private static string? Encode(string? text) => WebUtility.HtmlEncode(text)?.ReplaceLineEndings("<br>");
 
     private static XElement? Text(string name, string? text) => text is null ? null : new XElement(name, Clean(text));
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Main.Api.Catalogue;
 using Microsoft.AspNetCore.Html;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 
@@ -8,10 +9,26 @@ namespace Main.Api.Storefront;
 internal static class ProductSchema
 {
     /// <returns>Null without a price, because search engines report a product without an offer as an error.</returns>
-    internal static HtmlString? Create(Item item, string currency, HttpRequest request)
+    internal static HtmlString? Create(Item item, ShopIdentity shop, HttpRequest request)
     {
-        if (item.Details.Price is not { } price)
+        if (shop.FindShownPrice(item.Content) is not var (price, former))
             return null;
+
+        var offer = DescribePrice("Offer", price, shop);
+        offer["availability"] = item.Content.Display.GetAvailability() switch
+        {
+            Availability.SoldOut => "https://schema.org/SoldOut",
+            // Google's merchant listings don't know the value Reserved.
+            Availability.Reserved => "https://schema.org/LimitedAvailability",
+            _ => "https://schema.org/InStock",
+        };
+        offer["url"] = AbsoluteUrl.Create(request, item.Address);
+        if (former is { } struck)
+        {
+            var specification = DescribePrice("UnitPriceSpecification", struck, shop);
+            specification["priceType"] = "https://schema.org/StrikethroughPrice";
+            offer["priceSpecification"] = specification;
+        }
 
         Dictionary<string, JsonNode?> members = new()
         {
@@ -22,19 +39,20 @@ internal static class ProductSchema
             ["description"] = item.Details.Description,
             ["sku"] = item.Details.Sku is { } sku ? RemoveWhiteSpace(sku) : null,
             ["category"] = item.Details.Category,
-            ["offers"] = new JsonObject
-            {
-                ["@type"] = "Offer",
-                ["price"] = price.ToString(CultureInfo.InvariantCulture),
-                ["priceCurrency"] = currency,
-                ["availability"] = item.IsSoldOut ? "https://schema.org/SoldOut" : "https://schema.org/InStock",
-                ["url"] = AbsoluteUrl.Create(request, item.Address),
-            },
+            ["offers"] = offer,
         };
 
         // The default encoder escapes < and >, so no text can end the script element.
         return new HtmlString(new JsonObject(members.Where(member => member.Value is not null)).ToJsonString());
     }
+
+    private static JsonObject DescribePrice(string type, decimal price, ShopIdentity shop) =>
+        new()
+        {
+            ["@type"] = type,
+            ["price"] = price.ToString(CultureInfo.InvariantCulture),
+            ["priceCurrency"] = shop.Currency,
+        };
 
     private static JsonNode? DescribePictures(Item item, HttpRequest request)
     {

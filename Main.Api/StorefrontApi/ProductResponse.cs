@@ -10,6 +10,8 @@ namespace Main.Api.StorefrontApi;
 /// <param name="Gallery">The addresses of the pictures after `image`.</param>
 /// <param name="SoldOut">Whether the shop shows no link button.</param>
 /// <param name="Featured">The place at the start of the home page, from 1.</param>
+/// <param name="FormerPrice">The price before a reduction. Show it only while it is higher than `price`.</param>
+/// <param name="Reserved">Whether a buyer has asked for the product. `soldOut` takes precedence.</param>
 /// <param name="PublishedAt">The time at which the shop first showed the product; null if that isn't recorded.</param>
 internal sealed record ProductResponse(
     int Id,
@@ -24,6 +26,8 @@ internal sealed record ProductResponse(
     IReadOnlyList<string> Gallery,
     bool SoldOut,
     int? Featured,
+    string? FormerPrice,
+    bool Reserved,
     DateTime? PublishedAt
 )
 {
@@ -41,6 +45,8 @@ internal sealed record ProductResponse(
             item.Content.Display.Gallery,
             item.Content.Display.SoldOut,
             item.Content.Display.Featured,
+            item.Details.FormerPrice?.ToString(CultureInfo.InvariantCulture),
+            item.Content.Display.Reserved,
             item.PublishedAt is { } time ? DateTime.SpecifyKind(time, DateTimeKind.Utc) : null
         );
 }

@@ -132,6 +132,11 @@ namespace Main.Data.Migrations
                         .HasColumnType("char(36)")
                         .HasColumnName("feed_id");
 
+                    b.Property<decimal?>("FormerPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("former_price");
+
                     b.Property<string>("GalleryJson")
                         .HasColumnType("text")
                         .HasColumnName("gallery");
@@ -154,6 +159,10 @@ namespace Main.Data.Migrations
                     b.Property<DateTime?>("PublishedAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("published_at");
+
+                    b.Property<bool>("Reserved")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("reserved");
 
                     b.Property<string>("Sku")
                         .HasMaxLength(100)

@@ -55,7 +55,7 @@ internal static class RouteNames
         names.AddRange(products.SortColumns.Select(column => $"products sort={column}"));
         names.AddRange(ProductFilter.LikeRanges.Select(range => $"products likes={range.Value}"));
         names.AddRange(ProductFilter.Ages.Select(age => $"products updated={age.Value}"));
-        names.AddRange(ProductFilter.States.Select(state => $"products state={state.Value}"));
+        names.AddRange(ProductFilter.States.Select(state => $"products state={state}"));
         names.AddRange(users.SortColumns.Select(column => $"users sort={column}"));
         names.AddRange(UserFilter.Kinds.Select(kind => $"users kind={kind.Value}"));
         names.AddRange(changes.Visible.SelectMany(kind => new[] { $"changes kind={kind.Value}", $"changes kind={kind.Area}" }));

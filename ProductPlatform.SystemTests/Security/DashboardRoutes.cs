@@ -25,6 +25,7 @@ internal static class DashboardRoutes
         "/admin/pages/revert",
         "/admin/products/featured",
         "/admin/products/sold-out",
+        "/admin/products/end-sale",
         "/admin/products/category",
         "/admin/help",
         "/admin/lists",

@@ -104,6 +104,19 @@ public sealed partial class HelpTests(DashboardFixture dashboard) : IClassFixtur
         Assert.Equal(2, page.QuerySelectorAll("h1[lang=en], article[lang=en]").Length);
     }
 
+    [Fact]
+    public async Task Each_bold_word_is_the_label_that_the_reader_sees()
+    {
+        using var visitor = await dashboard.VisitAsync();
+        visitor.Http.DefaultRequestHeaders.Add("Accept-Language", "fr");
+        List<IElement> bold = [];
+        foreach (var path in Pages)
+            bold.AddRange((await new HtmlParser().ParseDocumentAsync(await visitor.ReadAsync(path))).QuerySelectorAll("article strong"));
+
+        Assert.Contains(bold, word => word.TextContent == "Statistiques");
+        Assert.Empty(bold.Where(word => word.GetAttribute("lang") != "fr").Select(word => word.TextContent));
+    }
+
     [Theory]
     [InlineData("/admin/help/nothing")]
     [InlineData("/admin/help?handler=picture")]

@@ -20,6 +20,7 @@ public sealed class CountingSettingTests(CatalogueFixture catalogue) : IClassFix
 
         Assert.DoesNotContain("The shop counts only likes.", await catalogue.ReadTextAsync("/admin/likes"), StringComparison.Ordinal);
         Assert.Contains("What we count", await catalogue.ReadTextAsync("/admin/pages/edit?privacy=true"), StringComparison.Ordinal);
+        await catalogue.AddAsync();
         Assert.Contains("Views in 7 days", await catalogue.ReadTextAsync("/admin"), StringComparison.Ordinal);
         await SaveShopAsync(("countsVisits", "false"));
         Assert.Contains("The shop counts only likes.", await catalogue.ReadTextAsync("/admin/likes"), StringComparison.Ordinal);

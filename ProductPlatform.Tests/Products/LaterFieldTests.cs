@@ -86,8 +86,8 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
         var field = ProductField.Content.Single(field => field.Name == name);
         var text = field switch
         {
-            SoldOutField => "true",
-            FeaturedField => "7",
+            FlagField => "true",
+            AmountField or FeaturedField => "7",
             _ => $"https://example.com/{name}",
         };
         var product = await catalogue.AddAsync((name, text));

@@ -9,7 +9,8 @@ namespace ProductPlatform.Tests.Products;
 /// <summary>Follows each field of the list of fields through the platform. A new text field is tested without a change here.</summary>
 public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
-    public static TheoryData<string> Names => [.. ProductField.Content.Except([ProductField.SoldOut]).Select(content => content.Name)];
+    public static TheoryData<string> Names =>
+        [.. ProductField.Content.Where(content => content is not FlagField).Select(content => content.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -56,7 +57,7 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
     private static string CreateValue(string name, int number) =>
         name switch
         {
-            "price" => $"777{number}.50",
+            "price" or "formerPrice" => $"777{number}.50",
             "featured" => $"555{number}",
             "image" or "link" or "gallery" => $"https://example.com/{name}{number}",
             _ => $"{name}-{number}",

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 
 namespace ProductPlatform.Tests.Sequences;
 
@@ -10,6 +11,8 @@ internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
         {
             ["title"] = "",
             ["price"] = "",
+            ["formerPrice"] = "",
+            ["reserved"] = "false",
             ["category"] = "",
             ["sku"] = "",
             ["soldOut"] = "false",
@@ -18,6 +21,12 @@ internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
     );
 
     internal string this[string field] => Fields[field];
+
+    /// <summary>The price without a reduction.</summary>
+    internal string RegularPrice =>
+        this["formerPrice"] != "" && Parse(this["formerPrice"]) > Parse(this["price"]) ? this["formerPrice"] : this["price"];
+
+    internal static decimal Parse(string price) => decimal.Parse(price, CultureInfo.InvariantCulture);
 
     internal Piece With(string field, string value) => new(Fields.SetItem(field, value));
 
@@ -77,10 +86,13 @@ internal sealed class ShopModel
     }
 
     /// <summary>Changes the products whose field has another value.</summary>
-    internal void Set(IEnumerable<int> ids, string field, Func<string, string> change)
+    internal void Set(IEnumerable<int> ids, string field, Func<string, string> change) =>
+        Change(ids, piece => piece.With(field, change(piece[field])));
+
+    internal void Change(IEnumerable<int> ids, Func<Piece, Piece> change)
     {
-        foreach (var id in ids.Where(id => change(Products[id][field]) != Products[id][field]).ToList())
-            Save(id, Products[id].With(field, change(Products[id][field])));
+        foreach (var id in ids.Where(id => change(Products[id]).FindDifferences(Products[id]).Count > 0).ToList())
+            Save(id, change(Products[id]));
     }
 
     internal void Delete(int id)
@@ -153,13 +165,17 @@ internal sealed class ShopModel
             return piece.FindDifferences(written.After).Count == 0 ? (null, false) : (piece, true);
 
         var isKept = false;
-        foreach (var field in written.Before.FindDifferences(written.After))
+        var fields = written.Before.FindDifferences(written.After);
+        var prices = fields.FindAll(field => field is "price" or "formerPrice");
+        var keepsPrices = prices.Exists(field => piece[field] != written.After[field]);
+        foreach (var field in fields)
         {
             var wanted = written.Before[field];
             if (field == "category")
                 wanted = Categories.FollowForUndo(change, wanted, written.After[field], shown);
 
-            if (piece[field] == written.After[field] && !(field == "sku" && IsSkuTaken(wanted, written.Id)))
+            var isBlocked = field == "sku" ? IsSkuTaken(wanted, written.Id) : keepsPrices && prices.Contains(field);
+            if (piece[field] == written.After[field] && !isBlocked)
                 piece = piece.With(field, wanted);
             isKept |= piece[field] != wanted;
         }

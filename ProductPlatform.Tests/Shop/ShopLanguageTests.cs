@@ -8,9 +8,10 @@ public sealed class ShopLanguageTests(MainApiFixture main) : IClassFixture<MainA
 {
     [Theory]
     [InlineData(null, "en", "Newest")]
-    [InlineData("nl", "en", "Newest")]
+    [InlineData("fi", "en", "Newest")]
+    [InlineData("nl-BE", "nl", "Nieuwste")]
     [InlineData("de-CH", "de", "Neueste")]
-    [InlineData("nl, es;q=0.8, fr;q=0.9", "fr", "Plus récents")]
+    [InlineData("fi, es;q=0.8, fr;q=0.9", "fr", "Plus récents")]
     [InlineData("de;q=0, es", "es", "Más recientes")]
     public async Task A_page_uses_the_language_of_the_browser(string? asked, string language, string newest)
     {

@@ -16,7 +16,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
 {
     private const string Basic = "id,title,image,likes";
     private const string Usual = $"{Basic},visible,description,price,link,sku,category";
-    private const string All = $"{Usual},gallery,soldOut,featured";
+    private const string All = $"{Usual},gallery,soldOut,featured,formerPrice,reserved";
 
     private readonly string _word = Guid.NewGuid().ToString("N");
 

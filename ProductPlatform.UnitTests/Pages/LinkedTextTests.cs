@@ -32,6 +32,25 @@ public sealed class LinkedTextTests
     public void An_address_is_linked_whole_or_not_at_all(string text, string addresses) =>
         Assert.Equal(addresses, string.Join(' ', TypedLinks.Find(text).Select(link => link.Address)));
 
+    [Theory]
+    [InlineData("Call +44 20 7946 0000.", null, "tel:+442079460000")]
+    [InlineData("Tél. 021 555 01 23 ou me@a.example", "CH", "tel:+41215550123 mailto:me@a.example")]
+    [InlineData("(030 / 23125 000)", "DE", "tel:+493023125000")]
+    [InlineData("Tel. 030 231250 / 0171 3920000", "DE", "tel:+4930231250 tel:+491713920000")]
+    [InlineData("Tel. 030 231250 9-18 Uhr", "DE", "tel:+4930231250")]
+    [InlineData("+49 30 / 23125-000", null, "tel:+493023125000")]
+    [InlineData("030 23125000", null, "")]
+    [InlineData("am 03.09.2027, 08.30-12.00 Uhr, 030 x 120 x 080 cm, EAN 0302312500012", "DE", "")]
+    [InlineData("IBAN DE89 3704 0044 0532 0130 00", "DE", "")]
+    public void A_phone_number_in_a_text_is_linked_and_other_numbers_are_not(string text, string? country, string addresses)
+    {
+        Assert.Equal(addresses, string.Join(' ', TypedLinks.FindWithPhoneNumbers(text, country).Select(link => link.Address)));
+        Assert.Equal(
+            addresses.Contains("tel:", StringComparison.Ordinal),
+            $"{PageMarkdown.Render(text, country)}".Contains("href=\"tel:", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public void An_address_that_is_too_long_is_not_cut() => Assert.Empty(TypedLinks.Find("https://a.example/" + new string('a', 3000)));
 

@@ -26,6 +26,12 @@ internal sealed partial class PageSources(string project, string languages, stri
 
     internal IEnumerable<string> Pages => FilesOf("*.cshtml");
 
+    internal IEnumerable<string> Languages =>
+        Directory
+            .EnumerateFiles(Path.Combine(_root, languages), "*.json")
+            .Select(file => Path.GetFileNameWithoutExtension(file))
+            .Order(StringComparer.Ordinal);
+
     internal IEnumerable<string> Code => FilesOf("*.cs").Concat(Pages);
 
     internal IEnumerable<string> Texts => Code.SelectMany(file => TextsOf(File.ReadAllText(file)));

@@ -23,8 +23,9 @@ public sealed partial class TranslationTests
             var data = new TheoryData<string, string>();
             foreach (var service in Services.Keys)
             {
-                foreach (var language in Language.All.Where(language => language != Language.English))
-                    data.Add(service, language.Code);
+                var required = Language.All.Where(language => language != Language.English).Select(language => language.Code);
+                foreach (var code in required.Union(Services[service].Languages))
+                    data.Add(service, code);
             }
 
             return data;
@@ -39,8 +40,12 @@ public sealed partial class TranslationTests
         var texts = Services[service].Texts;
         var auditPhrases = AuditPhrase.All.Select(phrase => phrase.English).Where(english => english.Any(char.IsLetter));
 
-        AssertSame(service == "Admin.Api" ? texts.Concat(AccountRules()).Concat(auditPhrases) : texts, pages.Keys);
-        AssertSame(Services[service].ScriptTexts, scripts.Keys);
+        AssertSame(service == "Admin.Api" ? texts.Concat(AccountRules()).Concat(auditPhrases) : texts, RemoveForms(pages));
+        AssertSame(Services[service].ScriptTexts, RemoveForms(scripts));
+
+        // A key such as "likes|few" is a further plural form.
+        static IEnumerable<string> RemoveForms(Dictionary<string, string> translated) =>
+            translated.Keys.Select(key => key.Split('|')[0]).Distinct();
     }
 
     [Theory]

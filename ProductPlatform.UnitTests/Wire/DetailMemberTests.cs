@@ -137,8 +137,8 @@ public sealed class DetailMemberTests
     {
         var text = field switch
         {
-            PriceField or FeaturedField => "7",
-            SoldOutField => "yes",
+            AmountField or FeaturedField => "7",
+            FlagField => "yes",
             _ => $"https://example.com/{field.Name}",
         };
         List<string> errors = [];

@@ -32,6 +32,8 @@ public sealed class ShopEventTests
             OpeningText = Wide(ShopIdentity.MaxOpeningTextLength),
             CategoryOrder = [.. Enumerable.Repeat(Wide(100), ShopIdentity.MaxOrderedCategories)],
             PageOrder = [.. Enumerable.Range(1, TextPage.MaxCount)],
+            WholePhotos = true,
+            SinglePieces = true,
         },
         RenamesVersion = 1,
         Renames = [.. Enumerable.Repeat(new CategoryRename(Wide(100), Wide(100)), CategoryRename.MaxCount)],

@@ -102,7 +102,7 @@ async function products(page, take) {
   await page.goto('/admin/products/featured');
   await take('featured', 'main');
   await page.goto('/admin/products?category=Living');
-  await take('sold-out', 'main', page.locator('.sold-out').first());
+  await take('sold-out', 'main', page.locator('.availability').first());
   await page.getByLabel('Select this page').check();
   await take('hide', 'main .list', control(page, 'Hide in shop'));
   await control(page, 'Edit selected…').click();

@@ -42,9 +42,10 @@ public sealed class TextMember(DetailRule rule) : DetailMember(rule.Name)
     public override ProductContent Copy(ProductContent source, ProductContent target) => rule.Write(target, rule.Read(source.Details));
 }
 
-internal sealed class PriceMember() : DetailMember("price")
+internal sealed class PriceMember(string name, Func<ProductDetails, decimal?> read, Func<ProductDetails, decimal?, ProductDetails> write)
+    : DetailMember(name)
 {
-    public override object? Format(ProductContent content) => content.Details.Price?.ToString(CultureInfo.InvariantCulture);
+    public override object? Format(ProductContent content) => read(content.Details)?.ToString(CultureInfo.InvariantCulture);
 
     public override ProductContent? Read(JsonElement json, ProductContent content)
     {
@@ -58,7 +59,7 @@ internal sealed class PriceMember() : DetailMember("price")
             : throw new FormatException($"is not 0 to {Prices.Max} with up to {Prices.Decimals} decimal places.");
     }
 
-    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, source.Details.Price);
+    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, read(source.Details));
 
     private static decimal? ReadNumber(JsonElement json)
     {
@@ -72,11 +73,7 @@ internal sealed class PriceMember() : DetailMember("price")
         }
     }
 
-    private static ProductContent Write(ProductContent content, decimal? price) =>
-        content with
-        {
-            Details = content.Details with { Price = price },
-        };
+    private ProductContent Write(ProductContent content, decimal? price) => content with { Details = write(content.Details, price) };
 }
 
 internal sealed class GalleryMember() : DetailMember("gallery")
@@ -105,20 +102,17 @@ internal sealed class GalleryMember() : DetailMember("gallery")
         };
 }
 
-internal sealed class SoldOutMember() : DetailMember("soldOut")
+internal sealed class FlagMember(string name, Func<ProductDisplay, bool> read, Func<ProductDisplay, bool, ProductDisplay> write)
+    : DetailMember(name)
 {
-    public override object? Format(ProductContent content) => content.Display.SoldOut;
+    public override object? Format(ProductContent content) => read(content.Display);
 
     public override ProductContent? Read(JsonElement json, ProductContent content) =>
         json.ValueKind is JsonValueKind.True or JsonValueKind.False ? Write(content, json.GetBoolean()) : null;
 
-    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, source.Display.SoldOut);
+    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, read(source.Display));
 
-    private static ProductContent Write(ProductContent content, bool isSoldOut) =>
-        content with
-        {
-            Display = content.Display with { SoldOut = isSoldOut },
-        };
+    private ProductContent Write(ProductContent content, bool isSet) => content with { Display = write(content.Display, isSet) };
 }
 
 internal sealed class FeaturedMember() : DetailMember("featured")

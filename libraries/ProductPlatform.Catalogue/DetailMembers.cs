@@ -9,13 +9,15 @@ public static class DetailMembers
     public static readonly ImmutableArray<DetailMember> All =
     [
         new TextMember(ProductRules.Description),
-        new PriceMember(),
+        new PriceMember("price", details => details.Price, (details, price) => details with { Price = price }),
         new TextMember(ProductRules.Link),
         new TextMember(ProductRules.Sku),
         new TextMember(ProductRules.Category),
         new GalleryMember(),
-        new SoldOutMember(),
+        new FlagMember("soldOut", display => display.SoldOut, (display, isSet) => display with { SoldOut = isSet }),
         new FeaturedMember(),
+        new PriceMember("formerPrice", details => details.FormerPrice, (details, price) => details with { FormerPrice = price }),
+        new FlagMember("reserved", display => display.Reserved, (display, isSet) => display with { Reserved = isSet }),
     ];
 
     /// <summary>Returns the names and JSON values of some members, in their order.</summary>

@@ -41,6 +41,13 @@ public abstract class ProductColumns
         init => Details = Details with { Price = value };
     }
 
+    [Precision(Prices.Digits, Prices.Decimals)]
+    public decimal? FormerPrice
+    {
+        get => Details.FormerPrice;
+        init => Details = Details with { FormerPrice = value };
+    }
+
     [NotMapped]
     public string? Link
     {
@@ -95,6 +102,12 @@ public abstract class ProductColumns
     {
         get => Display.Featured;
         init => Display = Display with { Featured = value };
+    }
+
+    public bool Reserved
+    {
+        get => Display.Reserved;
+        init => Display = Display with { Reserved = value };
     }
 
     /// <summary>Most products share the default, which saves an object for each row that is read.</summary>

@@ -23,6 +23,13 @@ public sealed record ProductDetails
         init => field = value is { } price ? Prices.Normalize(price) : null;
     }
 
+    /// <summary>The price before a reduction. It can have any value, but the shop shows it only while it is higher.</summary>
+    public decimal? FormerPrice
+    {
+        get;
+        init => field = value is { } price ? Prices.Normalize(price) : null;
+    }
+
     /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
     public string? Link { get; init; }
 
@@ -30,6 +37,15 @@ public sealed record ProductDetails
     public string? Sku { get; init; }
 
     public string? Category { get; init; }
+
+    /// <summary>Returns the former price; null unless it is higher than the price.</summary>
+    public decimal? FindStruckPrice() => FormerPrice > Price ? FormerPrice : null;
+
+    /// <summary>Returns the details with a lower price. A product that is already reduced keeps its first price as the former one.</summary>
+    public ProductDetails Reduce(decimal price) => this with { Price = price, FormerPrice = FindStruckPrice() ?? Price };
+
+    /// <summary>Returns the details without a former price. If it is higher, it becomes the price again.</summary>
+    public ProductDetails EndSale() => this with { Price = FindStruckPrice() ?? Price, FormerPrice = null };
 
     /// <summary>Whether a text is a web, email or phone address that a page can link safely.</summary>
     public static bool IsLink(string text) => IsWebLink(text) || IsContactLink(text);

@@ -14,6 +14,28 @@ public sealed record ProductDisplay
 
     /// <summary>The place at the start of the home page, from 1; null if the product isn't featured. Places can repeat and have gaps.</summary>
     public int? Featured { get; init; }
+
+    /// <summary>Whether a buyer has asked for the product. It keeps its place and its button. <see cref="SoldOut"/> takes precedence.</summary>
+    public bool Reserved { get; init; }
+
+    public Availability GetAvailability() =>
+        SoldOut ? Availability.SoldOut
+        : Reserved ? Availability.Reserved
+        : Availability.Available;
+
+    public ProductDisplay With(Availability state) =>
+        this with
+        {
+            SoldOut = state == Availability.SoldOut,
+            Reserved = state == Availability.Reserved,
+        };
+}
+
+public enum Availability
+{
+    Available,
+    Reserved,
+    SoldOut,
 }
 
 /// <summary>The pictures of a product after its first one. Each follows <see cref="ProductRules.Image"/>. Equal lists are equal objects.</summary>

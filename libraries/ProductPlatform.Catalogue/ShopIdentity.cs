@@ -21,6 +21,8 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>This many of the longest names fit into a message beside the other members.</summary>
     public const int MaxOrderedCategories = 50;
 
+    public const string WholeShape = "whole";
+
     /// <summary>The identity until an administrator saves one.</summary>
     public static readonly ShopIdentity Default = new("ProductPlatform", "USD");
 
@@ -72,6 +74,21 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     /// <summary>The IDs of the text pages that come first. The others follow by ID.</summary>
     public IReadOnlyList<int> PageOrder { get; init; } = [];
+
+    /// <summary>Whether lists show each photo uncropped. It is no further <see cref="TileShape"/>, because earlier workers would refuse that.</summary>
+    public bool WholePhotos { get; init; }
+
+    /// <summary>Whether each product is a single piece. A sold-out one is then called sold, has no price and comes last.</summary>
+    public bool SinglePieces { get; init; }
+
+    /// <summary>Returns the shape of the pictures in lists: <see cref="WholeShape"/>, one of <see cref="TileShapes"/>, or null.</summary>
+    public string? GetShape() => WholePhotos ? WholeShape : TileShape;
+
+    /// <summary>Returns the prices that visitors see; null for none.</summary>
+    public (decimal Price, decimal? Former)? FindShownPrice(ProductContent product) =>
+        product.Details.Price is { } price && !(SinglePieces && product.Display.SoldOut)
+            ? (price, product.Details.FindStruckPrice())
+            : null;
 
     public IEnumerable<string> GetPictureNames() => new[] { Logo?.Picture, OpeningPicture?.Picture }.OfType<string>();
 

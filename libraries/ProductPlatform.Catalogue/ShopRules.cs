@@ -170,6 +170,20 @@ public static class ShopRules
 
     public static readonly SettingRule PageOrder = new("pageOrder", shop => shop.PageOrder.Count <= TextPage.MaxCount);
 
+    public static readonly SettingRule<bool> WholePhotos = new(
+        "wholePhotos",
+        shop => shop.WholePhotos,
+        (shop, areWhole) => shop with { WholePhotos = areWhole },
+        _ => true
+    );
+
+    public static readonly SettingRule<bool> SinglePieces = new(
+        "singlePieces",
+        shop => shop.SinglePieces,
+        (shop, areSingle) => shop with { SinglePieces = areSingle },
+        _ => true
+    );
+
     public static readonly IReadOnlyList<SettingRule> All =
     [
         Name,
@@ -191,6 +205,8 @@ public static class ShopRules
         OpeningText,
         CategoryOrder,
         PageOrder,
+        WholePhotos,
+        SinglePieces,
     ];
 
     /// <summary>Whether a text has from 1 to <paramref name="maxLength"/> code points.</summary>

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Settings;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Admin.Api.Dashboard.Audit;
 
@@ -9,7 +10,20 @@ internal static class EntryText
         AuditText.Parse(entry.CodedSubject)?.Format(Translate) ?? StoredText.TranslateSubject(entry.Subject);
 
     internal static string TranslateDetails(AuditEntry entry) =>
-        AuditText.Parse(entry.CodedDetails)?.Format(Translate) ?? StoredText.Translate(entry.Details);
+        entry.Kind == AuditKind.Exported
+            ? DescribeExport(entry.Details)
+            : AuditText.Parse(entry.CodedDetails)?.Format(Translate) ?? StoredText.Translate(entry.Details);
+
+    /// <summary>An export is stored as its format and its query, such as <c>csv?format=csv&amp;q=mug</c>. This gives "CSV, mug".</summary>
+    private static string DescribeExport(string details)
+    {
+        var parts = details.Split('?', 2);
+        var filters = QueryHelpers
+            .ParseQuery(parts.ElementAtOrDefault(1))
+            .Where(argument => argument.Key is not ("format" or "columns" or "sort" or "page") && argument.Value != "");
+        var format = parts[0] == "xlsx" ? "Excel" : parts[0].ToUpperInvariant();
+        return string.Join(", ", filters.Select(filter => filter.Value.ToString()).Prepend(format));
+    }
 
     private static string Translate(AuditPhrase phrase, string[] arguments)
     {

@@ -42,6 +42,7 @@ internal sealed class Guide(string root)
                 link.Url = $"{root}/{file.Replace(".md", "", StringComparison.Ordinal)}";
         }
 
+        GuideLabels.Translate(document);
         var url = $"{root}/{topic}";
         var headings = document.OfType<HeadingBlock>().ToList();
         var tasks = headings.Skip(1).Select(heading => new GuideTask(GetText(heading), $"{url}#{heading.GetAttributes().Id}"));

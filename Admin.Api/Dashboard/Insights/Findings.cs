@@ -7,6 +7,9 @@ namespace Admin.Api.Dashboard.Insights;
 /// <summary>A product with its figures and with what the shop offers for it.</summary>
 internal sealed record ObservedProduct(ProductFigures Product, string Image, bool IsHidden, bool IsSoldOut, bool HasButton, bool IsFeatured)
 {
+    /// <summary>Whether the product can't be offered again after it is sold.</summary>
+    internal bool IsSinglePiece { get; init; }
+
     internal Figures Figures => Product.Figures;
 
     internal bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
@@ -25,7 +28,10 @@ internal sealed record ObservedProduct(ProductFigures Product, string Image, boo
             .. from row in rows
             join product in products on row.Id equals product.Id
             let hasButton = shop.GetLink(product.Content) is not null
-            select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null),
+            select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null)
+            {
+                IsSinglePiece = shop.SinglePieces,
+            },
         ];
     }
 }
@@ -44,6 +50,7 @@ internal sealed record Finding(FindingKind Kind, string Subject, int? Product, l
         {
             FindingKind.NoButton => Translatable("{0} was opened {1} times, but has no button. Add a link."),
             FindingKind.LikedButSoldOut => Translatable("{0} got {1} likes, but is sold out. Can you offer it again?"),
+            FindingKind.LikedAndSold => Translatable("{0} got {1} likes, and is sold. Visitors may want similar pieces."),
             FindingKind.RarelyClicked => Translatable(
                 "{0} is often opened, but rarely clicked: {1}, against {2} for the others. Check its price and description."
             ),
@@ -64,6 +71,7 @@ internal enum FindingKind
 {
     NoButton,
     LikedButSoldOut,
+    LikedAndSold,
     RarelyClicked,
     NotFound,
     OnlySimilar,
@@ -102,7 +110,9 @@ internal static class Findings
                 .FirstOrDefault(),
             viewed
                 .Where(product => product is { IsSoldOut: true, Figures.Likes: >= MinEvents })
-                .Select(product => Create(FindingKind.LikedButSoldOut, product, product.Figures.Likes))
+                .Select(product =>
+                    Create(product.IsSinglePiece ? FindingKind.LikedAndSold : FindingKind.LikedButSoldOut, product, product.Figures.Likes)
+                )
                 .MaxBy(finding => finding.Count),
             rates.Find(finding => finding.Kind == FindingKind.RarelyClicked),
             notFound.Where(search => search.Text is not null).Select(DescribeSearch).FirstOrDefault(finding => finding.Count >= MinEvents),

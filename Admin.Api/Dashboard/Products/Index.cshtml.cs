@@ -1,16 +1,31 @@
 using Admin.Api.Dashboard.Lists;
 using Admin.Api.Languages;
 using Admin.Data.Lists;
+using Admin.Data.Shop;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Caching.Memory;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;
 
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(AdminDbContext db, ProductCounter products, ProductTitles titles, IMemoryCache cache, SavedFilters saved)
-    : PageModel
+internal sealed class IndexModel(
+    AdminDbContext db,
+    ProductCounter products,
+    ProductTitles titles,
+    IMemoryCache cache,
+    SavedFilters saved,
+    ShopStore shop
+) : PageModel
 {
+    private const int MaxSmallShop = 50;
+
     private static readonly TimeSpan MaxCountAge = TimeSpan.FromSeconds(10);
+
+    internal ShopIdentity Shop { get; private set; } = null!;
+
+    /// <summary>Whether the shop has so few products that saved filters would be in the way.</summary>
+    internal bool IsSmall { get; private set; }
 
     internal ProductFilter Filter { get; private set; } = null!;
     internal ListView View { get; private set; } = null!;
@@ -36,6 +51,8 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
         await Filter.FindCategoryAsync(db, cancellationToken);
         var matches = await Filter.FindMatchesAsync(cancellationToken);
         var all = await CountAllAsync(cancellationToken);
+        IsSmall = all <= MaxSmallShop;
+        Shop = await shop.ReadAsync(cancellationToken);
         if (all <= ProductFacets.MaxRows || matches is { AreFew: true })
             Facets = await ProductFacets.CountAsync(db, Filter, cancellationToken);
         var total = Facets?.Total ?? (Filter.IsActive ? await CountManyAsync(cancellationToken) : all);
@@ -69,7 +86,7 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
         );
     }
 
-    /// <summary>Whether each row has the switch "Sold out", which replaces the badge.</summary>
+    /// <summary>Whether each row has the control of its availability.</summary>
     internal bool HasSwitches => !Filter.Deleted && User.Can(Permissions.ChangeProducts);
 
     /// <summary>Whether the list can have a product to which an action applies. Those of its other pages are unknown.</summary>

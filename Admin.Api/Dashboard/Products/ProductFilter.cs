@@ -33,14 +33,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         ("365", Translatable("Updated in a year"), 365),
     ];
 
-    internal static readonly (string Value, string Label)[] States =
-    [
-        (Visible, Translatable("Visible in the shop")),
-        (Hidden, Translatable("Hidden in the shop")),
-        (SoldOut, Translatable("Sold out")),
-        (Available, Translatable("Not sold out")),
-        (DeletedState, Translatable("Deleted products")),
-    ];
+    internal static readonly string[] States = [Visible, Hidden, Reduced, Reserved, SoldOut, Available, DeletedState];
 
     /// <summary>The orders that the gallery offers. The table has them in its column headings.</summary>
     internal static readonly (string Value, string Label)[] Orders =
@@ -53,6 +46,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     ];
 
     internal const string Hidden = "hidden";
+    internal const string Reduced = "reduced";
+    private const string Reserved = "reserved";
     private const string Visible = "visible";
     private const string SoldOut = "sold-out";
     private const string Available = "available";
@@ -74,8 +69,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
 
     /// <summary>One of <see cref="States"/>; empty for all existing products. Saved addresses can contain <c>deleted=yes</c>.</summary>
-    internal string State { get; } =
-        query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States.Select(state => state.Value));
+    internal string State { get; } = query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States);
 
     /// <summary>A number also finds the product with this ID.</summary>
     private TitleQuery Query => field ??= new TitleQuery(Search, word => Numbers.ParsePositive(word.TrimStart('#')));
@@ -93,6 +87,17 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     internal DateTime UpdatedSince =>
         Array.Find(Ages, age => age.Value == Updated) is { Value: not null } age ? GetStart(age.Days) : DateTime.UnixEpoch;
+
+    internal static (string Value, string Label)[] ListStates(ShopIdentity shop) =>
+        [
+            (Visible, T("Visible in the shop")),
+            (Hidden, T("Hidden in the shop")),
+            (Reduced, T("Reduced")),
+            (Reserved, T("Reserved")),
+            (SoldOut, Availability.SoldOut.GetLabel(shop)),
+            (Available, shop.SinglePieces ? T("Not sold") : T("Not sold out")),
+            (DeletedState, T("Deleted products")),
+        ];
 
     /// <summary>Returns the products that the search finds, regardless of the other filters; null without a search.</summary>
     internal async Task<TitleMatches?> FindMatchesAsync(CancellationToken cancellationToken) =>
@@ -192,6 +197,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         {
             Visible => Rows(db).Where(row => row.HiddenAt == null),
             Hidden => Rows(db).Where(row => row.HiddenAt != null),
+            Reduced => Rows(db).Where(row => row.FormerPrice > row.Price),
+            Reserved => Rows(db).Where(row => row.Reserved && !row.SoldOut),
             SoldOut => Rows(db).Where(row => row.SoldOut),
             Available => Rows(db).Where(row => !row.SoldOut),
             _ => Rows(db),

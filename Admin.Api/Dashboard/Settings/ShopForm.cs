@@ -25,6 +25,10 @@ internal sealed class ShopForm(IFormCollection form, ModelStateDictionary state)
             Read("showsName", shop.HidesName || form.ContainsKey(ShopRules.TileShape.Name), text => !IsTrue(text))
         );
 
+    /// <summary>The form offers whole photos as one of the shapes.</summary>
+    internal ShopIdentity ApplyWholePhotos(ShopIdentity shop) =>
+        form[ShopRules.TileShape.Name] is [{ } shape, ..] ? ShopRules.WholePhotos.Write(shop, shape == ShopIdentity.WholeShape) : shop;
+
     internal ShopIdentity ApplyFooterLinks(ShopIdentity shop) =>
         ShopRules.FooterLinks.Write(shop, ReadLinks(shop.FooterLinks, shop.Country));
 

@@ -17,7 +17,7 @@ internal sealed class ShopSetting
         Text(
             ShopRules.Language,
             Translatable("Language of your texts"),
-            field => field.ReadChoice(code => Language.Find(code) is not null, T("Choose a language from the list."))
+            field => field.ReadChoice(TextLanguages.Contains, T("Choose a language from the list."))
         ),
         Text(ShopRules.Currency, Translatable("Currency"), field => field.ReadRequiredChoice(T("Choose a currency from the list."))),
         Text(ShopRules.Tagline, Translatable("Tagline"), field => field.ReadLine()),
@@ -30,11 +30,18 @@ internal sealed class ShopSetting
             shop => [Switch(!shop.HidesName)],
             (form, shop) => form.ApplyShowsName(shop)
         ),
-        Text(
-            ShopRules.TileShape,
-            Translatable("Shape of pictures in lists"),
-            field => field.ReadRequiredChoice(T("Choose a shape from the list.")),
-            DescribeShape
+        Text(ShopRules.TileShape, Translatable("Shape of pictures in lists"), field => field.ReadShape(), DescribeShape),
+        new(
+            ShopRules.WholePhotos,
+            Translatable("Whole photos"),
+            shop => [Switch(shop.WholePhotos)],
+            (form, shop) => form.ApplyWholePhotos(shop)
+        ),
+        new(
+            ShopRules.SinglePieces,
+            Translatable("Each product is a single piece"),
+            shop => [Switch(shop.SinglePieces)],
+            (form, shop) => form.ApplySwitch(ShopRules.SinglePieces, shop)
         ),
         Text(ShopRules.DefaultLink, Translatable("Default link"), field => field.ReadLink()),
         new(

@@ -25,6 +25,10 @@ internal sealed class TypedSetting(TextSettingRule rule, string label, string ty
 
     internal string? ReadRequiredChoice(string error) => rule.Allows(typed) ? typed : Refuse(error);
 
+    /// <summary>Whole photos are a setting of their own, and leave the shape as it is.</summary>
+    internal string? ReadShape() =>
+        typed == ShopIdentity.WholeShape ? shop.TileShape : ReadRequiredChoice(T("Choose a shape from the list."));
+
     internal string? ReadLink()
     {
         var link = CheckOptional(TypedLinks.Complete(typed, shop.Country));

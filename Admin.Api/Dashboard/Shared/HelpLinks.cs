@@ -27,6 +27,7 @@ internal static class HelpLinks
             ["Products", "Uploading", _] or ["Products", _, "Add"] => "products#add-products-from-photos",
             ["Products", _, "Change" or "EditList"] => "products#change-a-product",
             ["Products", _, "ChangeSelected"] => "products#raise-or-lower-many-prices",
+            ["Products", _, "EndSale"] => "products#end-a-sale",
             ["Products", _, "RenameCategory"] => "products#sort-products-into-categories",
             ["Products", _, "Featured"] => "products#show-your-best-products-first",
             ["Products", _, "Delete" or "DeleteSelected"] => "products#hide-or-delete-a-product",

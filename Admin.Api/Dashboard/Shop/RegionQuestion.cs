@@ -29,11 +29,10 @@ internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
         if (IsAnswered(Shop))
             return this;
 
-        // An Italian owner reads the dashboard in English, but doesn't write her texts in it.
-        var spoken = Language.Accepted(request).FirstOrDefault()?.Split('-')[0].ToLowerInvariant();
-        var language = Preference.ChosenLanguage(request) ?? Language.Find(spoken);
+        var spoken = Language.AcceptedCodes(request).FirstOrDefault("");
+        var language = Preference.ChosenLanguage(request)?.Code ?? (TextLanguages.Contains(spoken) ? spoken : null);
         var country = Countries.Propose(request);
         var currency = IsCurrencyOpen ? Countries.FindCurrency(country) : null;
-        return this with { Shop = Shop with { Language = language?.Code, Country = country, Currency = currency ?? Shop.Currency } };
+        return this with { Shop = Shop with { Language = language, Country = country, Currency = currency ?? Shop.Currency } };
     }
 }

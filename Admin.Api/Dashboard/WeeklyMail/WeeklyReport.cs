@@ -49,7 +49,10 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
         [
             new(T("The week in figures"), DescribeTotals(days, hasVisits: shop.CountsVisits || days.Total.Views > 0)),
             new(T("What stands out in 30 days"), findings.ConvertAll(finding => Describe(finding, storefront))),
-            new(T("Top products this week"), top.ConvertAll(product => Describe(product, storefront))),
+            new(
+                days.Total.Views > 0 ? T("Most viewed this week") : T("Top products this week"),
+                top.ConvertAll(product => Describe(product, storefront))
+            ),
             new(T("Where visitors come from"), sites.ConvertAll(Describe)),
             new(T("Campaigns"), campaigns.ConvertAll(Describe)),
         ];

@@ -108,7 +108,7 @@ internal sealed class PriceColumns
     private bool IsSwitch(int column) =>
         _table.GetSamples(column).All(text => text is "0" or "1") || _table.Samples.All(row => ReadAmount(row[column]) is null or 0);
 
-    private bool IsSale(int column) =>
+    internal bool IsSale(int column) =>
         GetHeading(column) is var heading
         && Sale.OccursIn(heading)
         && !NotForCustomers.OccursIn(heading)

@@ -27,6 +27,11 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     internal StockColumns Stock { get; } = new(table);
 
+    internal DiscountColumns Discounts { get; } = new(table, settings);
+
+    /// <summary>Whether the regular price beside a sale price was shown as the former one. In other files, it can be a list price.</summary>
+    internal virtual bool ShowsRegularPrices => false;
+
     internal virtual IdOrigin Ids => IdOrigin.Foreign;
 
     /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
@@ -54,9 +59,11 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
         {
             IdField => Ids == IdOrigin.Foreign ? [] : [.. FindCandidates(field).Take(1)],
             // A program that posts its own columns with these names doesn't expect them in the shop.
-            GalleryField or SoldOutField or FeaturedField when !settings.HasPreview && Kind != FormatKind.Export => [],
+            GalleryField or FlagField or FeaturedField or FormerPriceField when !settings.HasPreview && Kind != FormatKind.Export => [],
             GalleryField => [.. FindCandidates(field), .. table.Header.Cells.Where(IsNumberedPicture).Select(cell => cell.Column)],
             SoldOutField when settings.HasPreview => Stock.Preselect(),
+            // Stock lists have the number of reserved pieces under this heading.
+            ReservedField when Kind != FormatKind.Export => [.. FindCandidates(field).Where(HasNoNumbers).Take(1)],
             VisibleField => FindCandidates(field),
             PriceField => Prices.Preselected,
             SkuField when FindCandidates(field).Length == 0 && HasReadableHandles && HandleColumn is { } handle => [handle],
@@ -131,6 +138,8 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
         heading.Text.Trim() is [.. var name, >= '2' and <= '9']
         && name is [.., not (>= '0' and <= '9')]
         && ProductField.Image.Headings.Contains(name);
+
+    private bool HasNoNumbers(int column) => !table.GetSamples(column).Any(text => text.Any(char.IsAsciiDigit));
 
     private static bool HasClosingQuote(string text) => text.Split(' ', 2)[0] is { Length: > 2 } word && word.IndexOf('\'', 2) > 0;
 

@@ -39,6 +39,8 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
 
     internal override FormatKind Kind => FormatKind.WooCommerce;
 
+    internal override bool ShowsRegularPrices => Settings.HasPreview;
+
     internal override bool BeginsWithVariant => false;
 
     internal static bool Recognizes(TableLocation table)

@@ -53,7 +53,7 @@ internal sealed partial class PriceCells(IEnumerable<Cell> column, ImportFormat 
         };
         var separator = certain ?? (_separators is [] ? PriceMarks.Find(input.Text, currency) : null);
         if (written.GetValue(separator) is not { } meant)
-            return CellValue.Invalid(PriceField.DescribeAmbiguity(input.Heading, input.Text, written));
+            return CellValue.Invalid(AmountField.DescribeAmbiguity(input.Heading, input.Text, written));
 
         return certain is null ? Guess(input, meant) : Round(input, meant);
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Catalogue.Memory;
 
@@ -19,6 +20,12 @@ internal enum Sorting
 
     /// <summary>How the shop's pages show <see cref="Featured"/>: the others as in <see cref="Published"/>, and all sold-out products last.</summary>
     SoldOutLast,
+
+    // A shop of single pieces ends each order with the sold ones, the newest first, because their prices are hidden.
+    PublishedThenSold,
+    MostLikedThenSold,
+    LowestPriceThenSold,
+    HighestPriceThenSold,
 }
 
 /// <summary>The place of a product in every order of the API. A list can continue after it, even if the product is deleted.</summary>
@@ -43,9 +50,13 @@ internal static class ProductOrder
         };
 
     /// <summary>Returns the order of the shop's pages. Those of the API never change, because clients keep its cursors.</summary>
-    internal static Sorting ForPages(this Sorting sort) =>
+    internal static Sorting ForPages(this Sorting sort, ShopIdentity shop) =>
         sort switch
         {
+            Sorting.Newest when shop.SinglePieces => Sorting.PublishedThenSold,
+            Sorting.MostLiked when shop.SinglePieces => Sorting.MostLikedThenSold,
+            Sorting.LowestPrice when shop.SinglePieces => Sorting.LowestPriceThenSold,
+            Sorting.HighestPrice when shop.SinglePieces => Sorting.HighestPriceThenSold,
             Sorting.Newest => Sorting.Published,
             Sorting.Featured => Sorting.SoldOutLast,
             _ => sort,

@@ -12,6 +12,7 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
 
     /// <summary>More than any time in microseconds.</summary>
     private const long AllTimes = 1L << 59;
+    private const long NoPrice = 2 * AllTimes;
     private const long SoldOut = 4 * AllTimes;
 
     /// <summary>Makes every price a whole number (<see cref="Prices.Decimals"/>).</summary>
@@ -24,17 +25,18 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
     internal static Rank From(Listing product, Sorting sort) =>
         sort switch
         {
+            >= Sorting.PublishedThenSold when product.IsSoldOut => new(SoldOut + GetAge(product), -product.Id),
             Sorting.Newest => new(0, -product.Id),
-            Sorting.MostLiked => new(-(long)product.Likes, -product.Id),
+            Sorting.MostLiked or Sorting.MostLikedThenSold => new(-(long)product.Likes, -product.Id),
             Sorting.Featured => new(product.Featured ?? NotFeatured, -product.Id),
-            Sorting.Published => new(GetAge(product), -product.Id),
+            Sorting.Published or Sorting.PublishedThenSold => new(GetAge(product), -product.Id),
             Sorting.SoldOutLast => new(
                 (product.Featured - 2 * AllTimes ?? GetAge(product)) + (product.IsSoldOut ? SoldOut : 0),
                 -product.Id
             ),
-            Sorting.LowestPrice when product.Price is { } price => new(ToWhole(price), product.Id),
-            Sorting.HighestPrice when product.Price is { } price => new(-ToWhole(price), -product.Id),
-            _ => new(long.MaxValue, -product.Id),
+            Sorting.LowestPrice or Sorting.LowestPriceThenSold when product.Price is { } price => new(ToWhole(price), product.Id),
+            Sorting.HighestPrice or Sorting.HighestPriceThenSold when product.Price is { } price => new(-ToWhole(price), -product.Id),
+            _ => new(NoPrice, -product.Id),
         };
 
     /// <summary>A client can send any numbers in a cursor.</summary>

@@ -49,7 +49,7 @@ internal static class IdentityViewExtensions
 
     /// <summary>Returns the attribute <c>lang</c> of the owner's texts; null if they have that of the page, or an unknown one.</summary>
     internal static string? TextLanguage(this ViewDataDictionary data) =>
-        data.Shop().Language is { } code && code != Language.Current.Code ? code : null;
+        data.Shop().Language is { } code && code != CultureInfo.CurrentUICulture.Name ? code : null;
 
     internal static IReadOnlyList<PageSummary> TextPages(this ViewDataDictionary data) => ((ShopState)data[nameof(ShopState)]!).Pages;
 }

@@ -170,7 +170,8 @@ function connect(form) {
     part('[data-word]').textContent = wanted ? T('Liked') : T('Like');
     part('.count').hidden = likes === 0;
     part('[data-count]').textContent = likes.toLocaleString('en').replaceAll(',', dataset.group ?? ',');
-    part('[data-noun]').textContent = new Intl.PluralRules(lang).select(likes) === 'one' ? T('like') : T('likes');
+    const plural = new Intl.PluralRules(lang).select(likes);
+    part('[data-noun]').textContent = plural === 'one' ? T('like') : (translated[`likes|${plural}`] ?? T('likes'));
     part('[data-message]').className = `message ${kind}`;
     part('[data-message]').textContent = text;
   }

@@ -51,6 +51,68 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
     }
 
     [Fact]
+    public async Task A_sale_ends_with_the_exact_price_after_the_piece_was_reserved()
+    {
+        var content = new ProductContent($"{_word} lamp", "/pictures/lamp.svg") { Details = new() { Price = 19.99m } };
+        var lamp = await dashboard.WithAsync((ProductStore store) => store.CreateAsync(content, 0, "seed", default));
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products?q={_word}");
+        await tab.Page.CheckAsync("tbody [name=id]");
+        await tab.Button("Edit selected…").ClickAsync();
+        await tab.Page.SelectOptionAsync("[name=priceDirection]", "lower");
+        await tab.Page.FillAsync("#id_priceBy", "33");
+        await tab.Field("Sale: show the former prices").CheckAsync();
+        await tab.Button("Preview").ClickAsync();
+        await tab.Button("Change 1 product").ClickAsync();
+        await tab.Button($"Reserved: {lamp.Title}").ClickAsync();
+        await Expect(tab.Page.Locator("tbody [aria-pressed=true]")).ToHaveTextAsync("Reserved");
+
+        await tab.GoAsync($"/admin/products?q={_word}&state=reduced");
+        await Expect(tab.Page.Locator("td.number s")).ToHaveTextAsync("$19.99");
+        await tab.AssertAccessibleAsync();
+        await tab.Button("End sale").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("The sale of 1 product has ended.");
+        Assert.Equal(content with { Display = new() { Reserved = true } }, (await dashboard.FindAsync(lamp.Id))!.Content);
+    }
+
+    [Theory]
+    [InlineData("en")]
+    [InlineData("de")]
+    [InlineData("es")]
+    [InlineData("fr")]
+    public async Task A_phone_shows_five_products_of_a_category_and_the_button_for_photos(string language)
+    {
+        var content = new ProductContent("Enfilade en teck, années 60", "/pictures/mug.svg")
+        {
+            Details = new()
+            {
+                Category = _word,
+                Price = 1250,
+                FormerPrice = 1490,
+            },
+        };
+        for (var count = 0; count < 6; count++)
+            await dashboard.WithAsync((ProductStore store) => store.CreateAsync(content, 0, "seed", default));
+        await using var tab = await dashboard.OpenAsync(
+            new TabOptions
+            {
+                Width = 390,
+                Language = language,
+                HasTouch = true,
+            }
+        );
+        await tab.Page.SetViewportSizeAsync(390, 844);
+
+        await tab.GoAsync($"/admin/products?category={_word}");
+
+        await Expect(tab.Page.Locator("tbody tr").Nth(4)).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        await Expect(tab.Page.Locator(".tools > a[href$='/photos']")).ToBeInViewportAsync();
+        await tab.AssertFitsAsync();
+        await tab.AssertAccessibleAsync();
+    }
+
+    [Fact]
     public async Task A_category_is_renamed_in_one_step_that_can_be_undone()
     {
         var content = new ProductContent($"{_word} mug", "/pictures/mug.svg") { Details = new() { Category = _word } };

@@ -110,6 +110,7 @@ public sealed class CataloguePropertyTests
             {
                 Category = Pick(Categories),
                 Price = Pick(SomePrices),
+                FormerPrice = Pick(SomePrices),
                 Description = Pick([null, Description]),
                 Link = Pick([null, "https://example.com/", "mailto:a@example.com"]),
                 Sku = $"S{id}",
@@ -118,6 +119,7 @@ public sealed class CataloguePropertyTests
             {
                 Featured = Pick(Places),
                 SoldOut = random.Next(4) == 0,
+                Reserved = random.Next(4) == 0,
                 Gallery = Pick([Gallery.Empty, new Gallery(["/pictures/a.svg", "/pictures/b.svg"])]),
             },
         };
@@ -150,7 +152,7 @@ public sealed class CataloguePropertyTests
     )
     {
         var rows = shop.Db.Products.Where(product => product.DeletedAt == null);
-        var sorted = await Sort(category is null ? rows : rows.InCategory(category), sort).Select(product => product.Id).ToListAsync();
+        var sorted = await ListAsync(category is null ? rows : rows.InCategory(category), sort);
         var snapshot = state.Snapshot;
 
         // A search with many results selects from the sorted list, and one with few sorts them.
@@ -169,7 +171,7 @@ public sealed class CataloguePropertyTests
             Assert.Equal(expected.Count, selection.Count);
             Assert.Equal(expected, selection.From(0));
             Assert.Equal(expected.Skip(skip), selection.From(skip));
-            if (skip > 0 && sort is not (Sorting.SoldOutLast or Sorting.Published))
+            if (skip > 0 && sort is not (Sorting.SoldOutLast or Sorting.Published or >= Sorting.PublishedThenSold))
             {
                 Assert.Equal(
                     expected.Skip(skip),
@@ -177,6 +179,25 @@ public sealed class CataloguePropertyTests
                 );
             }
         }
+    }
+
+    private static async Task<List<int>> ListAsync(IQueryable<Product> rows, Sorting sort)
+    {
+        Sorting? offered = sort switch
+        {
+            Sorting.PublishedThenSold => Sorting.Published,
+            Sorting.MostLikedThenSold => Sorting.MostLiked,
+            Sorting.LowestPriceThenSold => Sorting.LowestPrice,
+            Sorting.HighestPriceThenSold => Sorting.HighestPrice,
+            _ => null,
+        };
+        return offered is { } first
+            ?
+            [
+                .. await ListAsync(rows.Where(row => !row.SoldOut), first),
+                .. await ListAsync(rows.Where(row => row.SoldOut), Sorting.Published),
+            ]
+            : await Sort(rows, sort).Select(product => product.Id).ToListAsync();
     }
 
     private static IQueryable<Product> Sort(IQueryable<Product> rows, Sorting sort) =>

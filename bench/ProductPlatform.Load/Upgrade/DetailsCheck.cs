@@ -14,6 +14,7 @@ namespace ProductPlatform.Load.Upgrade;
 internal static class DetailsCheck
 {
     private const decimal Price = 19.90m;
+    private const decimal FormerPrice = 24.90m;
     private const string Link = "mailto:shop@example.org";
 
     private static readonly ProductDisplay Display = new()
@@ -21,6 +22,7 @@ internal static class DetailsCheck
         Gallery = new(["/pictures/lamp.svg"]),
         SoldOut = true,
         Featured = 1,
+        Reserved = true,
     };
 
     /// <summary>Adds the product with the current API, changes it with the old one, and waits until the old worker has stored it.</summary>
@@ -38,6 +40,8 @@ internal static class DetailsCheck
                 gallery = Display.Gallery,
                 soldOut = true,
                 featured = 1,
+                formerPrice = FormerPrice,
+                reserved = true,
             }
         );
         var product = await created.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
@@ -63,7 +67,8 @@ internal static class DetailsCheck
         await using var main = scenario.OpenMain();
         await Eventually.IsTrueAsync(
             async () =>
-                await main.Products.AsNoTracking().SingleAsync(copy => copy.Id == id) is { Price: Price, Link: Link } copy
+                await main.Products.AsNoTracking().SingleAsync(copy => copy.Id == id)
+                    is { Price: Price, FormerPrice: FormerPrice, Link: Link } copy
                 && copy.Content.Display == Display,
             "Main has the details after resync"
         );

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http.Headers;
 
 namespace ProductPlatform.Web.Languages;
 
-/// <summary>A language of the pages. The English text is in the source code, the other languages are in translation files.</summary>
+/// <summary>A language of the dashboard. The English text is in the source code, the other languages are in translation files.</summary>
 public sealed class Language
 {
     public static readonly Language English = new("en", "English");
@@ -35,11 +35,11 @@ public sealed class Language
     public static Language? Find(string? code) => code is null ? null : ByCode.GetValueOrDefault(code);
 
     /// <summary>Returns the supported language that the browser prefers, or English.</summary>
-    public static Language From(HttpRequest request) => FindPreferred(request) ?? English;
+    public static Language From(HttpRequest request) => AcceptedCodes(request).Select(Find).OfType<Language>().FirstOrDefault() ?? English;
 
-    /// <summary>Returns the supported language that the browser prefers, or null.</summary>
-    public static Language? FindPreferred(HttpRequest request) =>
-        Accepted(request).Select(accepted => Find(accepted.Split('-')[0].ToLowerInvariant())).OfType<Language>().FirstOrDefault();
+    /// <summary>Returns the result of <see cref="Accepted"/> without the regions, in small letters.</summary>
+    public static IEnumerable<string> AcceptedCodes(HttpRequest request) =>
+        Accepted(request).Select(accepted => accepted.Split('-')[0].ToLowerInvariant());
 
     /// <summary>Returns the languages of the Accept-Language header in order of preference.</summary>
     public static IEnumerable<string> Accepted(HttpRequest request) =>
@@ -47,7 +47,4 @@ public sealed class Language
             .AcceptLanguage.Where(language => language.Quality is null or > 0)
             .OrderByDescending(language => language.Quality ?? 1)
             .Select(language => language.Value.ToString());
-
-    /// <summary>Whether the singular is used for this count (Unicode CLDR, plural rules).</summary>
-    public bool IsSingular(decimal count) => count == 1 || (Code == "fr" && count == 0);
 }

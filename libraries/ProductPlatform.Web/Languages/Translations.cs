@@ -1,22 +1,43 @@
-using System.Collections.Concurrent;
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Html;
 
 namespace ProductPlatform.Web.Languages;
 
 /// <summary>Translates the texts of pages to the language of the request. The English text is the key and the default.</summary>
-/// <param name="place">A type in the namespace of the embedded translation files, such as <c>de.json</c>.</param>
+/// <param name="place">A type in the namespace of the embedded translation files. Each file, such as <c>de.json</c>, adds a language.</param>
 public sealed class Translations(Type place)
 {
-    private readonly ConcurrentDictionary<Language, TranslationFile> _files = new();
+    private const string Singular = "one";
+
+    private readonly FrozenDictionary<string, Lazy<TranslationFile>> _files = place
+        .Assembly.GetManifestResourceNames()
+        .Where(name => name.StartsWith($"{place.Namespace}.", StringComparison.Ordinal))
+        .ToFrozenDictionary(name => name.Split('.')[^2], name => new Lazy<TranslationFile>(() => Read(place, name)));
+
+    /// <summary>Whether the pages exist in the language with this ISO 639-1 code.</summary>
+    public bool Has(string? code) => code is not null && (code == Language.English.Code || _files.ContainsKey(code));
 
     public string Find(string english) => File?.Pages.GetValueOrDefault(english) ?? english;
+
+    /// <summary>Returns the translation of a text of the pages or of their scripts; null if there is none.</summary>
+    public string? FindLabel(string english) => File?.Pages.GetValueOrDefault(english) ?? File?.Scripts.GetValueOrDefault(english);
 
     /// <summary>Translates a text and inserts values for <c>{0}</c>, <c>{1}</c> and so on.</summary>
     public string Format(string english, params ReadOnlySpan<object?> values) => string.Format(PageCulture.Current, Find(english), values);
 
     /// <summary>Translates a text with a count, which is <c>{0}</c>. The other values start at <c>{1}</c>.</summary>
-    public string Count(decimal count, string one, string many, params ReadOnlySpan<object?> values) =>
-        Format(IsSingular(count, one) ? one : many, [count.ToString("#,0", PageCulture.Current), .. values]);
+    public string Count(decimal count, string one, string many, params ReadOnlySpan<object?> values)
+    {
+        var text = FindForm(count) switch
+        {
+            null => Find(many),
+            // A singular for the number zero must contain the number.
+            Singular => Find(count == 1 || one.Contains("{0}", StringComparison.Ordinal) ? one : many),
+            var form => File!.Pages.GetValueOrDefault($"{many}|{form}") ?? Find(many),
+        };
+        return string.Format(PageCulture.Current, text, [count.ToString("#,0", PageCulture.Current), .. values]);
+    }
 
     /// <summary>Translates a text and inserts HTML. Values of other types than <see cref="IHtmlContent"/> are encoded.</summary>
     public IHtmlContent Markup(string english, params object[] values) =>
@@ -25,21 +46,34 @@ public sealed class Translations(Type place)
     /// <summary>Returns the translations for the pages' scripts as JSON, with the English texts as keys; null in English.</summary>
     public IHtmlContent? ForScripts() => File?.ScriptsJson;
 
-    /// <summary>Whether to use the singular. For the number zero, the text must contain the number.</summary>
-    private static bool IsSingular(decimal count, string one) =>
-        count == 1 || (Language.Current.IsSingular(count) && one.Contains("{0}", StringComparison.Ordinal));
+    private TranslationFile? File => _files.GetValueOrDefault(CultureInfo.CurrentUICulture.Name)?.Value;
 
-    private TranslationFile? File =>
-        Language.Current is var language && language == Language.English ? null : _files.GetOrAdd(language, Read);
-
-    private TranslationFile Read(Language language)
+    /// <summary>Returns the plural category of the Unicode CLDR; null for the general plural.</summary>
+    private string? FindForm(decimal count)
     {
-        using var file = place.Assembly.GetManifestResourceStream(place, $"{language.Code}.json")!;
+        if (File?.Forms is not { } forms)
+            return count == 1 ? Singular : null;
+
+        var digits = count.ToString(CultureInfo.InvariantCulture);
+        return forms.FirstOrDefault(form => form.Value.IsMatch(digits)).Key;
+    }
+
+    private static TranslationFile Read(Type place, string name)
+    {
+        using var file = place.Assembly.GetManifestResourceStream(name)!;
         return JsonSerializer.Deserialize<TranslationFile>(file, JsonSerializerOptions.Web)!;
     }
 
-    private sealed record TranslationFile(IReadOnlyDictionary<string, string> Pages, IReadOnlyDictionary<string, string> Scripts)
+    /// <param name="Plurals">For each plural category, an expression that matches its numbers. Null if only 1 is singular.</param>
+    private sealed record TranslationFile(
+        IReadOnlyDictionary<string, string> Pages,
+        IReadOnlyDictionary<string, string> Scripts,
+        IReadOnlyDictionary<string, string>? Plurals
+    )
     {
         internal HtmlString ScriptsJson { get; } = new(JsonSerializer.Serialize(Scripts));
+
+        internal Dictionary<string, Regex>? Forms { get; } =
+            Plurals?.ToDictionary(form => form.Key, form => new Regex(form.Value, RegexOptions.None, TimeSpan.FromSeconds(5)));
     }
 }

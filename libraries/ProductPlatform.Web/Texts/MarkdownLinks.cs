@@ -18,6 +18,25 @@ internal static partial class MarkdownLinks
             match => match.Groups["target"] is { Success: true } target ? $"](<{target.Value.Trim()}>)" : match.Value
         );
 
+    internal static void LinkPhoneNumbers(MarkdownDocument document, string? country)
+    {
+        foreach (var literal in document.Descendants<LiteralInline>().Where(text => !text.ContainsParentOfType<LinkInline>()).ToList())
+        {
+            var text = literal.Content.ToString();
+            var start = 0;
+            foreach (var number in PhoneLinks.Find(text, country))
+            {
+                literal.InsertBefore(new LiteralInline(text[start..number.Index]));
+                literal.InsertBefore(
+                    new LinkInline(number.Address, "").AppendChild(new LiteralInline(text.Substring(number.Index, number.Length)))
+                );
+                start = number.Index + number.Length;
+            }
+
+            literal.Content.Start += start;
+        }
+    }
+
     internal static void Restrict(MarkdownDocument document, string? country)
     {
         var links = document.Descendants<LinkInline>().ToList();

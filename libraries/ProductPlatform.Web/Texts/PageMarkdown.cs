@@ -45,6 +45,7 @@ public static class PageMarkdown
             var pipeline = CountPossibleCells(text) is > 0 and <= MaxCells ? WithTables : WithoutTables;
             var document = Markdown.Parse(MarkdownLinks.EncloseTargets(text), pipeline, context);
             PastedBlocks.Correct(document);
+            MarkdownLinks.LinkPhoneNumbers(document, country);
             MarkdownLinks.Restrict(document, country);
             NestHeadings(document);
             KeepNumbers(document);

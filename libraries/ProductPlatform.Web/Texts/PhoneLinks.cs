@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using PhoneNumbers;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Web.Visits;
 
 namespace ProductPlatform.Web.Texts;
 
@@ -13,6 +14,16 @@ public static partial class PhoneLinks
     /// <summary>Returns whether a text looks like a phone number that lacks its country code.</summary>
     public static bool IsLocalNumber(string text) =>
         LabeledNumber.Match(PastedText.Clean(text)).Groups["number"].Value is [not '+', ..] and { Length: >= MinLength };
+
+    /// <summary>Finds the valid numbers in a running text. A local one needs the country, and a zero, parentheses or a label.</summary>
+    internal static IEnumerable<TypedLink> Find(string text, string? country)
+    {
+        foreach (Match number in InText.Matches(text))
+        {
+            if (!TypedDates.IsDate(number.Value) && FindValid(number.Value, country) is { } dialed)
+                yield return new TypedLink(number.Index, number.Length, Scheme + dialed);
+        }
+    }
 
     /// <param name="text">A text without invisible marks.</param>
     /// <param name="country">The ISO code of the country to which local numbers belong, or null.</param>
@@ -72,4 +83,22 @@ public static partial class PhoneLinks
         5000
     )]
     private static partial Regex LabeledNumber { get; }
+
+    /// <summary>Doesn't begin within another number, such as an IBAN. Without a label or a plus, a row of digits needs a gap, unlike a barcode.</summary>
+    [GeneratedRegex(
+        """
+            (?<![\w+/=\#.,-] | [0-9][ \u00A0])
+            ( \+[0-9]{1,3}[ \u00A0]?(\([0-9]{1,5}\))?
+            | \([0-9]{2,5}\)
+            | 0[0-9]{1,4}(?=[ \u00A0./\p{Pd}])
+            | (?<=\b(t[eé]l\p{L}{0,6}|phone|call|mobile?|whatsapp)\.?[ \u00A0]?:?[ \u00A0]{1,2})[0-9]
+            )
+            ([ \u00A0]?[0-9]{0,4}[ \u00A0]?[/\p{Pd}][ \u00A0]?(?=[0-9]{2}))?
+            (([.\p{Pd}](?=[0-9]{2})|[ \u00A0\u202F])?[0-9]){5,14}
+            (?![\w@] | [.,:\p{Pd}][0-9] | [ \u00A0]?(uhr|h|am|pm)\b)
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture,
+        5000
+    )]
+    private static partial Regex InText { get; }
 }

@@ -87,6 +87,24 @@ public static partial class TypedLinks
         }
     }
 
+    /// <summary>Finds the addresses in a text, and the phone numbers between them.</summary>
+    public static IEnumerable<TypedLink> FindWithPhoneNumbers(string text, string? country)
+    {
+        var start = 0;
+        foreach (var address in Find(text).Append(new TypedLink(text.Length, 0, "")))
+        {
+            foreach (var number in PhoneLinks.Find(text[start..address.Index], country))
+                yield return number with
+                {
+                    Index = start + number.Index,
+                };
+            if (address.Length > 0)
+                yield return address;
+
+            start = address.Index + address.Length;
+        }
+    }
+
     /// <summary>Returns the address that begins at a position of a text, or null.</summary>
     public static TypedLink? FindAt(string text, int index) =>
         AtPosition.Match(text, index) is { Success: true } match ? Read(text, match) : null;

@@ -1,12 +1,13 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Fields;
+using Admin.Data.Shop;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
 
-/// <summary>Marks the selected products, or all that match the filter, as sold out or available.</summary>
+/// <summary>Marks the selected products, or all that match the filter, as available, reserved or sold out.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -14,19 +15,24 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches)
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
         [FromQuery] bool soldOut,
+        [FromQuery] bool reserved,
         [FromForm(Name = "product")] int? single,
         CancellationToken cancellationToken
     )
     {
+        var state = new ProductDisplay { SoldOut = soldOut, Reserved = reserved }.GetAvailability();
+        var identity = await shop.ReadAsync(cancellationToken);
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
         var result = await batches.ApplyAsync(
             ids,
-            product => product with { Content = SoldOutField.Write(product.Content, soldOut) },
+            product => product with { Content = product.Content with { Display = product.Content.Display.With(state) } },
             User.Name(),
             cancellationToken
         );
         if (result.Changed > 0)
-            TempData.Add(UndoChangeModel.CreateFlash(this, Describe(result.Changed, soldOut), result.At, list: selection.Filter ?? "?"));
+            TempData.Add(
+                UndoChangeModel.CreateFlash(this, Describe(result.Changed, state, identity), result.At, list: selection.Filter ?? "?")
+            );
         else if (await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
         else
@@ -34,8 +40,12 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches)
         return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null ? "" : $"#p{single}"));
     }
 
-    private static string Describe(int count, bool soldOut) =>
-        soldOut
-            ? Counted(count, "{0} product is now sold out.", "{0} products are now sold out.")
-            : Counted(count, "{0} product is now available.", "{0} products are now available.");
+    private static string Describe(int count, Availability state, ShopIdentity identity) =>
+        state switch
+        {
+            Availability.Available => Counted(count, "{0} product is now available.", "{0} products are now available."),
+            Availability.Reserved => Counted(count, "{0} product is now reserved.", "{0} products are now reserved."),
+            _ when identity.SinglePieces => Counted(count, "{0} product is now sold.", "{0} products are now sold."),
+            _ => Counted(count, "{0} product is now sold out.", "{0} products are now sold out."),
+        };
 }

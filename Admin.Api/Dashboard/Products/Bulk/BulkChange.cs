@@ -18,6 +18,9 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal PriceChange? Price { get; init; }
 
+    /// <summary>Whether a product whose price is lowered shows the former one.</summary>
+    internal bool IsSale { get; init; }
+
     /// <summary>Whether the user has confirmed that a price can become 0.</summary>
     internal bool AllowsFree { get; init; }
 
@@ -37,6 +40,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         {
             Category = Text("category").Trim(),
             RemovesCategory = form["uncategorize"].Contains("true"),
+            IsSale = form["sale"].Contains("true"),
             AllowsFree = form["free"].Contains("true"),
         };
     }
@@ -45,6 +49,8 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
     {
         if (RemovesCategory && Category.Length > 0)
             state.AddModelError("category", T("Enter a category or remove the categories, not both."));
+        if (IsSale && Price is not { Difference: < 0 })
+            state.AddModelError("priceBy", T("A sale lowers the prices. Choose “Lower” and enter a number, or untick the sale."));
         if (UnicodeText.Length(Category) is > ProductDetails.MaxCategoryLength and var categoryLength)
             state.AddModelError("category", FieldErrors.TooLong(T("Category for all"), categoryLength, ProductDetails.MaxCategoryLength));
 
@@ -80,8 +86,8 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal ProductDetails ApplyTo(ProductDetails details)
     {
-        if (Price is not null && details.Price is { } price)
-            details = details with { Price = Price.Apply(price) };
+        if (details.Price is { } old && Price?.Apply(old) is { } price)
+            details = IsSale && price < old ? details.Reduce(price) : details with { Price = price };
         if (RemovesCategory)
             return details with { Category = null };
 

@@ -11,11 +11,22 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
 
-    /// <param name="from">The ID of a product whose content fills the form, except for its SKU and its place.</param>
+    /// <param name="from">The ID of a product whose content fills the form, except for its SKU, place, sale and reservation.</param>
     public async Task OnGetAsync(int? from, CancellationToken cancellationToken)
     {
-        if (await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken) is { } original)
-            Form.Fill(FeaturedField.Write(ProductField.Sku.Copy(ProductContent.Empty, original.Content), null));
+        if (
+            await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken)
+            is not { Content: var original }
+        )
+            return;
+
+        Form.Fill(
+            original with
+            {
+                Details = original.Details.EndSale() with { Sku = null },
+                Display = original.Display with { Featured = null, Reserved = false },
+            }
+        );
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>

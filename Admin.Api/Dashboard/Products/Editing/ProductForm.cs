@@ -23,8 +23,6 @@ internal sealed class ProductForm
                 .Where(picture => picture is not ("" or ProductContent.NoPicture)),
         ];
 
-    internal bool IsSoldOut => YesNo.Parse(Texts.GetValueOrDefault(ProductField.SoldOut, "")) == true;
-
     public string? Likes { get; set; }
 
     /// <summary>Whether the shop shows the product; null, in a form without this field, keeps it as it is.</summary>
@@ -49,6 +47,8 @@ internal sealed class ProductForm
     /// <summary>The page after saving: <c>list</c>, <c>add</c> or <c>stay</c>.</summary>
     public string? Then { get; set; }
     public string? List { get; set; }
+
+    internal bool IsSet(FlagField field) => YesNo.Parse(Texts.GetValueOrDefault(field, "")) == true;
 
     internal void Fill(ProductContent content)
     {
@@ -76,7 +76,10 @@ internal sealed class ProductForm
     {
         var price = Texts[ProductField.Price];
         _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, shop.Currency);
-        Dictionary<ContentField, string> texts = new(Texts) { [ProductField.Price] = PriceField.Resolve(price, shop.Currency) };
+        var texts = Texts.ToDictionary(
+            text => text.Key,
+            text => text.Key is AmountField ? PriceField.Resolve(text.Value, shop.Currency) : text.Value
+        );
         if (texts[ProductField.Link] != stored?.Details.Link)
             texts[ProductField.Link] = TypedLinks.Complete(texts[ProductField.Link], shop.Country);
         var (content, errors) = CheckedContent.Parse(texts, stored);

@@ -1,0 +1,27 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Api.Dashboard.Shared;
+
+/// <summary>A product in a list.</summary>
+/// <param name="CanChange">Whether the row has the control of its availability, which replaces the badge.</param>
+internal sealed record ListedProduct(Product Product, ShopIdentity Shop, bool CanChange);
+
+internal static class AvailabilityTexts
+{
+    internal static string GetLabel(this Availability state, ShopIdentity shop) =>
+        state switch
+        {
+            Availability.Available => T("Available"),
+            Availability.Reserved => T("Reserved"),
+            _ => shop.SinglePieces ? T("Sold") : T("Sold out"),
+        };
+
+    /// <summary>Returns the name in the classes and IDs of a page.</summary>
+    internal static string GetName(this Availability state) =>
+        state switch
+        {
+            Availability.Available => "available",
+            Availability.Reserved => "reserved",
+            _ => "sold-out",
+        };
+}
