@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using ProductPlatform.Hosting;
-using ProductPlatform.SystemTests.Pictures.Browser;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.AppHost.Browser;

@@ -1,7 +1,7 @@
 using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using static Microsoft.Playwright.Assertions;
-using static ProductPlatform.SystemTests.Pictures.Browser.Uploads;
+using static ProductPlatform.Fixtures.Browser.Uploads;
 
 namespace ProductPlatform.SystemTests.Pictures.Browser;
 

@@ -1,6 +1,6 @@
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
-using static ProductPlatform.SystemTests.Pictures.Browser.Uploads;
+using static ProductPlatform.Fixtures.Browser.Uploads;
 
 namespace ProductPlatform.SystemTests.Pictures.Browser;
 

@@ -2,9 +2,9 @@ using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
-using static ProductPlatform.SystemTests.Pictures.Browser.Uploads;
+using static ProductPlatform.Fixtures.Browser.Uploads;
 
-namespace ProductPlatform.SystemTests.Pictures.Browser;
+namespace ProductPlatform.Tests.Pictures.Browser;
 
 /// <summary>Tests how users make products from photos.</summary>
 public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>

@@ -11,7 +11,7 @@ using OpenIddict.Server.AspNetCore;
 using static OpenIddict.Abstractions.OpenIddictConstants;
 using static OpenIddict.Server.OpenIddictServerEvents;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 /// <summary>Runs an OpenID Connect provider, which identifies everybody as the current <see cref="Person"/>.</summary>
 internal sealed class IdentityProvider : IAsyncDisposable

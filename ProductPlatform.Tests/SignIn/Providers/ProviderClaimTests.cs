@@ -2,9 +2,9 @@ using System.Security.Claims;
 using System.Web;
 using Admin.Api.Dashboard.SignIn;
 using ProductPlatform.TestEnvironment;
-using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
+using static ProductPlatform.Tests.SignIn.Providers.ProviderFixture;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 /// <summary>Tests the claims, sessions and errors of different OpenID Connect providers.</summary>
 public sealed class ProviderClaimTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>

@@ -1,8 +1,8 @@
 using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
-using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
+using static ProductPlatform.Tests.SignIn.Providers.ProviderFixture;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 public sealed class SecondFactorProviderTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {

@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using ProductPlatform.Fixtures.Products;
 using static Microsoft.Playwright.Assertions;
 
-namespace ProductPlatform.SystemTests.Pictures.Browser;
+namespace ProductPlatform.Fixtures.Browser;
 
 /// <summary>Makes photos and gives them to a page of the dashboard.</summary>
 internal static class Uploads

@@ -3,9 +3,9 @@ using Admin.Data.Audit;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using ProductPlatform.TestEnvironment;
-using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
+using static ProductPlatform.Tests.SignIn.Providers.ProviderFixture;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 /// <summary>Tests the sign-in with an OpenID Connect provider.</summary>
 public sealed class ProviderTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>

@@ -4,9 +4,9 @@ using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.TestEnvironment;
-using static ProductPlatform.SystemTests.SignIn.ProviderFixture;
+using static ProductPlatform.Tests.SignIn.Providers.ProviderFixture;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 /// <summary>Tests how existing accounts are connected with people at an OpenID Connect provider.</summary>
 public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>

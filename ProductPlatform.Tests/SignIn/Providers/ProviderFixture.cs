@@ -4,7 +4,7 @@ using Admin.Data.Users;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.SignIn;
+namespace ProductPlatform.Tests.SignIn.Providers;
 
 /// <summary>Starts an OpenID Connect provider, and a dashboard in which the provider's groups determine the roles.</summary>
 public sealed partial class ProviderFixture : IAsyncLifetime
