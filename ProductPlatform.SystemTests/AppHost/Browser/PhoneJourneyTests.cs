@@ -166,7 +166,6 @@ public sealed partial class PhoneJourneyTests : IDisposable
         await Expect(maker.Button("Wohnen nach oben")).ToBeFocusedAsync();
         await maker.CheckNewPageAsync("categories");
         await maker.Link("Startseite").ClickAsync();
-        await maker.Field("Slogan").FillAsync("Handgedrehtes Steinzeug für jeden Tag");
         await maker.Field("Titelbild").SetInputFilesAsync(await maker.TakePhotoAsync(4201, "shelf"));
         await maker
             .Field("Ein paar Sätze")

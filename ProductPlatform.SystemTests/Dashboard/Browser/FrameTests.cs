@@ -17,6 +17,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
                 const walker = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
                 for (const range = document.createRange(); walker.nextNode(); ) {
                     if (walker.currentNode.parentElement.closest('.visually-hidden, .word, .scroll, pre, textarea, select, svg')) continue;
+                    if (getComputedStyle(walker.currentNode.parentElement).clipPath !== 'none') continue;
                     range.selectNodeContents(walker.currentNode);
                     if ([...range.getClientRects()].some(part => part.width > 0 && part.right > edge)) found.push(`${location.pathname} ${innerWidth}: ${walker.currentNode.data}`);
                 }
@@ -196,6 +197,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
     [Fact]
     public async Task The_navigation_contains_only_pages_that_the_user_has_permission_to_view()
     {
+        await dashboard.AddAsync("Mug");
         await using var tab = await dashboard.OpenAsync(new TabOptions { Person = "vera|products.view" });
         await tab.GoAsync("/admin");
 

@@ -45,6 +45,7 @@ public sealed class ListSettingsTests(AccountsFixture accounts) : IClassFixture<
     {
         await using var tab = await accounts.OpenAsync(await accounts.Dashboard.AddUserAsync(null, "products.view"));
         await tab.GoAsync($"/admin/products?q={_word}");
+        await tab.Page.GetByText("More filters").ClickAsync();
         await tab.Page.Locator(".saved summary").ClickAsync();
         await Expect(tab.Field("Name of this filter")).ToBeFocusedAsync();
         await tab.Page.Keyboard.TypeAsync("Oak things");
@@ -81,7 +82,7 @@ public sealed class ListSettingsTests(AccountsFixture accounts) : IClassFixture<
     {
         await using var tab = await accounts.OpenAsync(await accounts.Dashboard.AddUserAsync(null, "products.view"));
         await tab.Page.SetViewportSizeAsync(320, 700);
-        await tab.GoAsync($"/admin/products?q={_word}");
+        await tab.GoAsync($"/admin/products?q={_word}&likes=10-99");
         await tab.Page.Locator(".saved summary").ClickAsync();
         await tab.Field("Name of this filter").FillAsync(string.Concat(Enumerable.Repeat("Very long name ", 5)).Trim());
         await tab.Button("Save").ClickAsync();

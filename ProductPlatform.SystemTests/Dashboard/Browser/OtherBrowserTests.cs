@@ -128,13 +128,13 @@ public sealed class OtherBrowserTests(BrowserFixture dashboard) : IClassFixture<
     [InlineData("/admin/products")]
     [InlineData("/admin/users")]
     [InlineData("/admin/changes")]
-    public async Task Printed_lists_have_all_columns(string path)
+    public async Task Printed_lists_keep_the_columns_that_matter_on_paper(string path)
     {
         await dashboard.AddUserInGroupAsync();
         await dashboard.AddAsync($"A title of several words, {BrowserFixture.Word()}");
         await using var tab = await dashboard.OpenAsync(new TabOptions { Dark = true });
         await tab.GoAsync(path);
-        var columns = await tab.Page.Locator("thead th:visible:not(.tick)").CountAsync();
+        var columns = await tab.Page.Locator("thead th:visible:not(.tick, .on-screen)").CountAsync();
         // The size of A4 without margins.
         await tab.Page.SetViewportSizeAsync(718, 1000);
         await tab.Page.EmulateMediaAsync(new() { Media = Media.Print });

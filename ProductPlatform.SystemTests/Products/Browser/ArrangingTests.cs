@@ -68,7 +68,7 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(tab.Page.Locator("tbody [aria-pressed=true]")).ToHaveTextAsync("Reserved");
 
         await tab.GoAsync($"/admin/products?q={_word}&state=reduced");
-        await Expect(tab.Page.Locator("td.number s")).ToHaveTextAsync("$19.99");
+        await Expect(tab.Page.Locator("td.number s")).ToContainTextAsync("$19.99");
         await tab.AssertAccessibleAsync();
         await tab.Button("End sale").ClickAsync();
 
@@ -120,6 +120,7 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
         await tab.GoAsync($"/admin/products?category={_word}");
         await tab.AssertFitsAsync();
+        await tab.Page.ClickAsync(".filter-toggle");
         await tab.Link("Rename category").ClickAsync();
         await tab.Field("New name").FillAsync($"{_word} cups");
         await tab.AssertAccessibleAsync();

@@ -19,8 +19,8 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.Page.CheckAsync($"[name=id][value='{lamp.Id}']");
         await tab.Button("Edit selected…").ClickAsync();
         await Expect(tab.Heading).ToHaveTextAsync("Change 1 product");
-        await tab.Page.FillAsync("[name=prefix]", "Sale: ");
         await tab.Page.GetByText("More options").ClickAsync();
+        await tab.Page.FillAsync("[name=prefix]", "Sale: ");
         await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
         await tab.Button("Preview").ClickAsync();
         await Expect(tab.Page.Locator("td ins")).ToHaveTextAsync([$"Sale: {_word} lamp", "/pictures/lamp.svg"]);
@@ -51,6 +51,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.GoAsync($"/admin/products?q={_word}");
         await tab.Page.CheckAsync($"[name=id][value='{lamp.Id}']");
         await tab.Button("Edit selected…").ClickAsync();
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=prefix]", prefix);
         await tab.Page.FillAsync("[name=find]", "nothing-has-this");
         for (var time = 0; time < 2; time++)
@@ -75,6 +76,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.GoAsync($"/admin/products?q={_word}");
         await tab.Page.Locator("tbody [name=id]").CheckAsync();
         await tab.Button("Edit selected…").ClickAsync();
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=find]", _word);
         await tab.Page.FillAsync("[name=replace]", "other");
         await tab.Button("Preview").ClickAsync();
@@ -93,6 +95,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.GoAsync($"/admin/products?q={_word}");
         await tab.Page.CheckAsync("[data-select-page]");
         await tab.Button("Edit selected…").ClickAsync();
+        await tab.Page.GetByText("More options").ClickAsync();
         await tab.Page.FillAsync("[name=suffix]", " (new)");
         await tab.Button("Preview").ClickAsync();
         await tab.Button("Change 2 products").ClickAsync();

@@ -34,7 +34,7 @@ public sealed class SandboxedSnippetTests(StorefrontFixture storefront) : IClass
         await Expect(page.Locator(".contact bdi")).ToHaveTextAsync("studio@example.org");
         if (hasCookies)
         {
-            await page.WaitForLoadStateAsync();
+            await Eventually.IsTrueAsync(() => page.EvaluateAsync<bool>("document.readyState === 'complete'"), "the page has loaded");
             await page.ClickAsync(".product .like button");
             await Expect(page.Locator(".product .message")).ToHaveTextAsync("You like this.");
         }

@@ -61,7 +61,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
         await Expect(tab.Message).ToContainTextAsync("Visitors see it");
 
         await tab.GoAsync($"/admin/products/{(await dashboard.AddAsync("Mug")).Id}");
-        await tab.Field("Price (GBP)").FillAsync("19.9");
+        await tab.Page.GetByLabel("Price (GBP)", new() { Exact = true }).FillAsync("19.9");
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Page.Locator("tbody tr").First.GetByText("£19.90").Filter(new() { Visible = true })).ToHaveCountAsync(1);
