@@ -64,6 +64,8 @@ internal static partial class CopySteps
     public static async Task SurviveFailuresOfBucketAsync(TestHost host, KeptSheet sheet)
     {
         var filler = Path.Combine(TestNetwork.Folder, "bucket", "filler");
+        // MinIO empties its trash every five minutes, which would make room again.
+        await TestHost.RunOutsideAsync($"rm -rf '{TestNetwork.Folder}'/bucket/.minio.sys/tmp/.trash/*");
         await TestHost.RunOutsideAsync($"cat /dev/zero >'{filler}' 2>/dev/null || true");
         await AssertOnlyCopyFailsAsync(host, "is full");
         File.Delete(filler);
