@@ -55,14 +55,9 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         var named = isRanked ? Relevance.Group(titles, words, catalogue) : [titles.FindExact()];
         List<Selection> exact = [.. named.Select(matches => catalogue.Select(order, query.Category, matches))];
         var hasFewTitles = exact.Sum(group => group.Count) <= MaxFewResults;
+        var onlyDescribed = described.Where(id => !named.Exists(matches => matches.Contains(id)));
         if (described.Count > 0 && isRanked)
-            exact.Add(
-                catalogue.Select(
-                    order,
-                    query.Category,
-                    TitleMatches.From(described.Where(id => !named.Exists(matches => matches.Contains(id))))
-                )
-            );
+            exact.Add(catalogue.Select(order, query.Category, TitleMatches.From(onlyDescribed)));
         else if (described.Count > 0)
             exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
 

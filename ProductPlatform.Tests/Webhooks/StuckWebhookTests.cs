@@ -37,7 +37,7 @@ public sealed class StuckWebhookTests : IAsyncLifetime
     {
         var page = $"/admin/webhooks/{(await _receiver.SubscribeAsync(_scenario)).Id}";
         var mugs = await _scenario.AddMugsAsync(4);
-        _receiver.Status = received => mugs[1..3].Contains((int)received.Data["productId"]!) ? status : 200;
+        _receiver.Status = received => mugs.AsSpan(1..3).Contains((int)received.Data["productId"]!) ? status : 200;
         _receiver.Complete = context => context.Response.WriteAsync("<b>No price");
         await _scenario.StartWebhooksAsync();
         using var owner = await _dashboard.VisitAsSuperuserAsync();

@@ -138,9 +138,11 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
             await db.Products.Where(product => product.HiddenAt == null).MaxAsync(product => (int?)product.Id, cancellationToken)
             ?? await db.Products.MaxAsync(product => (int?)product.Id, cancellationToken);
         if (id is not null)
+        {
             return await RequestAsync(
                 WebhookAttempt.Create(Webhook, WebhookTypes.ByKind[RevisionKind.Updated], "test", HttpContext.UtcNow(), id)
             );
+        }
 
         TempData.Add(Flash.Warn(T("Add a product first.")));
         return RedirectToPage();

@@ -94,10 +94,13 @@ public static partial class TypedLinks
         foreach (var address in Find(text).Append(new TypedLink(text.Length, 0, "")))
         {
             foreach (var number in PhoneLinks.Find(text[start..address.Index], country))
+            {
                 yield return number with
                 {
                     Index = start + number.Index,
                 };
+            }
+
             if (address.Length > 0)
                 yield return address;
 

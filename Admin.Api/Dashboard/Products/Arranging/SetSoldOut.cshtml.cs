@@ -29,10 +29,9 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
             User.Name(),
             cancellationToken
         );
+        var message = Describe(result.Changed, state, identity);
         if (result.Changed > 0)
-            TempData.Add(
-                UndoChangeModel.CreateFlash(this, Describe(result.Changed, state, identity), result.At, list: selection.Filter ?? "?")
-            );
+            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
         else if (await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
         else

@@ -1,4 +1,3 @@
-using Admin.Api.Fields;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -18,7 +17,9 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
             await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken)
             is not { Content: var original }
         )
+        {
             return;
+        }
 
         Form.Fill(
             original with

@@ -124,6 +124,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
 
         // A page that was opened before an upgrade reads only the members of the first error.
         if (errors is [var first, ..])
+        {
             return new JsonResult(
                 new
                 {
@@ -133,6 +134,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
                     errors,
                 }
             );
+        }
 
         await AddAsync(drafts, hidden, cancellationToken);
         WarnAboutCurrency(price, currency);
