@@ -1,9 +1,12 @@
 # shellcheck shell=bash
-# The functions that migrate, deploy and rollback share.
+# The functions that the scripts for Kubernetes share.
+# shellcheck source=deploy/ci/standalone.sh
+. ./standalone.sh
 processes=(admin-api admin-worker main-api main-worker)
 
 fail() { echo "$*" >&2; exit 1; }
 kube() { kubectl --namespace productplatform "$@"; }
+run_command() { kube exec deployment/admin-worker -- dotnet /app/Admin.Worker.dll "$@"; }
 
 # Arguments: kind/name. An unreachable cluster ends the script, because it must not look like an empty one.
 exists() {
@@ -18,20 +21,30 @@ has_api() {
     grep -q "^$1/" <<<"$versions"
 }
 
+# Arguments: the message.
+fail_with_pods() {
+    kube get pods >&2 || true
+    kube get events --field-selector type=Warning --sort-by lastTimestamp --no-headers | tail -n 5 >&2 || true
+    fail "$1 'kubectl describe pod' and 'kubectl logs' tell more."
+}
+
 wait_for_rollout() {
     local process
     for process in "${processes[@]}"; do
-        kube rollout status "deployment/$process" --timeout="${ROLLOUT_TIMEOUT:-10m}"
+        kube rollout status "deployment/$process" --timeout="${ROLLOUT_TIMEOUT:-10m}" || fail_with_pods "The new Pods of $process aren't ready."
     done
 }
 
 # All overlays use the same namespace, so one would replace the other. Arguments: the overlay.
 check_environment() {
-    local wanted settings running
+    local manifests wanted settings running
     [ -z "${REPLACE_ENVIRONMENT:-}" ] && exists deployment/admin-api || return 0
-    wanted=$(./render "$1" | sed -n 's/^  ASPNETCORE_ENVIRONMENT: //p')
+    manifests=$(./render "$1")
+    wanted=$(sed -n 's/^  ASPNETCORE_ENVIRONMENT: //p' <<<"$manifests")
+    ! is_standalone "$manifests" || wanted=Standalone
     settings=$(kube get deployment/admin-api --output 'jsonpath={..envFrom[*].configMapRef.name}' | grep -o 'platform[^ ]*')
     running=$(kube get "configmap/$settings" --ignore-not-found --output 'jsonpath={.data.ASPNETCORE_ENVIRONMENT}')
+    ! runs_standalone || running=Standalone
     [ "${running:-$wanted}" = "$wanted" ] ||
         fail "This cluster runs $running, and $1 needs a cluster of its own. Check KUBECONFIG. To replace $running, set REPLACE_ENVIRONMENT=1."
 }

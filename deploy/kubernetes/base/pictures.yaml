@@ -4,6 +4,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: pictures
+  labels: { app.kubernetes.io/name: pictures }
 spec:
   accessModes: [ReadWriteMany]
   resources: { requests: { storage: 20Gi } }

@@ -13,7 +13,14 @@ spec:
       automountServiceAccountToken: false
       # A process stops within 20 seconds.
       terminationGracePeriodSeconds: 30
-      securityContext: { runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, seccompProfile: { type: RuntimeDefault } }
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        # Otherwise, each start of a Pod changes the group of every picture.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -30,7 +37,9 @@ spec:
           # deploy/ci creates 'installation' with the defaults of a new installation. The settings of 'platform' override them.
           envFrom: [{ configMapRef: { name: installation, optional: true } }, { configMapRef: { name: platform } }]
           ports: [{ name: http, containerPort: 8080 }, { name: metrics, containerPort: 9090 }]
-          startupProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 2, failureThreshold: 60 }
+          # On a busy node, a healthy process needs more than the default timeout of one second.
+          startupProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 60 }
+          readinessProbe: { timeoutSeconds: 5 }
           livenessProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }
           # Kubernetes removes the endpoints of a Pod shortly after it asks the Pod to stop. Serve requests until then.
           lifecycle: { preStop: { sleep: { seconds: 5 } } }
