@@ -44,6 +44,9 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
     /// <summary>The time between two requests of a client.</summary>
     public TimeSpan ClientPause { get; init; }
 
+    /// <summary>Whether each request has a new connection. A Service of Kubernetes chooses a Pod for each connection.</summary>
+    public bool ClosesConnections { get; init; }
+
     /// <summary>The number of processes of each service.</summary>
     public int Replicas { get; init; } = 2;
 

@@ -4,6 +4,7 @@ using ProductPlatform.Load.Bench;
 using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Chaos;
 using ProductPlatform.Load.Cluster;
+using ProductPlatform.Load.Kubernetes;
 using ProductPlatform.Load.Upgrade;
 
 const string LogLevelVariable = "Logging__LogLevel__Default";
@@ -64,6 +65,11 @@ root.Add(outage);
 root.Add(
     UpgradeCommand.Create((parse, run) => RunAsync("Upgrade and downgrade", parse, ChaosOptions.ShortOutage, options => run(options)))
 );
+var kubernetes = new Command("kubernetes", "Tests the overlay 'standalone' under load. './test kubernetes' provides its cluster.");
+kubernetes.SetAction(
+    (parse, cancellationToken) => KubernetesRun.RunAsync(ChaosOptions.ShortOutage with { Seed = parse.GetValue(seed) }, cancellationToken)
+);
+root.Add(kubernetes);
 root.Add(BenchCommand.Create());
 root.Add(LimitCommand.Create());
 return await root.Parse(args).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromMinutes(5) });

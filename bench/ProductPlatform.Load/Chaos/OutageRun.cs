@@ -21,9 +21,6 @@ internal static class OutageRun
     /// <summary>The highest allowed ratio of the response times. Requests that wait for the broker would take seconds.</summary>
     private const double MaxSlowdown = 4;
 
-    /// <summary>Includes 400, the response to a duplicate like, and 404, the response for a product that Main doesn't have yet.</summary>
-    private static readonly string[] ExpectedStatuses = ["200", "201", "202", "204", "400", "404"];
-
     internal static async Task<(bool Succeeded, string Table)> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
     {
         await using var servers = await ServerPair.StartAsync();
@@ -57,7 +54,7 @@ internal static class OutageRun
 
         var tamperer = new Tamperer(scenario, options);
         var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign: null, options, visits: visits);
-        var failed = load.Responses.Where(answer => !ExpectedStatuses.Contains(answer.Key.Split(": ")[1])).Sum(answer => answer.Value);
+        var failed = load.Failures;
         var slowdown = Median(load, During) / Median(load, Before);
         var report = new Report()
             .Line("seed", options.Seed)

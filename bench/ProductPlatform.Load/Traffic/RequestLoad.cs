@@ -17,7 +17,11 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     /// <summary>The prefix of the titles of the clients' products. Each change has a different title.</summary>
     internal const string TitlePrefix = "client ";
 
-    private readonly HttpClient _http = new() { Timeout = options.RequestTimeout };
+    private readonly HttpClient _http = new()
+    {
+        Timeout = options.RequestTimeout,
+        DefaultRequestHeaders = { ConnectionClose = options.ClosesConnections },
+    };
     private readonly ConcurrentBag<string> _refusedTitles = [];
     private readonly ConcurrentDictionary<string, int> _responses = new();
     private readonly ConcurrentDictionary<int, ProductContent?> _acknowledged = new();
@@ -44,6 +48,10 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
 
     /// <summary>The number of requests by kind and response.</summary>
     internal IReadOnlyDictionary<string, int> Responses => _responses;
+
+    /// <summary>The number of failed requests. A duplicate like gets 400, and a product that Main doesn't have yet gets 404.</summary>
+    internal int Failures =>
+        _responses.Where(answer => answer.Key.Split(": ")[1] is not (['2', _, _] or "400" or "404")).Sum(answer => answer.Value);
 
     /// <summary>The number of accepted likes by product.</summary>
     internal IReadOnlyDictionary<int, int> AcceptedLikes => _acceptedLikes;

@@ -32,8 +32,10 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
     internal IReadOnlyDictionary<string, int> Counts =>
         new Dictionary<string, int> { ["likes of visitors accepted"] = _likes, ["removals of visitors accepted"] = _removals };
 
-    internal Task RunAsync(Fleet fleet, CancellationToken stopping) =>
-        Task.WhenAll(Enumerable.Range(0, Count).Select(number => VisitAsync(fleet, options.RandomFor($"visitor {number}"), stopping)));
+    internal Task RunAsync(Fleet fleet, CancellationToken stopping) => RunAsync([.. fleet.MainApi.Select(api => api.Address)], stopping);
+
+    internal Task RunAsync(IReadOnlyList<Uri> shops, CancellationToken stopping) =>
+        Task.WhenAll(Enumerable.Range(0, Count).Select(number => VisitAsync(shops, options.RandomFor($"visitor {number}"), stopping)));
 
     /// <summary>Counts the hearts whose stored state isn't the last one that the shop has confirmed.</summary>
     internal async Task<int> CountWrongAsync(MainDbContext db)
@@ -43,11 +45,11 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
         return _hearts.Count(heart => heart.Value is { } isLiked && isLiked != stored.Contains(heart.Key));
     }
 
-    private async Task VisitAsync(Fleet fleet, Random random, CancellationToken stopping)
+    private async Task VisitAsync(IReadOnlyList<Uri> shops, Random random, CancellationToken stopping)
     {
         var cookies = new CookieContainer();
         using var http = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies }) { Timeout = options.RequestTimeout };
-        var shops = fleet.MainApi.Select(api => api.Address).ToList();
+        http.DefaultRequestHeaders.ConnectionClose = options.ClosesConnections;
         var product = 0;
         while (!stopping.IsCancellationRequested)
         {

@@ -1,4 +1,4 @@
-"""A Kubernetes control plane on loopback: etcd, the API server and the controllers. No container runs; a thread reports the state of Pods."""
+"""A Kubernetes control plane on loopback: etcd, the API server and the controllers."""
 
 import json
 import os
@@ -21,6 +21,8 @@ def find_ports(count: int) -> list[int]:
 
 
 class Cluster:
+    controllers = "deployment,replicaset,job,serviceaccount,garbagecollector"
+
     def __init__(self, folder: Path, cleanup: ExitStack) -> None:
         self.folder = folder
         self.cleanup = cleanup
@@ -40,17 +42,13 @@ class Cluster:
             " --endpoint-reconciler-type none --cert-dir . --token-auth-file tokens.csv --authorization-mode RBAC"
             " --service-cluster-ip-range 10.96.0.0/16 --service-account-issuer https://127.0.0.1"
             " --service-account-key-file key.pem --service-account-signing-key-file key.pem"
+            " --kubelet-preferred-address-types InternalIP"
         )
         self._wait_until_ready()
         self._start(
             "kube-controller-manager --kubeconfig config --secure-port 0 --leader-elect=false --flex-volume-plugin-dir flex"
-            " --controllers deployment,replicaset,job,serviceaccount,garbagecollector"
+            f" --controllers {self.controllers}"
         )
-        self.stopped = threading.Event()
-        kubelet = threading.Thread(target=self._report_pods)
-        kubelet.start()
-        cleanup.callback(kubelet.join)
-        cleanup.callback(self.stopped.set)
 
     def run(self, *command: str | Path, **variables: str) -> str:
         result = subprocess.run(command, env=self.environment | variables, capture_output=True, text=True, timeout=600)
@@ -90,7 +88,7 @@ class Cluster:
         (self.folder / "config").write_text(json.dumps(configuration))
 
     def _start(self, command: str) -> None:
-        with open(self.folder / "log", "a") as log:
+        with open(self.folder / f"{command.split()[0]}.log", "a") as log:
             process = subprocess.Popen(command.split(), cwd=self.folder, env=self.environment, stdout=log, stderr=log)
         self.cleanup.callback(process.wait)
         self.cleanup.callback(process.kill)
@@ -102,7 +100,7 @@ class Cluster:
                 self._request("GET", path)
                 return
             time.sleep(0.2)
-        raise TimeoutError(f"The API server doesn't answer {path}: {(self.folder / 'log').read_text()[-3000:]}")
+        raise TimeoutError(f"The API server doesn't answer {path}: {(self.folder / 'kube-apiserver.log').read_text()[-3000:]}")
 
     def _request(self, method: str, path: str, body: dict | None = None) -> bytes:
         trust = ssl.create_default_context(cafile=self.folder / "apiserver.crt")
@@ -112,6 +110,18 @@ class Cluster:
         content = json.dumps(body).encode() if body else None
         with opener.open(urllib.request.Request(self.address + path, content, headers, method=method), timeout=60) as response:
             return response.read()
+
+
+class SimulatedCluster(Cluster):
+    """No container runs; a thread reports the state of Pods."""
+
+    def __init__(self, folder: Path, cleanup: ExitStack) -> None:
+        super().__init__(folder, cleanup)
+        self.stopped = threading.Event()
+        kubelet = threading.Thread(target=self._report_pods)
+        kubelet.start()
+        cleanup.callback(kubelet.join)
+        cleanup.callback(self.stopped.set)
 
     def _report_pods(self) -> None:
         """Completes the Pods of Jobs and makes the others ready. Those of the version 'broken' never start."""

@@ -1,5 +1,6 @@
 """Installs, upgrades and rolls back the platform with the scripts that an operator uses. Run it with deploy/ci/test-kubernetes."""
 
+import base64
 import json
 import shutil
 import subprocess
@@ -9,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from cluster import Cluster
+from cluster import SimulatedCluster
 
 ROOT = Path(__file__).resolve().parents[3]
 RELEASES = [line for line in (ROOT / "eng/releases.txt").read_text().splitlines() if line and not line.startswith("#")]
@@ -28,7 +29,7 @@ def read_peak_memory() -> dict[str, int]:
     return {name.lower().replace(".", "-"): max(int(row[column] or 0) for row in rows) for column, name in enumerate(heading)}
 
 
-class Installation(Cluster):
+class Installation(SimulatedCluster):
     """A prepared cluster, and a copy of deploy/ that a test can edit."""
 
     def script(self, name: str, *arguments: str, version: str = "unused", **variables: str) -> str:
@@ -73,11 +74,15 @@ class Installation(Cluster):
 
 
 @contextmanager
-def prepare(has_gateway: bool = True) -> Iterator[Installation]:
+def prepare(has_gateway: bool = True, has_operators: bool = True) -> Iterator[Installation]:
     with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
-        for part in ("ci", "kubernetes", "observability"):
+        for part in ("ci", "kubernetes", "messaging", "observability"):
             shutil.copytree(ROOT / "deploy" / part, Path(folder, "deploy", part), ignore=shutil.ignore_patterns("tools"))
+        shutil.copy(ROOT / "deploy/make-secrets", Path(folder, "deploy"))
         cluster = Installation(Path(folder), cleanup)
+        if not has_operators:
+            yield cluster
+            return
         cluster.define("rabbitmq.com/v1beta1", "RabbitmqCluster")
         cluster.define("keda.sh/v1alpha1", "ScaledObject", "TriggerAuthentication")
         cluster.define("monitoring.coreos.com/v1", "PodMonitor", "PrometheusRule")
@@ -150,6 +155,34 @@ class ReleasesTest(unittest.TestCase):
                 self.assertEqual(["/secrets", "/tmp"], [mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]])
             self.assertEqual("/secrets", cluster.settings("admin-api")["Secrets__Directory"])
             self.assertEqual(["shop.example", "admin.example"], [rule["host"] for rule in cluster.get("ingress/productplatform")["spec"]["rules"]])
+
+    def test_standalone_takes_external_servers_and_an_ingress_and_keeps_its_secrets(self) -> None:
+        with prepare(has_operators=False) as cluster:
+            files = cluster.folder / "deploy/secrets/standalone"
+            files.mkdir(parents=True)
+            (files / "maindb").write_text("Server=db.example;Database=maindb;User ID=main;SslCa=/run/secrets/ca.pem")
+            (files / "ca.pem").write_text("certificate")
+            cluster.edit("standalone/servers", ", mysql.yaml, messaging.yaml", "")
+            cluster.edit("standalone", "without-gateway]", "without-gateway, public]")
+            for script in ("migrate", "deploy"):
+                cluster.script(script, "standalone", version="1")
+
+            secret = cluster.get("secret/main")["data"]
+            self.assertEqual((files / "maindb").read_bytes(), base64.b64decode(secret["ConnectionStrings__maindb"]))
+            self.assertIn("ca.pem", secret)
+            self.assertEqual([], cluster.names("statefulsets"))
+            self.assertEqual(["shop.example", "admin.example"], [rule["host"] for rule in cluster.get("ingress/productplatform")["spec"]["rules"]])
+            self.assertEqual("https://admin.example", cluster.settings("admin-api")["Proxy__PublicAddress"])
+
+            with self.subTest("from another machine"):
+                shutil.rmtree(files)
+                cluster.script("migrate", "standalone", version="2")
+                self.assertEqual(secret, cluster.get("secret/main")["data"])
+                cluster.kubectl("delete", "secret/admin")
+                with self.assertRaisesRegex(ChildProcessError, "new passwords wouldn't fit"):
+                    cluster.script("migrate", "standalone", version="2")
+            with self.assertRaisesRegex(ChildProcessError, "This cluster runs Standalone"):
+                cluster.script("migrate", "production")
 
     def test_each_release_is_upgraded_and_rolled_back(self) -> None:
         for commit in RELEASES:

@@ -1,0 +1,185 @@
+using ProductPlatform.Load.Chaos;
+using ProductPlatform.Load.Checking;
+using ProductPlatform.Load.Injection;
+using ProductPlatform.Load.Traffic;
+using ProductPlatform.TestEnvironment;
+
+namespace ProductPlatform.Load.Kubernetes;
+
+/// <summary>Operates the overlay <c>standalone</c> with the scripts of the manual, while clients change and like products.</summary>
+internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri dashboard, Uri shop, ChaosOptions options)
+{
+    private const string Email = "owner@example.org";
+    private const string Released = "released";
+    private const string Current = "current";
+
+    private static readonly string[] Services = ["admin-api", "admin-worker", "main-api", "main-worker"];
+
+    private readonly Report _report = new();
+    private bool _hasFailed;
+
+    /// <returns>The exit code.</returns>
+    internal static async Task<int> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
+    {
+        options = options with { ClosesConnections = true, ClientPause = TimeSpan.FromMilliseconds(200) };
+        using var cluster = await Installation.PrepareAsync(cancellationToken);
+        Log($"Installing the last release, with seed {options.Seed}");
+        var installed = await cluster.ScriptAsync(Released, "install", Email);
+        var (dashboard, shop) = (await cluster.FindApiAsync("admin-api"), await cluster.FindApiAsync("main-api"));
+        var owner = await Owner.BeginAsync(installed, dashboard);
+        using var load = new RequestLoad([dashboard], [shop], options);
+        var run = new KubernetesRun(cluster, load, dashboard, shop, options);
+        try
+        {
+            await run.OperateUnderLoadAsync(owner, cancellationToken);
+            await run.RestoreAsync(owner, cancellationToken);
+        }
+        finally
+        {
+            Console.WriteLine(run._report.Lines(load.Responses));
+        }
+
+        Console.WriteLine(run._hasFailed ? "Failed: see the table." : "Passed: no data is lost, duplicated or different.");
+        return run._hasFailed ? 1 : 0;
+    }
+
+    private static void Log(string step) => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}");
+
+    private async Task OperateUnderLoadAsync(Owner owner, CancellationToken cancellationToken)
+    {
+        await using var scenario = await cluster.ConnectAsync();
+        await ChaosRun.AddUsersAsync(scenario);
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var clients = load.RunAsync(stopping.Token);
+        await Task.WhenAny(load.FirstLikeAccepted, clients);
+        var visitors = load.Visitors.RunAsync([shop], stopping.Token);
+        try
+        {
+            await ReleaseAsync();
+            await DisturbAsync();
+        }
+        finally
+        {
+            await stopping.CancelAsync();
+            await Task.WhenAll(clients, visitors);
+        }
+
+        await JudgeAsync("after the operations", scenario);
+        Check("the owner has her password and her photo", await owner.HasHerShopAsync(dashboard, shop));
+    }
+
+    private async Task ReleaseAsync()
+    {
+        await StepAsync("upgrade", Current, UpgradeAsync);
+        await StepAsync("rollback", Released, () => cluster.ScriptAsync(Current, "rollback"));
+        await StepAsync("second install", Current, () => cluster.ScriptAsync(Current, "install", Email));
+        await StepAsync("broken version", Current, RollBackBrokenAsync);
+
+        async Task UpgradeAsync()
+        {
+            await cluster.ScriptAsync(Current, "migrate", "standalone");
+            await cluster.ScriptAsync(Current, "deploy", "standalone");
+        }
+
+        async Task RollBackBrokenAsync()
+        {
+            Check("deploy names the Pods that aren't ready", (await cluster.DeployBrokenAsync()).Contains("0/1", StringComparison.Ordinal));
+            await cluster.ScriptAsync(Current, "rollback");
+        }
+    }
+
+    private async Task DisturbAsync()
+    {
+        await StepAsync("scale up", Current, () => cluster.KubectlAsync("scale", "deployments", "--all", "--replicas=3"));
+        await StepAsync("scale down", Current, () => cluster.KubectlAsync("scale", "deployments", "--all", "--replicas=2"));
+        var pods = await Task.WhenAll(
+            Services.Select(name => cluster.ListAsync($"pods --selector app.kubernetes.io/name={name}", ".metadata.name"))
+        );
+        for (var replica = 0; replica < 2; replica++)
+        {
+            await StepAsync(
+                $"delete replica {replica + 1}",
+                Current,
+                () => cluster.KubectlAsync(["delete", "pod", .. pods.Select(names => names[replica])])
+            );
+        }
+
+        await StepAsync("delete the broker", Current, () => ReplaceAsync("messaging-0"));
+        await StepAsync("delete the database", Current, () => ReplaceAsync("mysql-0"), mayFail: true);
+    }
+
+    private async Task ReplaceAsync(string pod)
+    {
+        await cluster.KubectlAsync("delete", "pod", pod);
+        await cluster.KubectlAsync("wait", "--for=create", $"pod/{pod}");
+        await cluster.KubectlAsync("wait", "--for=condition=Ready", $"pod/{pod}", "--timeout=10m");
+    }
+
+    /// <summary>Runs an operation, and waits until the platform has settled on a version and has accepted another like.</summary>
+    private async Task StepAsync(string name, string version, Func<Task> operate, bool mayFail = false)
+    {
+        Log(name);
+        load.Begin(name);
+        var failures = load.Failures + load.Visitors.Failures;
+        await operate();
+        await cluster.WaitForPodsAsync();
+        var likes = load.AcceptedLikes.Values.Sum();
+        await Eventually.IsTrueAsync(() => Task.FromResult(load.AcceptedLikes.Values.Sum() > likes), "the shop accepts a like");
+
+        failures = load.Failures + load.Visitors.Failures - failures;
+        var images = await cluster.ListAsync(
+            "pods --selector app.kubernetes.io/part-of --field-selector status.phase=Running",
+            ".spec.containers[0].image"
+        );
+        Check($"{name}: {failures} requests failed", mayFail || failures == 0);
+        Check($"{name}: all Pods have the version {version}", images.Length >= 8 && images.All(image => image.Split(':')[1] == version));
+        Check(
+            $"{name}: no container has restarted",
+            (await cluster.ListAsync("pods", ".status.containerStatuses[0].restartCount")).All(count => count == "0")
+        );
+    }
+
+    /// <summary>The last likes wait in the broker during the backup, so the restore must count them again.</summary>
+    private async Task RestoreAsync(Owner owner, CancellationToken cancellationToken)
+    {
+        Log("backup");
+        await cluster.KubectlAsync("scale", "deployment/admin-worker", "--replicas=0");
+        await cluster.WaitForPodsAsync();
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var before = load.Visitors.Counts.Values.Sum();
+        var visitors = load.Visitors.RunAsync([shop], stopping.Token);
+        await Eventually.IsTrueAsync(
+            () => Task.FromResult(load.Visitors.Counts.Values.Sum() > before + 20),
+            "visitors have liked products"
+        );
+        await stopping.CancelAsync();
+        await visitors;
+        var backup = await cluster.ScriptAsync(Current, "backup", "create", Path.Combine(cluster.Folder, "backups"));
+
+        Log("restore into an empty namespace");
+        await cluster.DeleteAsync();
+        await cluster.ScriptAsync(Current, "backup", "restore", backup);
+        await using var scenario = await cluster.ConnectAsync();
+        await JudgeAsync("after the restore", scenario);
+        var (newDashboard, newShop) = (await cluster.FindApiAsync("admin-api"), await cluster.FindApiAsync("main-api"));
+        Check("the owner has her password and her photo again", await owner.HasHerShopAsync(newDashboard, newShop));
+        var smokeTest = await cluster.ScriptAsync(Current, "smoke-test", $"{newShop}", $"{newDashboard}");
+        Check("the smoke test passes", smokeTest.EndsWith("Liking by two visitors works.", StringComparison.Ordinal));
+    }
+
+    private async Task JudgeAsync(string when, Scenario scenario)
+    {
+        var tamperer = new Tamperer(scenario, options);
+        var verdict = await Verdict.CheckAsync(scenario, load, tamperer, foreign: null, options, cluster.ControlBrokerAsync);
+        Check($"the data is complete {when}", verdict.Succeeded && load.Visitors.HaveLiked);
+        verdict.Describe(_report, load, tamperer);
+    }
+
+    private void Check(string what, bool holds)
+    {
+        _hasFailed |= !holds;
+        _report.Line(what, holds ? "ok" : "FAILED");
+        if (!holds)
+            Log($"Failed: {what}");
+    }
+}

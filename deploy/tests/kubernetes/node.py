@@ -1,0 +1,131 @@
+"""Starts a cluster with one real node, and runs a command with its KUBECONFIG. Only eng/kubernetes-node may call this, in its namespaces.
+
+Arguments: a folder for the cluster, the folder with the archives of images, and the command.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import time
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+from cluster import Cluster
+
+ADDRESS = "10.200.0.1"
+PODS = "10.244.0.0/24"
+VOLUMES = 9
+
+
+class Node(Cluster):
+    controllers = (
+        f"{Cluster.controllers},statefulset,namespace,endpointslice,nodelifecycle,podgc,disruption"
+        ",persistentvolume-binder,pvc-protection,pv-protection"
+    )
+
+    def __init__(self, folder: Path, images: Path, cleanup: ExitStack) -> None:
+        super().__init__(folder, cleanup)
+        self._start("kube-scheduler --kubeconfig config --secure-port 0 --leader-elect=false")
+        self._start_runtime(images)
+        self._start_kubelet()
+        self._start_services()
+        self._add_volumes()
+        self._repeat("kubectl", "wait", "--for=condition=Ready", "node/node", "--timeout=10s")
+
+    def _write(self, name: str, content: dict) -> Path:
+        file = self.folder / name
+        file.parent.mkdir(exist_ok=True)
+        file.write_text(json.dumps(content))
+        return file
+
+    def _repeat(self, *command: str) -> None:
+        deadline = time.monotonic() + 120
+        while time.monotonic() < deadline:
+            with suppress(ChildProcessError):
+                self.run(*command)
+                return
+            time.sleep(0.5)
+        self.run(*command)
+
+    def _start_runtime(self, images: Path) -> None:
+        addresses = {"type": "host-local", "subnet": PODS, "routes": [{"dst": "0.0.0.0/0"}]}
+        self._write("cni/pods.conflist", {"cniVersion": "1.0.0", "name": "pods", "plugins": [{"type": "ptp", "ipam": addresses}]})
+        # The three switches are those that containerd needs in a user namespace.
+        (self.folder / "containerd.toml").write_text(f"""
+            version = 2
+            root = "{self.folder}/containerd"
+            disabled_plugins = ["io.containerd.internal.v1.opt"]
+            [plugins."io.containerd.grpc.v1.cri"]
+            disable_apparmor = true
+            restrict_oom_score_adj = true
+            disable_hugetlb_controller = true
+            sandbox_image = "localhost/pause:1"
+            cni = {{ bin_dir = "/usr/lib/cni", conf_dir = "{self.folder}/cni" }}
+        """)
+        self._start("containerd --config containerd.toml")
+        self._repeat("ctr", "version")
+        for archive in images.glob("*.tar"):
+            self.run("ctr", "--namespace", "k8s.io", "images", "import", archive)
+
+    def _start_kubelet(self) -> None:
+        settings = {
+            "apiVersion": "kubelet.config.k8s.io/v1beta1",
+            "kind": "KubeletConfiguration",
+            "featureGates": {"KubeletInUserNamespace": True},
+            "authentication": {"anonymous": {"enabled": True}, "webhook": {"enabled": False}},
+            "authorization": {"mode": "AlwaysAllow"},
+            "address": ADDRESS,
+            "clusterDNS": [ADDRESS],
+            "clusterDomain": "cluster.local",
+            "resolvConf": "",
+            "failSwapOn": False,
+            "oomScoreAdj": 0,
+            "volumePluginDir": f"{self.folder}/plugins",
+            # The disk is shared with the machine, and a deleted image can't be pulled again.
+            "evictionHard": {"nodefs.available": "0%", "imagefs.available": "0%"},
+            "imageGCHighThresholdPercent": 100,
+        }
+        self._write("kubelet.json", settings)
+        self._start(f"kubelet --config kubelet.json --kubeconfig config --root-dir {self.folder}/kubelet --node-ip {ADDRESS}")
+
+    def _start_services(self) -> None:
+        # Zero leaves the kernel's settings for connection tracking as they are.
+        self._start(
+            f"kube-proxy --kubeconfig config --cluster-cidr {PODS} --conntrack-max-per-core 0"
+            " --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 --oom-score-adj 0"
+        )
+        (self.folder / "Corefile").write_text(f". {{\n bind {ADDRESS}\n kubernetes cluster.local {{\n kubeconfig config\n }}\n}}\n")
+        self._start("coredns")
+
+    def _add_volumes(self) -> None:
+        """Offers empty folders as the default storage class. Like those of k3s and kind, they lack the mode ReadWriteMany."""
+        default = {"name": "folders", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}
+        storage = {"metadata": default, "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer"}
+        self._request("POST", "/apis/storage.k8s.io/v1/storageclasses", storage)
+        this_node = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["node"]}]}
+        for number in range(VOLUMES):
+            folder = self.folder / f"volume-{number}"
+            (folder / "lost+found").mkdir(parents=True)
+            volume = {
+                "storageClassName": "folders",
+                "capacity": {"storage": "20Gi"},
+                "accessModes": ["ReadWriteOnce"],
+                "local": {"path": str(folder)},
+                "nodeAffinity": {"required": {"nodeSelectorTerms": [this_node]}},
+            }
+            self._request("POST", "/api/v1/persistentvolumes", {"metadata": {"name": folder.name}, "spec": volume})
+
+
+def main(folder: str, images: str, *command: str) -> int:
+    subprocess.run(["hostname", "node"], check=True)
+    # The address of the node, and a route on which kube-proxy can redirect the addresses of Services. Neither leads anywhere else.
+    for step in ("link set lo up", "link add node type bridge", f"address add {ADDRESS}/24 dev node", "link set node up", "route add default dev node"):
+        subprocess.run(["ip", *step.split()], check=True)
+    with ExitStack() as cleanup:
+        node = Node(Path(folder), Path(images), cleanup)
+        return subprocess.run(command, env=os.environ | {"KUBECONFIG": node.environment["KUBECONFIG"]}, check=False).returncode
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
