@@ -76,7 +76,7 @@ async function spreadsheets(page, take, shop) {
 async function settings(page, take, shop) {
   await page.goto('/admin/shop');
   await take('name', card('Name and appearance'), undefined, 600);
-  await take('appearance', card('Products'));
+  await take('appearance', card('Products'), undefined, 620);
   await page.goto(shop);
   await take('front', 'body', undefined, 640);
   await page.goto('/admin/front');
@@ -102,6 +102,7 @@ async function products(page, take) {
   await page.goto('/admin/products/featured');
   await take('featured', 'main');
   await page.goto('/admin/products?category=Living');
+  await page.getByText('Discard it').click();
   await take('sold-out', 'main', page.locator('.availability').first());
   await page.getByLabel('Select this page').check();
   await take('hide', 'main .list', control(page, 'Hide in shop'));
