@@ -34,7 +34,7 @@ public sealed class MigrationTests
         Assert.Equal(
             rows,
             (await DatabaseImage.ReadRowsAsync(old.Database)).Select(row =>
-                Regex.Replace(row, @" changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,| sold_out=False,", "")
+                Regex.Replace(row, @" changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,| (reserved|sold_out)=False,", "")
             )
         );
         Assert.Equal(await NewSchema.GetAsync<MainDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
@@ -76,7 +76,9 @@ public sealed class MigrationTests
         // Intended changes are compared above. New columns have these values.
         static IEnumerable<string> Others(List<string> rows) =>
             rows.Where(row => row.Split(' ')[0] is not ("sessions" or "groups" or "group_permissions" or "user_permissions"))
-                .Select(row => Regex.Replace(row, ", (hidden|had_details|had_display|sold_out|is_sample)=False|, had_other_members=0", ""));
+                .Select(row =>
+                    Regex.Replace(row, ", (hidden|had_details|had_display|reserved|sold_out|is_sample)=False|, had_other_members=0", "")
+                );
     }
 
     /// <summary>Takes two minutes if <paramref name="every"/> is 1.</summary>
