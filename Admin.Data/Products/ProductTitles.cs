@@ -21,6 +21,26 @@ public abstract class ExistingProductIndex(CopySource<AdminDbContext> source, bo
             .Select(id => new TitleRow(id, texts.Where(product => product.Id == id).Select(product => product.Text).FirstOrDefault()));
     }
 
+    protected override Task FollowAsync(Differences differences)
+    {
+        if (Last?.HasRoomFor(differences.Changed.Count) == false)
+            return RenewAsync();
+
+        return differences.AreOnlyLikes ? Task.CompletedTask : CorrectAsync((db, old) => ReadAgainAsync(db, old, differences));
+    }
+
+    private async Task<TitleList> ReadAgainAsync(AdminDbContext db, TitleList old, Differences differences)
+    {
+        List<int> ids = [.. differences.FindSuspects(old.Ids)];
+        if (ids.Count == 0)
+            return old;
+
+        var texts = await Texts(db)
+            .Where(product => ids.Contains(product.Id))
+            .ToDictionaryAsync(product => product.Id, product => product.Text);
+        return old.Apply(ids.ConvertAll(id => new TitleRow(id, texts.GetValueOrDefault(id))));
+    }
+
     private IQueryable<ProductText> Texts(AdminDbContext db) =>
         hasDetails
             ? db.Products.Select(product => new ProductText

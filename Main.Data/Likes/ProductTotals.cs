@@ -24,6 +24,16 @@ public static class ProductTotals
             )
             .SingleAsync(cancellationToken);
 
+    /// <summary>Returns the stored totals of those of some products that exist.</summary>
+    public static async Task<List<(int Id, int Likes)>> ReadAsync(
+        MainDbContext db,
+        IReadOnlyList<int> ids,
+        CancellationToken cancellationToken
+    ) =>
+        ids.Count == 0
+            ? []
+            : [.. (await SelectAsync(db, ids, locking: "", cancellationToken)).Select(total => (total.Key, total.Value.Likes))];
+
     /// <summary>Counts the likes of a page of products. One statement reads both numbers, so traffic causes no difference.</summary>
     public static Task<List<ProductTotal>> CompareAsync(MainDbContext db, int after, int limit, CancellationToken cancellationToken) =>
         db
@@ -57,14 +67,14 @@ public static class ProductTotals
         MainDbContext db,
         IEnumerable<int> ids,
         CancellationToken cancellationToken
-    ) => ReadAsync(db, ids, "FOR UPDATE", cancellationToken);
+    ) => SelectAsync(db, ids, "FOR UPDATE", cancellationToken);
 
     /// <summary>Locks and returns the products that exist and that no other transaction has locked. It never waits.</summary>
     internal static Task<Dictionary<int, LockedTotal>> TryLockAsync(
         MainDbContext db,
         IEnumerable<int> ids,
         CancellationToken cancellationToken
-    ) => ReadAsync(db, ids, "FOR UPDATE SKIP LOCKED", cancellationToken);
+    ) => SelectAsync(db, ids, "FOR UPDATE SKIP LOCKED", cancellationToken);
 
     /// <summary>Changes the totals of locked products. The lists of the API have no totals, so this doesn't count as a product change.</summary>
     internal static async Task AddAsync(MainDbContext db, Dictionary<int, int> differences, CancellationToken cancellationToken)
@@ -84,7 +94,7 @@ public static class ProductTotals
     }
 
     /// <summary>The list of IDs is a derived table because MySQL can't lock rows through a table function.</summary>
-    private static async Task<Dictionary<int, LockedTotal>> ReadAsync(
+    private static async Task<Dictionary<int, LockedTotal>> SelectAsync(
         MainDbContext db,
         IEnumerable<int> ids,
         string locking,

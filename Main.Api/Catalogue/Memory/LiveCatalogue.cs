@@ -15,6 +15,13 @@ internal sealed class CatalogueOptions
     /// <summary>The longest time for which <c>/ready</c> waits for the first pages. With zero, nothing is prepared before the first visitor.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan WarmUpLimit { get; set; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How often a list and a product are rendered after that, so that .NET optimizes their code. The visitors of a quiet shop would need
+    /// days for that. It must exceed the runtime's <c>TC_CallCountThreshold</c>.
+    /// </summary>
+    [Range(0, 100_000)]
+    public int WarmUpViews { get; set; } = 75;
 }
 
 /// <summary>The products in the shop at one time, the indexes for their search, and the positions from which changes are read.</summary>
@@ -46,18 +53,39 @@ internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<C
     protected override async Task<CatalogueState> ApplyChangesAsync(MainDbContext db, CatalogueState old, DateTime? since) =>
         await ApplyLikesAsync(db, since is null ? old : await ApplyProductsAsync(db, old));
 
+    protected override Task FollowAsync(Differences differences) =>
+        Last?.Titles.HasRoomFor(differences.Changed.Count) == false
+            ? RenewAsync()
+            : CorrectAsync(
+                async (db, old) =>
+                {
+                    var state = await ReadAgainAsync(db, old, differences.FindSuspects(old.Titles.Ids));
+                    return WithLikes(state, await ProductTotals.ReadAsync(db, differences.Liked, CancellationToken.None));
+                }
+            );
+
     private async Task<CatalogueState> ApplyProductsAsync(MainDbContext db, CatalogueState old)
     {
         var (changes, next) = await old.Changes.ReadAsync(db, Now, CancellationToken.None);
         var missing = changes.Where(change => old.Snapshot.Find(change.Id)?.ChangedAt != (change.IsInShop ? change.At : null));
+        return await ReadAgainAsync(db, old with { Changes = next }, missing.Select(change => change.Id));
+    }
+
+    private async Task<CatalogueState> ReadAgainAsync(MainDbContext db, CatalogueState old, IEnumerable<int> ids)
+    {
         var builder = new CatalogueBuilder(MaxContentBytes, old.Snapshot) { Snapshot = old.Snapshot, Descriptions = old.Descriptions };
-        var titles = await builder.ReplaceAsync(db, missing.Select(change => change.Id));
-        return new CatalogueState(builder.Snapshot, old.Titles.Apply(titles), builder.Descriptions, next, old.Likes);
+        var titles = await builder.ReplaceAsync(db, ids);
+        return old with { Snapshot = builder.Snapshot, Titles = old.Titles.Apply(titles), Descriptions = builder.Descriptions };
     }
 
     private async Task<CatalogueState> ApplyLikesAsync(MainDbContext db, CatalogueState old)
     {
         var (totals, next) = await old.Likes.ReadAsync(db, Now, CancellationToken.None);
+        return WithLikes(old with { Likes = next }, totals);
+    }
+
+    private static CatalogueState WithLikes(CatalogueState old, List<(int Id, int Likes)> totals)
+    {
         List<Listing> liked = [];
         foreach (var total in totals)
         {
@@ -68,7 +96,6 @@ internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<C
         return old with
         {
             Snapshot = old.Snapshot.With(liked, gone: []),
-            Likes = next,
         };
     }
 }

@@ -72,8 +72,22 @@ public sealed class LiveCopyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task After_a_change_with_SQL_a_simple_copy_is_read_by_its_next_caller()
+    {
+        await GetAsync();
+
+        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Jug' WHERE id = 2");
+        await _shop.WatchUntilAsync(() => _copy.IsTold, "the change is found");
+
+        Assert.Equal(1, _copy.Loads);
+        Assert.Equal((2, 0), await GetAsync());
+        Assert.Equal((2, 0), await GetAsync());
+    }
+
+    [Fact]
     public async Task A_failed_read_in_the_background_is_repeated()
     {
+        _copy.RenewsAtOnce = true;
         await GetAsync();
         _copy.DelayLoads().SetException(new TimeoutException());
         await _shop.Db.CountChangeAsync(default);
@@ -113,11 +127,21 @@ public sealed class LiveCopyTests : IAsyncLifetime
 
         internal int Loads { get; private set; }
 
+        internal bool RenewsAtOnce { get; set; }
+
+        internal bool IsTold { get; private set; }
+
         internal TaskCompletionSource DelayLoads()
         {
             var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _delay = delay.Task;
             return delay;
+        }
+
+        protected override async Task FollowAsync(Differences differences)
+        {
+            await (RenewsAtOnce ? RenewAsync() : base.FollowAsync(differences));
+            IsTold = true;
         }
 
         protected override async Task<(int Loads, int Updates)> LoadAsync(MainDbContext db)

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
+using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace ProductPlatform.Database.Changes;
 
 /// <summary>
-/// Has the copies read again when a checksum of their tables changes. That finds what the version doesn't count, such as changes with SQL.
-/// It starts with the first copy.
+/// Tells the copies what differs when a checksum of their tables changes. That finds what the version doesn't count, such as changes with
+/// SQL. It starts with the first copy.
 /// </summary>
+/// <param name="entities">The products, followed by the other tables of the copies.</param>
 public sealed partial class ChecksumWatch<TContext>(
     TimeSpan interval,
     Type[] entities,
@@ -30,22 +32,24 @@ public sealed partial class ChecksumWatch<TContext>(
 
     private readonly TaskCompletionSource _disposed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private ImmutableHashSet<Func<Task>> _copies = [];
+    private ImmutableHashSet<Func<Differences?, Task>> _copies = [];
     private bool _isRunning;
     private int _failures;
     private Reading _last;
 
-    /// <summary>The checksum with which the copies agree.</summary>
-    private decimal? _checksum;
+    /// <summary>The checksums with which the copies agree. Null while they must all be read again.</summary>
+    private RowChecksums? _products;
+    private decimal _otherTables;
 
     private TimeSpan Pause => interval + _last.Rows * IntervalPerRow;
 
     public void Dispose() => _disposed.TrySetResult();
 
     /// <summary>Adds a copy, unless it was added already. Its read must wait for the result, so that it follows the first checksum.</summary>
-    internal Task SubscribeAsync(Func<Task> renew)
+    /// <param name="follow">Receives the differences; null if the copy must be read completely.</param>
+    internal Task SubscribeAsync(Func<Differences?, Task> follow)
     {
-        ImmutableInterlocked.Update(ref _copies, copies => copies.Add(renew));
+        ImmutableInterlocked.Update(ref _copies, copies => copies.Add(follow));
         if (!Interlocked.Exchange(ref _isRunning, true))
             _ = RunAsync();
         return _started.Task;
@@ -79,11 +83,20 @@ public sealed partial class ChecksumWatch<TContext>(
         try
         {
             var opened = time.GetTimestamp();
-            await using var command = new MySqlCommand(CreateStatement(db), (MySqlConnection)db.Database.GetDbConnection());
+            await using var command = ((MySqlConnection)db.Database.GetDbConnection()).CreateCommand();
             command.CommandTimeout = TimeoutSeconds;
+            ITable[] tables =
+            [
+                .. entities
+                    .Append(typeof(ChangeCount))
+                    .Select(entity => db.Model.FindEntityType(entity)!.GetTableMappings().Single().Table),
+            ];
+            var statement = CreateStatement(tables);
             do
             {
-                await CheckAsync(command);
+                command.CommandText = statement;
+                await CheckAsync(command, tables[0]);
+                _failures = 0;
             } while (time.GetElapsedTime(opened) + Pause < MaxConnectionAge && await PauseAsync());
         }
         finally
@@ -92,45 +105,71 @@ public sealed partial class ChecksumWatch<TContext>(
         }
     }
 
-    private async Task CheckAsync(MySqlCommand command)
+    private async Task CheckAsync(MySqlCommand command, ITable productTable)
     {
         var previous = _last;
         await using (var reader = await command.ExecuteReaderAsync())
         {
             await reader.ReadAsync();
-            _last = new Reading(reader.GetInt64(0), reader.GetDecimal(1), reader.GetDecimal(2));
+            _last = new Reading(reader.GetInt64(0), reader.GetDecimal(1), reader.GetDecimal(2), reader.GetDecimal(3));
         }
 
-        var isFirst = _started.TrySetResult();
-        // A complete read would slow down an import, and be outdated at once. Requests add its products themselves.
-        if (!isFirst && _last.Rows - previous.Rows > ImportedRows && _last.Counters != previous.Counters)
+        // A comparison would slow down an import, and be outdated at once. Requests add its products themselves.
+        if (_products is not null && _last.Rows - previous.Rows > ImportedRows && _last.Counters != previous.Counters)
             return;
 
-        foreach (var renew in isFirst || _last.Checksum == _checksum ? [] : _copies)
-            await renew();
-        _checksum = _last.Checksum;
-        _failures = 0;
+        if (_products is null || !await TryFollowProductsAsync(command, _products))
+        {
+            _products = null;
+            var products = new RowChecksums(productTable);
+            await products.ReadAllAsync(command);
+            if (!_started.TrySetResult())
+                await TellCopiesAsync(differences: null);
+            _products = products;
+        }
+
+        _otherTables = _last.OtherTables;
     }
 
-    /// <summary>With the version in the checksum, a change also counts if it was undone, or if it concerns another table.</summary>
-    private string CreateStatement(TContext db)
+    /// <returns>False if too many products differ.</returns>
+    private async Task<bool> TryFollowProductsAsync(MySqlCommand command, RowChecksums products)
     {
-        var tables = entities
-            .Append(typeof(ChangeCount))
-            .Select(entity => db.Model.FindEntityType(entity)!.GetTableMappings().Single().Table)
-            .Select(
-                (table, index) =>
-                {
-                    var values = string.Join(", ", table.Columns.Select(column => $"IFNULL(CRC32(`{column.Name}`), -1)"));
-                    return $"SELECT {index} AS part, COUNT(*) AS counted, SUM(CRC32(CONCAT_WS(',', {values}))) AS summed FROM `{table.Name}`";
-                }
-            );
-        var counters = $"IFNULL(SUM(summed * (part = {entities.Length})), 0)";
-        return $"SELECT MAX(counted), IFNULL(SUM(summed), 0), {counters} FROM ({string.Join(" UNION ALL ", tables)}) AS checksums";
+        var rows = _last.Products == products.Sum ? [] : await products.FindDifferencesAsync(command);
+        if (rows is null)
+            return false;
+
+        var inOtherTables = _last.OtherTables != _otherTables;
+        if (rows.Count == 0 && !inOtherTables)
+            return true;
+
+        var isLiked = rows.ToLookup(row => products.DiffersOnlyInLikes(row.Key, row.Value), row => row.Key);
+        await TellCopiesAsync(new Differences([.. isLiked[false]], [.. isLiked[true]], inOtherTables, products.Contains));
+
+        // After a failure, the next round finds the same differences.
+        foreach (var (id, checksum) in rows)
+            products.Store(id, checksum);
+        return true;
     }
 
-    /// <param name="Counters">The part of the checksum that the counted changes make.</param>
-    private readonly record struct Reading(long Rows, decimal Checksum, decimal Counters);
+    private async Task TellCopiesAsync(Differences? differences)
+    {
+        foreach (var follow in _copies)
+            await follow(differences);
+    }
+
+    /// <summary>The version is the last table. With it, a change also counts if it concerns a table without a checksum.</summary>
+    private static string CreateStatement(ITable[] tables)
+    {
+        var others = tables[1..]
+            .Select(table => $"(SELECT IFNULL(SUM({RowChecksums.CreateExpression(table.Columns)}), 0) FROM `{table.Name}`)");
+        return $"""
+            SELECT COUNT(*), IFNULL(SUM({new RowChecksums(tables[0]).Expression}), 0), {string.Join(" + ", others)}, {others.Last()}
+            FROM `{tables[0].Name}`
+            """;
+    }
+
+    /// <param name="Counters">The part of <paramref name="OtherTables"/> that the counted changes make.</param>
+    private readonly record struct Reading(long Rows, decimal Products, decimal OtherTables, decimal Counters);
 
     private static partial class Log
     {

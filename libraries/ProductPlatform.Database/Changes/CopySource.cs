@@ -7,7 +7,7 @@ public sealed record CopySource<TContext>(VersionReader<TContext> Versions, Chec
 public static class CopySourceExtensions
 {
     /// <param name="interval">The time between two checksums of empty tables.</param>
-    /// <param name="entities">The tables from which the copies are made.</param>
+    /// <param name="entities">The products, followed by the other tables from which the copies are made.</param>
     public static IServiceCollection AddCopySource<TContext>(this IServiceCollection services, TimeSpan interval, params Type[] entities)
         where TContext : DbContext =>
         services

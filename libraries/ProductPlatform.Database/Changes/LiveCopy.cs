@@ -2,7 +2,7 @@ namespace ProductPlatform.Database.Changes;
 
 /// <summary>
 /// Keeps an immutable value in memory that is made from the products. Callers share the reads, and each gets all counted changes that were
-/// committed before its call. Other changes are read in the background (docs/contribute/decisions.md#copies-that-follow-the-database).
+/// committed before its call. A checksum finds the other changes (docs/contribute/decisions.md#copies-that-follow-the-database).
 /// </summary>
 public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
     where TContext : DbContext
@@ -11,6 +11,12 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
     private volatile Copy? _copy;
     private Task<Copy>? _updating;
     private Task<Copy>? _loading;
+
+    /// <summary>How often the value was found to be outdated.</summary>
+    private volatile int _expirations;
+
+    /// <summary>A step that each update adds while <see cref="CorrectAsync"/> waits.</summary>
+    private volatile Func<TContext, T, Task<T>>? _correction;
 
     /// <summary>The value that was read last, without asking the database; the default before the first read.</summary>
     public T? Last => _copy is { } copy ? copy.Value : default;
@@ -30,7 +36,7 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
         if (version < known)
             return (await UpdateAsync(cancellationToken)).Value;
 
-        if (_copy is not { } copy || copy.Version.Total < version)
+        if (_copy is not { } copy || copy.Version.Total < version || copy.Expirations != _expirations)
             copy = await Share(ref _updating, UpdateCopyAsync).WaitAsync(cancellationToken);
         return copy.Version.Total >= version ? copy.Value : (await UpdateAsync(cancellationToken)).Value;
     }
@@ -56,6 +62,32 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
     /// <param name="since">The UTC time of the previous read; null if no change was counted after it.</param>
     protected virtual Task<T> ApplyChangesAsync(TContext db, T old, DateTime? since) =>
         since is null || old is null ? Task.FromResult(old) : LoadAsync(db);
+
+    /// <summary>Reacts to a changed checksum. By default, the next caller waits for a complete read, so an unused copy costs nothing.</summary>
+    protected virtual Task FollowAsync(Differences differences)
+    {
+        _expirations++;
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Reads the value completely. The current one stays in use meanwhile.</summary>
+    protected Task RenewAsync() => ShareNextAsync(() => Share(ref _loading, LoadCopyAsync));
+
+    /// <summary>Changes the value as a part of the next update. The step can run more than once.</summary>
+    protected async Task CorrectAsync(Func<TContext, T, Task<T>> correct)
+    {
+        // A complete read that has already started would replace the corrected value.
+        await (_loading ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _correction = correct;
+        try
+        {
+            await UpdateAsync(CancellationToken.None);
+        }
+        finally
+        {
+            _correction = null;
+        }
+    }
 
     /// <summary>Returns the running task, or starts it. It continues for the other requests if this one is cancelled.</summary>
     private Task<Copy> Share(ref Task<Copy>? task, Func<Task<Copy>> run)
@@ -83,18 +115,24 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
         return copy;
     }
 
-    private Task RenewAsync() => ShareNextAsync(() => Share(ref _loading, LoadCopyAsync));
+    private Task FollowOrRenewAsync(Differences? differences) => differences is null ? RenewAsync() : FollowAsync(differences);
 
     private async Task<Copy> UpdateCopyAsync()
     {
         var (timestamp, now) = (Time.GetTimestamp(), Time.GetUtcNow().UtcDateTime);
         var old = _copy;
-        if (old is null || await source.Versions.ReadWithVersionAsync(TryApplyAsync) is not { } updated)
+        var expirations = _expirations;
+        var hasExpired = old?.Expirations != expirations;
+        if (
+            old is null
+            || (hasExpired && old.Value is not null)
+            || await source.Versions.ReadWithVersionAsync(TryApplyAsync) is not { } updated
+        )
             return await Share(ref _loading, LoadCopyAsync);
 
         // Keep a value that was read completely in the meantime.
         Interlocked.CompareExchange(ref _copy, updated, old);
-        if (updated.Version.Migrations != old.Version.Migrations)
+        if (hasExpired || updated.Version.Migrations != old.Version.Migrations)
             LoadInBackground();
         return updated;
 
@@ -104,16 +142,19 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
                 return null;
 
             var value = await ApplyChangesAsync(db, old.Value, version == old.Version ? null : old.ReadAt);
-            return new Copy(version, value, now, timestamp);
+            if (_correction is { } correct)
+                value = await correct(db, value);
+            return new Copy(version, value, now, timestamp, expirations);
         }
     }
 
     private async Task<Copy> LoadCopyAsync()
     {
-        await source.Watch.SubscribeAsync(RenewAsync);
+        await source.Watch.SubscribeAsync(FollowOrRenewAsync);
         var (timestamp, now) = (Time.GetTimestamp(), Time.GetUtcNow().UtcDateTime);
+        var expirations = _expirations;
         var copy = await source.Versions.ReadWithVersionAsync(
-            async (db, version) => new Copy(version, await LoadAsync(db), now, timestamp)
+            async (db, version) => new Copy(version, await LoadAsync(db), now, timestamp, expirations)
         );
         _copy = copy;
         return copy;
@@ -121,5 +162,5 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
 
     /// <param name="ReadAt">The start of the read, for comparisons with stored rows.</param>
     /// <param name="Timestamp">The same time for ages, which must not depend on corrections of the clock.</param>
-    private sealed record Copy(DataVersion Version, T Value, DateTime ReadAt, long Timestamp);
+    private sealed record Copy(DataVersion Version, T Value, DateTime ReadAt, long Timestamp, int Expirations);
 }

@@ -9,6 +9,8 @@ public sealed record TitleRow(int Id, string? Title);
 /// </summary>
 public sealed class TitleList
 {
+    private const int MaxChanged = 500;
+
     /// <summary>Sorted. The index and the set refer to a product by its row in this list.</summary>
     private readonly List<int> _ids;
     private readonly WordIndex _words;
@@ -29,6 +31,11 @@ public sealed class TitleList
     }
 
     internal int Count { get; }
+
+    public IEnumerable<int> Ids => _unchanged.Ascending().Select(row => _ids[row]).Concat(_changed.Keys);
+
+    /// <summary>Whether further changes should be applied, instead of reading all titles again. Each one slows down every search.</summary>
+    public bool HasRoomFor(int changes) => Math.Max(_changed.Count, _ids.Count - _unchanged.Count) + changes <= MaxChanged;
 
     /// <param name="titles">Titles that are sorted by ID, in either direction.</param>
     public static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
