@@ -29,9 +29,10 @@ public static class BulkInsert
         foreach (var rows in entities.Chunk(MaxRows))
         {
             // A statement with a list of rows gets consecutive IDs, also while others insert (InnoDB, "simple inserts").
+            var (statement, parameters) = CreateStatement(type.GetTableName()!, columns, rows);
             var ids = await db.ReadRowsAsync(
-                CreateStatement(type.GetTableName()!, columns, rows.Length),
-                rows.SelectMany(row => columns.Select(column => GetValue(column, row)!)),
+                statement,
+                parameters,
                 reader => (First: reader.GetInt64(0), Step: reader.GetInt64(1)),
                 cancellationToken
             );
@@ -40,18 +41,24 @@ public static class BulkInsert
         }
     }
 
-    private static string CreateStatement(string table, List<IProperty> columns, int rows)
+    /// <summary>Equal values share a parameter, and null needs none, because preparing the parameters takes most of the time.</summary>
+    private static (string Statement, IEnumerable<object> Parameters) CreateStatement(string table, List<IProperty> columns, object[] rows)
     {
+        OrderedDictionary<object, string> placeholders = [];
         var statement = new StringBuilder($"INSERT INTO {table} (")
             .AppendJoin(", ", columns.Select(column => column.GetColumnName()))
             .Append(") VALUES ");
-        for (var row = 0; row < rows; row++)
+        for (var row = 0; row < rows.Length; row++)
         {
-            var parameters = Enumerable.Range(row * columns.Count, columns.Count).Select(number => $"{{{number}}}");
-            statement.Append(row == 0 ? "(" : ", (").AppendJoin(", ", parameters).Append(')');
+            var values = columns.Select(column => GetValue(column, rows[row]) is { } value ? GetPlaceholder(value) : "NULL");
+            statement.Append(row == 0 ? "(" : ", (").AppendJoin(", ", values).Append(')');
         }
 
-        return statement.Append("; SELECT CAST(LAST_INSERT_ID() AS SIGNED), CAST(@@auto_increment_increment AS SIGNED)").ToString();
+        statement.Append("; SELECT CAST(LAST_INSERT_ID() AS SIGNED), CAST(@@auto_increment_increment AS SIGNED)");
+        return (statement.ToString(), placeholders.Keys);
+
+        string GetPlaceholder(object value) =>
+            placeholders.TryGetValue(value, out var known) ? known : placeholders[value] = $"{{{placeholders.Count}}}";
     }
 
     private static object? GetValue(IProperty column, object row)
