@@ -18,6 +18,7 @@ public static class ServiceDefaultsExtensions
         builder.Services.AddVersionLog();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<PrintedCommands>();
+        builder.Services.AddHostedService<IdleMemory>();
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);
 

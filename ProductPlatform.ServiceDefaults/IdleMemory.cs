@@ -1,0 +1,55 @@
+using System.Runtime.InteropServices;
+
+namespace ProductPlatform.ServiceDefaults;
+
+/// <summary>
+/// Returns unused memory to the system when a process has become quiet after some work. .NET collects garbage only while a process
+/// allocates, so an idle one would keep what an import has needed (docs/contribute/decisions.md#settings-save-the-idle-memory).
+/// </summary>
+internal sealed partial class IdleMemory : BackgroundService
+{
+    private const long MiB = 1024 * 1024;
+
+    /// <summary>What the polling of an idle process and a few requests allocate in an interval.</summary>
+    private const long MaxQuietAllocation = 2 * MiB;
+
+    /// <summary>A collection stops all requests, so it must be worth it.</summary>
+    private const long MinGrowth = 12 * MiB;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
+
+    private static bool HasGlibc =>
+        OperatingSystem.IsLinux() && !RuntimeInformation.RuntimeIdentifier.Contains("musl", StringComparison.Ordinal);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        long allocated = 0;
+        long releasedSize = 0;
+        using var timer = new PeriodicTimer(Interval);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            var before = allocated;
+            allocated = GC.GetTotalAllocatedBytes();
+            if (allocated - before > MaxQuietAllocation || Environment.WorkingSet - releasedSize < MinGrowth)
+                continue;
+
+            Release();
+            releasedSize = Environment.WorkingSet;
+        }
+    }
+
+    private static void Release()
+    {
+        // Objects with a finalizer survive the first collection. Pools also use finalizers to drop their old buffers.
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+
+        // The compiler, Brotli and the picture libraries allocate outside the heap of .NET.
+        if (HasGlibc)
+            _ = TrimNativeHeap(padding: 0);
+    }
+
+    [LibraryImport("libc", EntryPoint = "malloc_trim")]
+    private static partial int TrimNativeHeap(nuint padding);
+}
