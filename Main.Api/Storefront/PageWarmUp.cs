@@ -18,10 +18,7 @@ internal sealed partial class PageWarmUp(
     ILogger<PageWarmUp> logger
 ) : BackgroundService
 {
-    /// <summary>With this many, .NET optimizes the code that runs for each product. The visitors of a quiet shop would need days for that.</summary>
-    private const int RepeatedLists = 150;
-
-    private static readonly TimeSpan RepeatInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan RepeatInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<RequestDelegate> _pipeline = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -42,12 +39,13 @@ internal sealed partial class PageWarmUp(
 
         try
         {
-            await RenderAllAsync(stoppingToken).WaitAsync(options.Value.WarmUpLimit, time, stoppingToken);
+            var productPage = await RenderAllAsync(stoppingToken).WaitAsync(options.Value.WarmUpLimit, time, stoppingToken);
             _ready.SetResult();
-            for (var number = 0; number < RepeatedLists && !environment.IsDevelopment(); number++)
+            for (var number = 0; number < options.Value.WarmUpViews && !environment.IsDevelopment(); number++)
             {
                 await Task.Delay(RepeatInterval, time, stoppingToken);
                 await RenderAsync(number % 2 == 0 ? "/" : "/?q=e", stoppingToken);
+                await RenderAsync(productPage, stoppingToken);
             }
         }
         catch (Exception exception)
@@ -58,15 +56,17 @@ internal sealed partial class PageWarmUp(
         }
     }
 
-    private async Task RenderAllAsync(CancellationToken cancellationToken)
+    /// <returns>The address of the newest product.</returns>
+    private async Task<string> RenderAllAsync(CancellationToken cancellationToken)
     {
         var snapshot = (await catalogue.GetAsync(cancellationToken)).Snapshot;
         var newest = snapshot.Find(snapshot.Select(Sorting.Newest).From(0)).FirstOrDefault();
+        var productPage = $"/products/{newest.Id}";
         string[] addresses =
         [
             "/",
             "/?sort=price&page=2",
-            $"/products/{newest.Id}",
+            productPage,
             CatalogueQuery.From(newest.Category ?? "").GetUrl(),
             // The first search finds many products, and the second looks for similar ones.
             "/?q=e",
@@ -80,6 +80,7 @@ internal sealed partial class PageWarmUp(
         // .NET compiles the constructors of services after their second use.
         foreach (var address in addresses.Concat(addresses))
             await RenderAsync(address, cancellationToken);
+        return productPage;
     }
 
     /// <summary>Each request has another host, so that the page cache doesn't answer it.</summary>
