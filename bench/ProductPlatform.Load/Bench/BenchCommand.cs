@@ -18,17 +18,22 @@ internal static class BenchCommand
             Description = "Runs only workloads whose names contain this text.",
             DefaultValueFactory = _ => "",
         };
-        var seconds = new Option<double?>("--seconds") { Description = "The duration of a round. The default is 5, or 1 with --quick." };
-        var rounds = new Option<int?>("--rounds") { Description = "The number of rounds. The default is 3, or 1 with --quick." };
+        var goals = new Option<bool>("--goals") { Description = "Runs only workloads that have a goal." };
+        var seconds = new Option<double?>("--seconds")
+        {
+            Description = "The duration of a round. The default is 8 for a goal, and otherwise 2.",
+        };
+        var rounds = new Option<int?>("--rounds") { Description = "The number of rounds. The default is 5 for a goal, and otherwise 3." };
         var programs = new Option<string?>("--programs")
         {
-            Description = "The folder of the published services. The default is the services that were built with this program.",
+            Description = "The folder of an unpacked archive. The default is the services that were built with this program.",
         };
         var results = new Option<string>("--results") { Description = "The folder for the results.", Required = true };
         var command = new Command("bench", "Runs the benchmarks and writes the results as tables.")
         {
             quick,
             only,
+            goals,
             seconds,
             rounds,
             programs,
@@ -37,20 +42,17 @@ internal static class BenchCommand
         command.SetAction(
             async (parse, cancellationToken) =>
             {
-                var isQuick = parse.GetValue(quick);
-                var options = new BenchOptions(
-                    isQuick,
-                    TimeSpan.FromSeconds(parse.GetValue(seconds) ?? (isQuick ? 1 : 5)),
-                    parse.GetValue(rounds) ?? (isQuick ? 1 : 3)
-                )
+                var round = parse.GetValue(seconds) is { } chosen ? TimeSpan.FromSeconds(chosen) : (TimeSpan?)null;
+                var options = new BenchOptions(parse.GetValue(quick), round, parse.GetValue(rounds))
                 {
                     Only = parse.GetValue(only)!,
+                    OnlyGoals = parse.GetValue(goals),
                     Programs = parse.GetValue(programs) is { } folder ? Path.GetFullPath(folder) : null,
                     OnProgress = step => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}"),
                 };
                 return await RunAsync(
                     options,
-                    CommandLine(parse, quick, only, seconds, rounds),
+                    CommandLine(parse, quick, only, goals, seconds, rounds),
                     parse.GetRequiredValue(results),
                     cancellationToken
                 );

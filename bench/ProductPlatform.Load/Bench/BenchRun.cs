@@ -16,6 +16,7 @@ internal static class BenchRun
         var workloads = AllWorkloads
             .For(options)
             .Where(workload => options.Only.Split('|').Any(part => workload.Name.Contains(part, StringComparison.OrdinalIgnoreCase)))
+            .Where(workload => workload.Goal is not null || !options.OnlyGoals)
             .ToList();
         if (workloads.Count == 0)
         {
@@ -30,10 +31,9 @@ internal static class BenchRun
         {
             cancellationToken.ThrowIfCancellationRequested();
             options.OnProgress(workload.Name);
+            host.Options = workload.Goal is null ? options : options.ForGoals();
             var row = await MeasureAsync(workload, host);
-            options.OnProgress(
-                $"  {(row.Measured is null ? $"failed: {row.Error}" : row.Goal.Describe(row.Measured.Figure))} ({row.Goal})"
-            );
+            options.OnProgress($"  {row.Error ?? row.Describe()} {row.Goal} {row.Verdict}".TrimEnd());
             rows.Add(row);
         }
 
@@ -45,12 +45,19 @@ internal static class BenchRun
     {
         try
         {
-            return new Row(workload.Name, workload.Goal, workload.Limit, await workload.RunAsync(host), Error: null);
+            return new Row(workload.Name, workload.Unit, workload.Goal, workload.Limit, await workload.RunAsync(host), Error: null);
         }
         catch (Exception exception)
         {
             await host.StopAllExceptAsync();
-            return new Row(workload.Name, workload.Goal, workload.Limit, Measured: null, exception.Message.ReplaceLineEndings(" ").Trim());
+            return new Row(
+                workload.Name,
+                workload.Unit,
+                workload.Goal,
+                workload.Limit,
+                Measured: null,
+                exception.Message.ReplaceLineEndings(" ").Trim()
+            );
         }
     }
 }

@@ -46,7 +46,8 @@ internal sealed class Replica(string name, int number, FleetOptions options, Fun
     public Task StartAsync()
     {
         var program = options.Program(name);
-        var start = new ProcessStartInfo("dotnet", [program])
+        string[] command = Path.GetExtension(program) == ".dll" ? ["dotnet", program] : [program];
+        var start = new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

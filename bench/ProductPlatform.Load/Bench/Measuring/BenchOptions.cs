@@ -4,9 +4,9 @@ namespace ProductPlatform.Load.Bench.Measuring;
 
 /// <summary>The options of a benchmark run.</summary>
 /// <param name="Quick">Whether to use small data and short rounds, to test only the harness.</param>
-/// <param name="Round">The duration of a round.</param>
-/// <param name="Rounds">The number of rounds of the platform, and of the limit.</param>
-internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
+/// <param name="ChosenRound">The duration of a round; null for the default.</param>
+/// <param name="ChosenRounds">The number of rounds of the platform, and of the baseline; null for the default.</param>
+internal sealed record BenchOptions(bool Quick, TimeSpan? ChosenRound, int? ChosenRounds)
 {
     /// <summary>The default number of connections.</summary>
     internal const int Connections = 64;
@@ -17,7 +17,14 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
     /// <summary>Parts of the names of the workloads to run, separated by |; empty for all.</summary>
     public string Only { get; init; } = "";
 
-    /// <summary>The folder with the published services; null for the services that were built with this program.</summary>
+    /// <summary>Whether workloads without a goal are left out.</summary>
+    public bool OnlyGoals { get; init; }
+
+    public TimeSpan Round => ChosenRound ?? TimeSpan.FromSeconds(Choose(quick: 1, measurement: 2, goal: 8));
+
+    public int Rounds => ChosenRounds ?? Choose(quick: 1, measurement: 3, goal: 5);
+
+    /// <summary>The folder with the published services, in the layout of an archive; null for the services that were built with this program.</summary>
     [JsonIgnore]
     public string? Programs { get; init; }
 
@@ -41,4 +48,19 @@ internal sealed record BenchOptions(bool Quick, TimeSpan Round, int Rounds)
 
     /// <summary>The duration of the load in <see cref="Workloads.SteadyLikeWorkloads"/>.</summary>
     internal TimeSpan Steady => Quick ? TimeSpan.FromSeconds(6) : TimeSpan.FromMinutes(1);
+
+    private bool HasGoal { get; init; }
+
+    /// <summary>Returns options with more and longer rounds, so that their variation rarely includes a goal.</summary>
+    internal BenchOptions ForGoals() => this with { HasGoal = true };
+
+    public override string ToString() => FormattableString.Invariant($"{Rounds} × {Round.TotalSeconds:0.#} s");
+
+    private int Choose(int quick, int measurement, int goal)
+    {
+        if (Quick)
+            return quick;
+
+        return HasGoal ? goal : measurement;
+    }
 }

@@ -14,7 +14,7 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
 
     /// <param name="platform">Runs the load on the platform for a time.</param>
     /// <param name="limit">Runs the load on the limit for a time; null for a workload without a limit.</param>
-    /// <param name="figure">Calculates the value to compare with the goal. The default is the ratio of the median rates.</param>
+    /// <param name="figure">Calculates the result. The default is the ratio of the median rates.</param>
     internal async Task<Measurement> RunAsync(
         Func<TimeSpan, Task<Sample>> platform,
         Func<TimeSpan, Task<Sample>>? limit,
@@ -41,9 +41,11 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
         if (samples.Sum(sample => sample.Operations) == 0)
             throw new InvalidOperationException("No operation succeeded.");
         var refused = samples.Sum(sample => sample.Refused);
+        figure ??= Ratio;
         return new Measurement
         {
-            Figure = (figure ?? Ratio)(samples, limits),
+            Figure = figure(samples, limits),
+            Variation = Variation.From(samples.Select((sample, round) => figure([sample], limit is null ? [] : [limits[round]]))),
             Throughput = Spread.From(samples.Select(sample => (double?)sample.Rate)),
             P50 = Spread.From(samples.Select(sample => sample.P50)),
             P99 = Spread.From(samples.Select(sample => sample.P99)),

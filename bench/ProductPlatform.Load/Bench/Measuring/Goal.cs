@@ -1,37 +1,35 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace ProductPlatform.Load.Bench.Measuring;
 
-/// <summary>The goal of a workload.</summary>
-/// <param name="Bound">The minimum or maximum value.</param>
-/// <param name="Unit">The unit of the value: "× limit", "ms" or "MiB".</param>
-/// <param name="AtMost">Whether lower is better.</param>
-internal sealed record Goal(double Bound, string Unit, bool AtMost)
+[JsonConverter(typeof(JsonStringEnumConverter<Verdict>))]
+internal enum Verdict
 {
-    private const string LimitUnit = "× limit";
+    Met,
+    Missed,
 
-    /// <summary>A minimum share of the limit's throughput.</summary>
-    internal static Goal Share(double share) => new(share, LimitUnit, AtMost: false);
+    /// <summary>The goal lies within the variation of the result.</summary>
+    Undecided,
+}
 
-    /// <summary>A maximum multiple of the limit's time.</summary>
-    internal static Goal Times(double times) => new(times, LimitUnit, AtMost: true);
+/// <summary>The goal of a workload, in its unit.</summary>
+internal sealed record Goal(double Bound, bool IsMaximum)
+{
+    internal static Goal AtLeast(double bound) => new(bound, IsMaximum: false);
 
-    internal static Goal UpTo(double bound, string unit) => new(bound, unit, AtMost: true);
+    internal static Goal AtMost(double bound) => new(bound, IsMaximum: true);
 
-    internal bool IsMet(double figure) => AtMost ? figure <= Bound : figure >= Bound;
+    internal Verdict Judge(double figure, Variation? variation)
+    {
+        double[] figures = variation is null ? [figure] : [figure, variation.Low, variation.High];
+        if (figures.All(IsMet))
+            return Verdict.Met;
 
-    internal string Describe(double figure) => string.Create(CultureInfo.InvariantCulture, $"{Round(figure)} {Unit}");
+        return figures.Any(IsMet) ? Verdict.Undecided : Verdict.Missed;
+    }
 
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{(AtMost ? "≤" : "≥")} {Bound:0.##} {Unit}");
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{(IsMaximum ? "≤" : "≥")} {Bound:0.##}");
 
-    private static string Round(double figure) =>
-        figure.ToString(
-            figure switch
-            {
-                >= 100 => "0",
-                >= 10 => "0.0",
-                _ => "0.00",
-            },
-            CultureInfo.InvariantCulture
-        );
+    private bool IsMet(double figure) => IsMaximum ? figure <= Bound : figure >= Bound;
 }

@@ -3,8 +3,11 @@ namespace ProductPlatform.Load.Bench.Measuring;
 /// <summary>The measurements of a workload.</summary>
 internal sealed record Measurement
 {
-    /// <summary>The value that is compared with the goal, in the goal's unit.</summary>
+    /// <summary>The result, in the workload's unit.</summary>
     public required double Figure { get; init; }
+
+    /// <summary>Null if the figure was measured once.</summary>
+    public Variation? Variation { get; init; }
 
     /// <summary>Operations per second.</summary>
     public Spread? Throughput { get; init; }
@@ -38,6 +41,10 @@ internal sealed record Measurement
     public double? LoadShare { get; init; }
 
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Returns the median of the figures of several rounds.</summary>
+    internal static Measurement FromRounds(IReadOnlyCollection<double> figures) =>
+        new() { Figure = Spread.From(figures.Select(figure => (double?)figure))!.Median, Variation = Variation.From(figures) };
 }
 
 /// <param name="Rate">The number of operations per second that were due.</param>

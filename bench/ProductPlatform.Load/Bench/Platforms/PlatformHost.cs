@@ -17,6 +17,9 @@ internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
 
     /// <summary>Whether it has few users, and descriptions of 1,000 characters.</summary>
     public bool IsQuiet { get; init; }
+
+    /// <summary>The programs of another version; null for those of this run.</summary>
+    public ShippedPrograms? Programs { get; init; }
 }
 
 /// <summary>Manages the servers, the platforms by the size of their catalogue, and the databases of the limits.</summary>
@@ -31,18 +34,13 @@ internal sealed class PlatformHost : IAsyncDisposable
     private PlatformHost(ServerPair servers, string directory, BenchOptions options) =>
         (Servers, _directory, Options) = (servers, directory, options);
 
-    internal BenchOptions Options { get; }
+    /// <summary>The options of the workload that is running.</summary>
+    internal BenchOptions Options { get; set; }
 
     internal ServerPair Servers { get; }
 
     /// <summary>The size of all traces that the platforms have exported.</summary>
     internal long TraceBytes => _receiver?.TraceBytes ?? 0;
-
-    private static Dictionary<string, string> UnitVariables =>
-        $"{RuntimeSettings.Heap} {RuntimeSettings.Compiler}"
-            .Split(' ')
-            .Select(text => text.Split('='))
-            .ToDictionary(parts => parts[0], parts => parts[1]);
 
     /// <summary>The process IDs of the servers by name.</summary>
     private IReadOnlyDictionary<string, int> ServerProcesses =>
@@ -72,13 +70,15 @@ internal sealed class PlatformHost : IAsyncDisposable
         if (!_platforms.TryGetValue(kind, out var platform))
         {
             Options.OnProgress($"Starting the services with {kind.Products} products");
+            var programs = kind.Programs ?? new ShippedPrograms(Options.Programs, $"{RuntimeSettings.Heap} {RuntimeSettings.Compiler}");
             var fleet = new FleetOptions(Replicas: 1)
             {
                 AccountSuffix = $"-{++_started}",
-                Program = GetProgram,
+                Program = programs.GetPath,
                 Environment = (await GetEnvironmentAsync(kind))
-                    .Concat(UnitVariables)
+                    .Concat(programs.GetVariables())
                     .Append(new("Webhooks__AllowedHosts", WebhookReceiver.Host))
+                    .Append(new("Pictures__Folder", Directory.CreateDirectory(Path.Combine(_directory, $"pictures-{_started}")).FullName))
                     .ToDictionary(),
             };
             platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
@@ -143,7 +143,4 @@ internal sealed class PlatformHost : IAsyncDisposable
         await Servers.DisposeAsync();
         Directory.Delete(_directory, recursive: true);
     }
-
-    internal string GetProgram(string service) =>
-        Options.Programs is { } folder ? Path.Combine(folder, service, $"{service}.dll") : Repository.Program(service);
 }

@@ -15,7 +15,7 @@ internal static class Markdown
             .AppendLine()
             .AppendLine(
                 CultureInfo.InvariantCulture,
-                $"`{run.Command}`: {run.Options.Rounds} × {run.Options.Round.TotalSeconds:0.#} s of the platform and of its limit in turn, {BenchOptions.Connections} connections; commit {machine.Commit}, {run.Took.TotalMinutes:0.0} minutes."
+                $"`{run.Command}`: the platform and its baseline in turn, {run.Options.ForGoals()} for a goal and {run.Options} for other workloads, {BenchOptions.Connections} connections; commit {machine.Commit}, {run.Took.TotalMinutes:0.0} minutes."
             )
             .AppendLine()
             .AppendLine(
@@ -25,7 +25,13 @@ internal static class Markdown
         if (run.Options.Quick)
             text.AppendLine().AppendLine("**This is a quick run, which only tests the harness. Its figures are meaningless.**");
 
-        Section(text, "Throughput and latency");
+        Section(text, "Goals");
+        Line(text, "workload", "baseline", "result", "goal", "verdict");
+        Line(text, "---", "---", "---:", "---:", "---");
+        foreach (var row in run.Rows.Where(row => row.Goal is not null))
+            Line(text, row.Name, row.Limit, row.Describe(), $"{row.Goal}", $"{row.Verdict}".ToLowerInvariant());
+
+        Section(text, "Measurements");
         Line(
             text,
             "workload",
@@ -33,19 +39,17 @@ internal static class Markdown
             "p50 ms",
             "p99 ms",
             "fixed rate: p50 / p99 ms",
-            "limit",
-            "limit/s",
+            "baseline",
+            "baseline/s",
             "result",
-            "goal",
-            "met",
             "load's share"
         );
-        Line(text, "---", "---:", "---:", "---:", "---:", "---", "---:", "---:", "---:", "---", "---:");
+        Line(text, "---", "---:", "---:", "---:", "---:", "---", "---:", "---:", "---:");
         foreach (var row in run.Rows)
             Figures(text, row);
 
         Section(text, "Processor time per 1,000 operations, s");
-        Processes(text, run, "limit", measured => measured.Cpu, measured => measured.LimitCpu, "0.000");
+        Processes(text, run, "baseline", measured => measured.Cpu, measured => measured.LimitCpu, "0.000");
         Section(text, "Peak resident memory under load, MiB");
         Processes(text, run, null, measured => measured.PeakMemory, _ => null, "0");
 
@@ -67,7 +71,7 @@ internal static class Markdown
     {
         if (row.Measured is not { } measured)
         {
-            Line(text, row.Name, "", "", "", "", row.Limit, "", "**failed**", $"{row.Goal}", "no", "");
+            Line(text, row.Name, "", "", "", "", row.Limit, "", row.Describe(), "");
             return;
         }
 
@@ -82,9 +86,7 @@ internal static class Markdown
                 : "",
             row.Limit,
             Range(measured.LimitThroughput, "N0"),
-            row.Goal.Describe(measured.Figure),
-            $"{row.Goal}",
-            row.IsMet == true ? "yes" : "no",
+            row.Describe(),
             measured.LoadShare is { } share ? share.ToString("P0", CultureInfo.InvariantCulture) : ""
         );
     }

@@ -11,6 +11,8 @@ internal static class AllWorkloads
     internal static IReadOnlyList<Workload> For(BenchOptions options) =>
         [
             .. QuietShopWorkloads.All,
+            SingleChangeWorkload.Rows,
+            OwnerSessionWorkload.Memory,
             .. ListWorkloads.SmallCatalogue,
             .. TelemetryWorkloads.All,
             .. ChangingListWorkload.All,

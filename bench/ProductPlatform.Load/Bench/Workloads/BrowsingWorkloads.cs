@@ -32,19 +32,14 @@ internal static class BrowsingWorkloads
         [
             .. Requests.Select(request => new Workload(
                 $"{request.Name}, {Format(options.LargeCatalogue)} products, {BenchOptions.Visitors} clients, p99",
-                Goal.UpTo(150, "ms"),
+                "ms",
                 "none",
                 host => MeasureLatencyAsync(host, request.Path)
             )),
-            new(
-                $"Dashboard, list, {Format(options.LargeCatalogue)} products, peak memory of Admin.Api",
-                Goal.UpTo(600, "MiB"),
-                "none",
-                MeasureMemoryAsync
-            ),
+            new($"Dashboard, list, {Format(options.LargeCatalogue)} products, peak memory of Admin.Api", "MiB", "none", MeasureMemoryAsync),
             new(
                 $"API, search, {Format(options.LargeCatalogue)} products",
-                Goal.Times(2),
+                Units.Time,
                 $"the same with {Format(options.TenthCatalogue)} products, time",
                 MeasureGrowthAsync
             ),

@@ -24,7 +24,7 @@ internal static partial class ChangingListWorkload
         [
             new(
                 $"GET {ListWorkloads.MainList}, {ListWorkloads.Small} products, {ChangesPerSecond} changes/s",
-                Goal.Share(0.6),
+                Units.Rate,
                 ListWorkloads.Limit,
                 RunAsync
             ),

@@ -18,8 +18,11 @@ internal static class ChangingPageWorkloads
         var products = FormattableString.Invariant($"{options.TenthCatalogue:N0} products");
         return
         [
-            new($"Random pages, {products}, {ChangesPerSecond} changes/s", Goal.Share(0.8), "the same without changes", BrowseAsync),
-            new($"First far page after a change, {products}", Goal.Times(5), "an ordinary page, time", OpenFarPagesAsync),
+            new($"Random pages, {products}, {ChangesPerSecond} changes/s", Units.Rate, "the same without changes", BrowseAsync)
+            {
+                Goal = Goal.AtLeast(0.8),
+            },
+            new($"First far page after a change, {products}", Units.Time, "an ordinary page, time", OpenFarPagesAsync),
         ];
     }
 

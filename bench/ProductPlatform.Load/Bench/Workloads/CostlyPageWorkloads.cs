@@ -26,7 +26,7 @@ internal static class CostlyPageWorkloads
         Workload Page(string name, Func<Func<string, string>, WrkRequest> create) =>
             new(
                 FormattableString.Invariant($"Costly page, {name}, {products:N0} products"),
-                Goal.Times(3),
+                Units.Time,
                 "the uncached home page, time",
                 host => MeasureAsync(host, create, "/")
             );
@@ -34,7 +34,7 @@ internal static class CostlyPageWorkloads
         Workload Search(string name, string path) =>
             new(
                 FormattableString.Invariant($"Costly search, {name}, {products:N0} products"),
-                Goal.Times(5),
+                Units.Time,
                 "an ordinary search, time",
                 host => MeasureAsync(host, _ => new(path), "/?q=product%20471")
             );

@@ -28,7 +28,7 @@ internal static class HardSearchWorkloads
     internal static IEnumerable<Workload> For(BenchOptions options) =>
         Searches.Select(search => new Workload(
             FormattableString.Invariant($"Shop, hard search, {search.Name}, {options.LargeCatalogue:N0} products"),
-            Goal.Times(5),
+            Units.Time,
             "an ordinary search, time",
             host => MeasureAsync(host, search.Search, search.Sort)
         ));

@@ -4,9 +4,11 @@ using ProductPlatform.Load.Bench.Platforms;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 
-/// <summary>Measures a minute of the services and servers without requests. Both APIs have copies of the products to keep current.</summary>
+/// <summary>Measures minutes of the services and servers without requests. Both APIs have copies of the products to keep current.</summary>
 internal static class IdleWorkload
 {
+    private const int MaxMinutes = 3;
+
     internal static IEnumerable<Workload> All
     {
         get
@@ -14,18 +16,14 @@ internal static class IdleWorkload
             Task<(Measurement Statements, Measurement Time)>? minute = null;
             return
             [
-                new(
-                    "Quiet shop, SQL of an idle minute",
-                    Goal.UpTo(222, "statements"),
-                    "none",
-                    async host => (await (minute ??= RunAsync(host))).Statements
-                ),
-                new(
-                    "Quiet shop, processor time of an idle minute",
-                    Goal.UpTo(2.5, "s"),
-                    "none",
-                    async host => (await (minute ??= RunAsync(host))).Time
-                ),
+                new("Quiet shop, SQL of an idle minute", "statements", "none", async host => (await (minute ??= RunAsync(host))).Statements)
+                {
+                    Goal = Goal.AtMost(222),
+                },
+                new("Quiet shop, processor time of an idle minute", "s", "none", async host => (await (minute ??= RunAsync(host))).Time)
+                {
+                    Goal = Goal.AtMost(2.5),
+                },
             ];
         }
     }
@@ -36,28 +34,33 @@ internal static class IdleWorkload
         using var admin = new LoadClient(platform.AdminApi.Address);
         await admin.SendAsync(HttpMethod.Get, ListWorkloads.AdminList);
         await platform.SettleAsync();
-        // After the start, .NET compiles frequently used methods again.
-        await Task.Delay(2 * host.Options.WarmUp);
+        await QuietShopWorkloads.WaitForWarmUpAsync(host);
         await using var database = await Platform.OpenAsync(platform.Scenario.MainDatabase);
-        var before = await Platform.ReadStatusAsync(database, "Questions");
         var time = host.Options.Steady;
-        var meter = platform.NewMeter();
-        await meter.MeasureAsync(async () =>
+        List<double> statements = [];
+        List<Dictionary<string, double>> seconds = [];
+        for (var round = 0; round < Math.Min(host.Options.Rounds, MaxMinutes); round++)
         {
-            await Task.Delay(time);
-            return new Sample(Operations: 0, time.TotalSeconds);
-        });
-        var statements = await Platform.ReadStatusAsync(database, "Questions") - before;
+            var before = await Platform.ReadStatusAsync(database, "Questions");
+            var meter = platform.NewMeter();
+            await meter.MeasureAsync(async () =>
+            {
+                await Task.Delay(time);
+                return new Sample(Operations: 0, time.TotalSeconds);
+            });
+            statements.Add((await Platform.ReadStatusAsync(database, "Questions") - before) / time.TotalMinutes);
 
-        // Per 1,000 operations, as if one operation had taken the whole time.
-        var cpu = meter.CpuPerThousand.ToDictionary(process => process.Key, process => process.Value / 1000 / time.TotalMinutes);
-        var processes = platform.Services.Values;
-        string[] notes =
-        [
-            string.Join(", ", cpu.Select(process => $"{process.Key} {process.Value:0.00} s")),
-            $"the four services use {processes.Sum(ProcessUsage.ProportionalMiB):0} MiB, "
-                + $"or {processes.Sum(ProcessUsage.ResidentMiB):0} MiB if shared pages count for each of them",
-        ];
-        return (new Measurement { Figure = statements / time.TotalMinutes }, new Measurement { Figure = cpu.Values.Sum(), Notes = notes });
+            // Per 1,000 operations, as if one operation had taken the whole time.
+            seconds.Add(meter.CpuPerThousand.ToDictionary(process => process.Key, process => process.Value / 1000 / time.TotalMinutes));
+        }
+
+        var shares = string.Join(", ", seconds[0].Keys.Select(name => $"{name} {seconds.Average(minute => minute[name]):0.00} s"));
+        return (
+            Measurement.FromRounds(statements),
+            Measurement.FromRounds(seconds.ConvertAll(minute => minute.Values.Sum())) with
+            {
+                Notes = [shares],
+            }
+        );
     }
 }

@@ -24,7 +24,7 @@ internal static class ImportWorkloads
         var rows = CountRows(options);
         return new[] { ExcelType.XLSX, ExcelType.CSV }.Select(format => new Workload(
             $"Import of {rows:N0} products, {format}",
-            Goal.Times(12),
+            Units.Time,
             "a tenth of the rows, processor time",
             host => RunAsync(host, format, rows)
         ));

@@ -19,7 +19,7 @@ internal static class InsightWorkloads
     /// <summary>One of this many products is viewed on a day.</summary>
     private const int ProductsPerViewed = 50;
 
-    internal static Workload Reports => new("POST /visits", Goal.Share(0.6), "L1: bare Kestrel answering 204", ReportAsync);
+    internal static Workload Reports => new("POST /visits", Units.Rate, "L1: bare Kestrel answering 204", ReportAsync);
 
     internal static IEnumerable<Workload> For(BenchOptions options)
     {
@@ -29,8 +29,8 @@ internal static class InsightWorkloads
         );
         return
         [
-            new(name, Goal.UpTo(300, "ms"), "none", host => MeasureLatencyAsync(host, products)),
-            new("Insights of a year, ten times of both", Goal.Times(12), "the row above, time", host => MeasureGrowthAsync(host, products)),
+            new(name, "ms", "none", host => MeasureLatencyAsync(host, products)),
+            new("Insights of a year, ten times of both", Units.Time, "the row above, time", host => MeasureGrowthAsync(host, products)),
         ];
     }
 

@@ -22,13 +22,13 @@ internal static class LargeCatalogueWorkloads
         [
             new(
                 $"GET {ListWorkloads.MainList}?after=, {size} products",
-                Goal.Times(1.2),
+                Units.Time,
                 limit,
                 host => PageAsync(host, ListWorkloads.MainList)
             ),
             new(
                 $"GET {ListWorkloads.AdminList}?after=, {size} products",
-                Goal.Times(1.2),
+                Units.Time,
                 limit,
                 host => PageAsync(host, ListWorkloads.AdminList)
             ),

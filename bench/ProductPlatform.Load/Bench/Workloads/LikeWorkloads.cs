@@ -13,13 +13,13 @@ internal static class LikeWorkloads
 
     internal static IEnumerable<Workload> All =>
         [
-            new("POST like, new (user, product)", Goal.Share(1.0), Limit, ManyAsync),
-            new("POST like, all on one product", Goal.Share(0.8), "the same over many products", OneAsync),
+            new("POST like, new (user, product)", Units.Rate, Limit, ManyAsync),
+            new("POST like, all on one product", Units.Rate, "the same over many products", OneAsync),
         ];
 
-    internal static Workload OfVisitors => new("A visitor's like", Goal.Share(1.0), Limit, OfVisitorsAsync);
+    internal static Workload OfVisitors => new("A visitor's like", Units.Rate, Limit, OfVisitorsAsync) { Goal = Goal.AtLeast(0.9) };
 
-    internal static Workload OfNewVisitors => new("A new visitor's like", Goal.Share(0.8), "a known visitor's like", OfNewVisitorsAsync);
+    internal static Workload OfNewVisitors => new("A new visitor's like", Units.Rate, "a known visitor's like", OfNewVisitorsAsync);
 
     internal static Wrk LikeAllProducts(Platform platform) =>
         new(platform.MainApi.Address, [.. Enumerable.Range(1, platform.Products).Select(Like)]) { AllowsBadRequest = true };

@@ -21,7 +21,7 @@ internal static class ListWorkloads
         [
             List($"GET {MainList}, {Small} products", MainList, Small),
             List($"GET {AdminList}, {Small} products", AdminList, Small),
-            new($"GET {MainList}, unchanged (304)", Goal.Share(0.8), "L1: bare Kestrel answering 304", UnchangedAsync),
+            new($"GET {MainList}, unchanged (304)", Units.Rate, "L1: bare Kestrel answering 304", UnchangedAsync),
         ];
 
     internal static IEnumerable<Workload> MediumCatalogue =>
@@ -31,7 +31,7 @@ internal static class ListWorkloads
         path.StartsWith(AdminList, StringComparison.Ordinal) ? platform.AdminApi : platform.MainApi;
 
     private static Workload List(string name, string path, int products) =>
-        new(name, Goal.Share(0.8), Limit, host => ListAsync(host, path, products));
+        new(name, Units.Rate, Limit, host => ListAsync(host, path, products));
 
     internal static async Task<Measurement> ListAsync(PlatformHost host, string path, int products)
     {

@@ -7,8 +7,7 @@ namespace ProductPlatform.Load.Bench.Workloads;
 /// <summary>Measures the resident memory of the services after the load.</summary>
 internal static class MemoryWorkload
 {
-    internal static IEnumerable<Workload> All =>
-        [new("Resident memory after the load, the largest service", Goal.UpTo(250, "MiB"), "none", RunAsync)];
+    internal static IEnumerable<Workload> All => [new("Resident memory after the load, the largest service", "MiB", "none", RunAsync)];
 
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {

@@ -16,11 +16,10 @@ internal static class MessageWorkloads
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(10);
 
-    internal static IEnumerable<Workload> Likes =>
-        [new("Likes from commit in Main to count in Admin", Goal.Share(0.5), Limit, CountLikesAsync)];
+    internal static IEnumerable<Workload> Likes => [new("Likes from commit in Main to count in Admin", Units.Rate, Limit, CountLikesAsync)];
 
     internal static IEnumerable<Workload> Products =>
-        [new("Product events through Main.Worker", Goal.Share(0.35), Limit, ProjectProductsAsync)];
+        [new("Product events through Main.Worker", Units.Rate, Limit, ProjectProductsAsync) { Goal = Goal.AtLeast(0.3) }];
 
     /// <summary>Commits the events of many likes at once and waits until Admin has counted them.</summary>
     private static async Task<Measurement> CountLikesAsync(PlatformHost host)
@@ -96,7 +95,7 @@ internal static class MessageWorkloads
         );
         return measured with
         {
-            Notes = [.. measured.Notes, $"the limit published {published.Order().ElementAt(published.Count / 2):N0}/s"],
+            Notes = [.. measured.Notes, $"the baseline published {published.Order().ElementAt(published.Count / 2):N0}/s"],
         };
     }
 

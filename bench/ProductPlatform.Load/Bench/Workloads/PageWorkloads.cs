@@ -35,10 +35,13 @@ internal static class PageWorkloads
         [
             .. Pages.Select(page => Compare($"Pages, {page.Name}", page.Path, Audience.New)),
             .. Pages.Select(page => Compare($"Pages, {page.Name}, visitors with likes", page.Path, Audience.WithLikes)),
-            new($"Pages, all three, {LikesPerSecond} likes a second", Goal.Share(0.6), "the same without likes", MeasureWithLikesAsync),
+            new($"Pages, all three, {LikesPerSecond} likes a second", Units.Rate, "the same without likes", MeasureWithLikesAsync)
+            {
+                Goal = Goal.AtLeast(0.6),
+            },
             new(
                 $"GET {StorefrontList}",
-                Goal.Share(0.8),
+                Units.Rate,
                 ListWorkloads.Limit,
                 host => ListWorkloads.ListAsync(host, StorefrontList, ListWorkloads.Small)
             ),
@@ -47,13 +50,13 @@ internal static class PageWorkloads
     internal static Workload Uncached(BenchOptions options) =>
         new(
             $"Uncached pages, {options.LargeCatalogue:N0} products, {5 * options.LargeCatalogue:N0} likes",
-            Goal.Times(1.5),
+            Units.Time,
             "a tenth of both, time",
             MeasureGrowthAsync
         );
 
     private static Workload Compare(string name, string path, Audience audience) =>
-        new(name, Goal.Share(0.6), ApiList, host => CompareAsync(host, path, audience));
+        new(name, Units.Rate, ApiList, host => CompareAsync(host, path, audience));
 
     private static async Task<Measurement> CompareAsync(PlatformHost host, string path, Audience audience)
     {

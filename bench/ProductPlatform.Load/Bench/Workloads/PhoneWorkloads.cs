@@ -24,8 +24,14 @@ internal static class PhoneWorkloads
 
     internal static IEnumerable<Workload> All =>
         [
-            new("Pages, home on a slow phone, layout shift", Goal.UpTo(0, "CLS"), "none", host => MeasureAsync(host, LayoutShift)),
-            new("Pages, home on a slow phone, size without pictures", Goal.UpTo(30, "KB"), "none", host => MeasureAsync(host, Kilobytes)),
+            new("Pages, home on a slow phone, layout shift", "CLS", "none", host => MeasureAsync(host, LayoutShift))
+            {
+                Goal = Goal.AtMost(0),
+            },
+            new("Pages, home on a slow phone, size without pictures", "KB", "none", host => MeasureAsync(host, Kilobytes))
+            {
+                Goal = Goal.AtMost(30),
+            },
         ];
 
     /// <summary>Returns the worse figure of a new visitor and of one with a like.</summary>

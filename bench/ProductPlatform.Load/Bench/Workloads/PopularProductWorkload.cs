@@ -12,7 +12,7 @@ internal static class PopularProductWorkload
     private const int Other = 20;
 
     internal static IEnumerable<Workload> For(BenchOptions options) =>
-        [new($"Shop, product page, {options.LargeCatalogue:N0} likes", Goal.Times(1.1), "a product without likes, time", MeasureAsync)];
+        [new($"Shop, product page, {options.LargeCatalogue:N0} likes", Units.Time, "a product without likes, time", MeasureAsync)];
 
     private static async Task<Measurement> MeasureAsync(PlatformHost host)
     {

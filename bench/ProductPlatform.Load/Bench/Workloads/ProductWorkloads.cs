@@ -12,13 +12,8 @@ internal static class ProductWorkloads
 
     internal static IEnumerable<Workload> All =>
         [
-            new(
-                $"POST {ListWorkloads.AdminList}",
-                Goal.Share(1.0),
-                LikeWorkloads.Limit,
-                host => CreateAsync(host, ListWorkloads.AdminList)
-            ),
-            new($"POST {Versioned}", Goal.Share(0.9), LikeWorkloads.Limit, host => CreateAsync(host, Versioned)),
+            new($"POST {ListWorkloads.AdminList}", Units.Rate, LikeWorkloads.Limit, host => CreateAsync(host, ListWorkloads.AdminList)),
+            new($"POST {Versioned}", Units.Rate, LikeWorkloads.Limit, host => CreateAsync(host, Versioned)),
         ];
 
     private static async Task<Measurement> CreateAsync(PlatformHost host, string path)

@@ -18,13 +18,25 @@ internal static class QuietShopWorkloads
         [
             // The broker would also look after the queues of stopped platforms, so this comes first.
             .. IdleWorkload.All,
-            new("Quiet shop, a page or search every 2 s", Goal.Times(2), Limit, host => CompareAsync(host, seconds: 2, visits: 24)),
-            new("Quiet shop, a page or search every 15 s", Goal.Times(2), Limit, host => CompareAsync(host, seconds: 15, visits: 12)),
-            new("Quiet shop, rows that a request reads", Goal.UpTo(5, "rows"), "none", CountRowsAsync),
-            new("Quiet shop, the first page after /ready", Goal.Times(5), "the tenth page, time", OpenFirstPagesAsync),
+            new("Quiet shop, a page or search every 2 s", Units.Time, Limit, host => CompareAsync(host, seconds: 2, visits: 24))
+            {
+                Goal = Goal.AtMost(2),
+            },
+            new("Quiet shop, a page or search every 15 s", Units.Time, Limit, host => CompareAsync(host, seconds: 15, visits: 12))
+            {
+                Goal = Goal.AtMost(2),
+            },
+            new("Quiet shop, rows that a request reads", "rows", "none", CountRowsAsync),
+            new("Quiet shop, the first page after /ready", Units.Time, "the tenth page, time", OpenFirstPagesAsync)
+            {
+                Goal = Goal.AtMost(5),
+            },
         ];
 
-    private static PlatformKind CreateKind(int products) => new(products) { HasCategories = true, IsQuiet = true };
+    internal static PlatformKind CreateKind(int products) => new(products) { HasCategories = true, IsQuiet = true };
+
+    /// <summary>After the start, Main.Api renders pages in the background, and .NET compiles frequently used methods again.</summary>
+    internal static Task WaitForWarmUpAsync(PlatformHost host) => Task.Delay(5 * host.Options.WarmUp);
 
     private static (string Kind, string Path) GetRequest(int number) =>
         (number % 4) switch
@@ -55,6 +67,7 @@ internal static class QuietShopWorkloads
         foreach (var address in addresses)
             await browser.TimeAsync(address, "/");
 
+        await WaitForWarmUpAsync(host);
         List<(Uri Address, string Kind, double Milliseconds)> times = [];
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(host.Options.Quick ? 1 : seconds) / addresses.Length);
         foreach (var (kind, path) in Enumerable.Range(0, host.Options.Quick ? 2 : visits).Select(GetRequest))
@@ -69,15 +82,24 @@ internal static class QuietShopWorkloads
         var medians = times
             .GroupBy(time => (time.Address, time.Kind), time => time.Milliseconds)
             .ToDictionary(group => group.Key, GetMedian);
+        var limits = times.Where(time => time.Address == limit.Address).ToLookup(time => time.Kind, time => time.Milliseconds);
+        var variations = times
+            .Where(time => time.Address != limit.Address)
+            .GroupBy(time => (time.Address, time.Kind), time => time.Milliseconds)
+            .Select(group => Variation.From(group.Zip(limits[group.Key.Kind], (shop, bare) => shop / bare)))
+            .ToList();
         return new Measurement
         {
+            Variation = host.Options.Quick
+                ? null
+                : new Variation(variations.Max(range => range!.Low), variations.Max(range => range!.High)),
             Figure = medians
                 .Where(median => median.Key.Address != limit.Address)
                 .Max(median => median.Value / medians[(limit.Address, median.Key.Kind)]),
             Notes =
             [
                 .. shops.Select(shop => Describe($"{shop.Products:N0} products", shop.MainApi.Address)),
-                Describe("limit", limit.Address),
+                Describe("baseline", limit.Address),
             ],
         };
 
@@ -124,7 +146,12 @@ internal static class QuietShopWorkloads
 
         var first = GetMedian(starts.Select(times => times[0]));
         var tenth = GetMedian(starts.Select(times => times[^1]));
-        return new Measurement { Figure = first / tenth, Notes = [$"{first:0.0} ms against {tenth:0.0} ms"] };
+        return new Measurement
+        {
+            Figure = first / tenth,
+            Variation = Variation.From(starts.Select(times => times[0] / times[^1])),
+            Notes = [$"{first:0.0} ms against {tenth:0.0} ms"],
+        };
     }
 
     private static double GetMedian(IEnumerable<double> values) => Spread.From(values.Select(value => (double?)value))!.Median;

@@ -26,20 +26,18 @@ internal static class RandomPageWorkloads
         var name = FormattableString.Invariant($"Random pages, {options.TenthCatalogue:N0} products");
         return
         [
-            new($"{name}, the first 10 s", Goal.Share(0.7), "the second minute", MeasureFirstSecondsAsync),
+            new($"{name}, the first 10 s", Units.Rate, "the second minute", MeasureFirstSecondsAsync),
             new(
                 name,
-                Goal.Share(0.8),
+                Units.Rate,
                 Limit,
                 host => CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
-            ),
-            new(
-                $"{name}, a visitor with likes and without JavaScript",
-                Goal.Share(0.5),
-                Limit,
-                host => CompareAsync(host, CreateOwnPagesAsync)
-            ),
-            new($"{name}, GET /hearts", Goal.Share(0.5), Limit, host => CompareAsync(host, CreateHeartsAsync)),
+            )
+            {
+                Goal = Goal.AtLeast(0.8),
+            },
+            new($"{name}, a visitor with likes and without JavaScript", Units.Rate, Limit, host => CompareAsync(host, CreateOwnPagesAsync)),
+            new($"{name}, GET /hearts", Units.Rate, Limit, host => CompareAsync(host, CreateHeartsAsync)),
         ];
     }
 

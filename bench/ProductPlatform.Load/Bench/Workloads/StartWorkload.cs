@@ -16,7 +16,7 @@ internal static class StartWorkload
     private static readonly string[] Secrets = ["mysql-password", "messaging-password", "admin-password", "internal-secret"];
 
     internal static IEnumerable<Workload> All =>
-        [new("Start of the AppHost until all is healthy", Goal.Times(2.0), "Aspire and the servers alone", RunAsync)];
+        [new("Start of the AppHost until all is healthy", Units.Time, "Aspire and the servers alone", RunAsync)];
 
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {

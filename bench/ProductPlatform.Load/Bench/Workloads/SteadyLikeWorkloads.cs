@@ -11,8 +11,8 @@ internal static class SteadyLikeWorkloads
 
     internal static IEnumerable<Workload> All =>
         [
-            new("Likes from request to count in Admin, p99", Goal.UpTo(250, "ms"), "none", LagAsync),
-            new("Likes at 80 % of the maximum rate, growth of the backlog", Goal.UpTo(1, "% of the likes"), "none", SteadyAsync),
+            new("Likes from request to count in Admin, p99", "ms", "none", LagAsync) { Goal = Goal.AtMost(250) },
+            new("Likes at 80 % of the maximum rate, growth of the backlog", "% of the likes", "none", SteadyAsync),
         ];
 
     private static async Task<Measurement> LagAsync(PlatformHost host)
@@ -37,6 +37,7 @@ internal static class SteadyLikeWorkloads
         return From(meter, lags, open!) with
         {
             Figure = Spread.From(lags.Select(sample => sample.P99))!.Median,
+            Variation = Variation.From(lags.Select(sample => sample.P99!.Value)),
             Notes = [Describe(rate), "measured from sending the request"],
         };
     }

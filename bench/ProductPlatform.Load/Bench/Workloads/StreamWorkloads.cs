@@ -24,7 +24,7 @@ internal static class StreamWorkloads
     }
 
     private static Workload Stream(string path, string size) =>
-        new($"GET {path}, {size} products streamed, memory added", Goal.UpTo(64, "MiB"), "none", host => StreamAsync(host, path));
+        new($"GET {path}, {size} products streamed, memory added", "MiB", "none", host => StreamAsync(host, path));
 
     private static async Task<Measurement> StreamAsync(PlatformHost host, string path)
     {

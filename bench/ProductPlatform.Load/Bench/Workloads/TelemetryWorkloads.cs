@@ -27,7 +27,7 @@ internal static class TelemetryWorkloads
     private static Workload Create(string request, Func<Platform, TimeSpan, Task<Sample>> load, int warmUps) =>
         new(
             $"{request} with telemetry, {ListWorkloads.Small} products",
-            Goal.Share(0.9),
+            Units.Rate,
             "the same without telemetry",
             host => RunAsync(host, load, warmUps)
         );

@@ -11,14 +11,14 @@ namespace ProductPlatform.Load.Bench.Workloads;
 
 internal static class WebhookWorkloads
 {
-    internal static Workload Likes => new("Likes with a webhook", Goal.Share(0.95), "the same while it is paused", LikesAsync);
+    internal static Workload Likes => new("Likes with a webhook", Units.Rate, "the same while it is paused", LikesAsync);
 
     internal static Workload Import(BenchOptions options)
     {
         var rows = ImportWorkloads.CountRows(options);
         return new(
             $"Webhooks of {rows:N0} imported products",
-            Goal.Share(0.5),
+            Units.Rate,
             "L5: bare HttpClient, one after another",
             host => ImportAsync(host, rows)
         );

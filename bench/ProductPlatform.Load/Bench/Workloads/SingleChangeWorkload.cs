@@ -1,0 +1,67 @@
+using MySqlConnector;
+using ProductPlatform.Load.Bench.Clients;
+using ProductPlatform.Load.Bench.Measuring;
+using ProductPlatform.Load.Bench.Platforms;
+
+namespace ProductPlatform.Load.Bench.Workloads;
+
+/// <summary>Counts the rows that the database sends to all services after one change, beyond those of an idle time of the same length.</summary>
+internal static class SingleChangeWorkload
+{
+    private const int Products = 3300;
+
+    /// <summary>Longer than the pause between two checksums of either API.</summary>
+    private static readonly TimeSpan Window = TimeSpan.FromSeconds(6);
+
+    internal static Workload Rows =>
+        new($"Rows read because of one like or edit, {Products:N0} products", "rows", "none", RunAsync) { Goal = Goal.AtMost(100) };
+
+    private static async Task<Measurement> RunAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(QuietShopWorkloads.CreateKind(Products));
+        using var shop = VisitorLikes.CreateClient(platform);
+        using var admin = new HttpClient { BaseAddress = platform.AdminApi.Address };
+
+        // An API only keeps those copies current that it has used.
+        await Task.WhenAll(shop.GetStringAsync("/?q=stoneware"), shop.GetStringAsync(ListWorkloads.MainList));
+        await Task.WhenAll(
+            admin.GetStringAsync($"{ListWorkloads.AdminList}?search=product&limit=1"),
+            admin.GetStringAsync(ListWorkloads.AdminList)
+        );
+        await platform.SettleAsync();
+        await using var database = await Platform.OpenAsync(platform.Scenario.MainDatabase);
+        await Task.WhenAll(Task.Delay(Window), QuietShopWorkloads.WaitForWarmUpAsync(host));
+
+        List<(double Like, double Edit)> rounds = [];
+        for (var round = 1; round <= host.Options.Rounds; round++)
+        {
+            var product = round * Products / (host.Options.Rounds + 1);
+            var idle = await CountAsync(database, () => Task.CompletedTask);
+            var like = await CountAsync(database, () => VisitorLikes.SendAsync(shop, new WrkRequest($"/products/{product}/like", "POST")));
+            var edit = await CountAsync(database, () => EditAsync(admin, product));
+            rounds.Add((like - idle, edit - idle));
+        }
+
+        return Measurement.FromRounds(rounds.ConvertAll(round => Math.Max(round.Like, round.Edit))) with
+        {
+            Notes =
+            [
+                $"on average {rounds.Average(round => round.Like):0} for a like, and {rounds.Average(round => round.Edit):0} for an edit",
+            ],
+        };
+    }
+
+    private static async Task EditAsync(HttpClient admin, int product)
+    {
+        using var form = new FormUrlEncodedContent([new("title", "Another title"), new("image", BulkRows.Image)]);
+        using var response = await admin.PutAsync($"{ListWorkloads.AdminList}/{product}", form);
+        response.EnsureSuccessStatusCode();
+    }
+
+    private static async Task<long> CountAsync(MySqlConnection database, Func<Task> change)
+    {
+        var before = await Platform.ReadStatusAsync(database, "Rows_sent");
+        await Task.WhenAll(change(), Task.Delay(Window));
+        return await Platform.ReadStatusAsync(database, "Rows_sent") - before;
+    }
+}
