@@ -37,6 +37,8 @@ x-healthcheck: &healthcheck
 services:
   mysql:
     image: *mysql
+    # Each of the four processes can open 100 connections.
+    command: [--max-connections=500]
     restart: unless-stopped
     networks: [platform]
     volumes: [mysql-data:/var/lib/mysql]

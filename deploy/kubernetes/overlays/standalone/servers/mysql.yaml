@@ -23,6 +23,8 @@ spec:
         - name: mysql
           # A long-term release, because the data can't go back to an older one.
           image: docker.io/library/mysql:9.7
+          # Each of the eight processes can open 100 connections.
+          args: [--max-connections=900]
           env: [{ name: MYSQL_ROOT_PASSWORD_FILE, value: /run/platform/root-password }]
           ports: [{ name: mysql, containerPort: 3306 }]
           # During its initialization, the server listens only on its socket. There is no liveness probe, which could interrupt a recovery.
