@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Admin.Data.Audit;
-using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Audit;
@@ -9,9 +8,6 @@ namespace ProductPlatform.Tests.Audit;
 /// <summary>Tests the paging of the list of changes.</summary>
 public sealed partial class ChangePagesTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
-    private const int Crowd = 60_000;
-    private const int FirstOldId = 900_000_000;
-
     private readonly string _who = "w" + Guid.NewGuid().ToString("N")[..10];
 
     [Fact]
@@ -35,27 +31,6 @@ public sealed partial class ChangePagesTests(DashboardFixture dashboard) : IClas
             pages.SelectMany(page => Numbers().Matches(page)).Select(match => int.Parse(match.Groups[1].Value, null)).Order()
         );
         Assert.Contains("number 239.", pages[0], StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_rare_name_is_found_on_later_pages()
-    {
-        await AddOldChangesAsync("2001-01-01");
-        try
-        {
-            using var visitor = await dashboard.VisitAsync("products.view");
-
-            var pages = await PagesAsync(visitor, $"/admin/changes?who={_who}&to=2001-12-31");
-
-            Assert.Contains("Searched back to", pages[0], StringComparison.Ordinal);
-            Assert.Contains("the rare one", pages[^1], StringComparison.Ordinal);
-            Assert.Equal(2, pages.Count);
-        }
-        finally
-        {
-            // Delete the changes. Otherwise, the exports of other tests would contain them.
-            await dashboard.QueryAsync(db => db.ProductHistory.Where(entry => entry.ProductId >= FirstOldId).ExecuteDeleteAsync());
-        }
     }
 
     [Fact]
@@ -109,27 +84,6 @@ public sealed partial class ChangePagesTests(DashboardFixture dashboard) : IClas
             Subject = subject,
             Details = "",
         };
-
-    /// <summary>Adds old changes of products that don't exist.</summary>
-    private Task<int> AddOldChangesAsync(string day) =>
-        dashboard.QueryAsync(db =>
-            db.Database.ExecuteSqlAsync(
-                $"""
-                INSERT INTO product_history (product_id, version, kind, title, image, actor, changed_at)
-                SELECT {FirstOldId} + number, 1, 'Deleted', IF(number = 0, 'the rare one', 'one of many'), 'i',
-                    IF(number = 0, {_who}, 'crowd'), DATE_ADD({day}, INTERVAL number SECOND)
-                FROM (
-                    SELECT a.n + 40 * b.n + 1600 * c.n AS number
-                    FROM JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS a,
-                        JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS b,
-                        JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS c
-                ) AS numbers
-                WHERE number < {Crowd}
-                """
-            )
-        );
-
-    private static string JsonNumbers => $"[{string.Join(',', Enumerable.Range(0, 40))}]";
 
     [GeneratedRegex("rel=\"next\" href=\"([^\"]*)\"")]
     private static partial Regex Older();

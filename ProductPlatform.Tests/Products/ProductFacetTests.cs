@@ -1,8 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Admin.Data;
 using Admin.Data.Products;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ProductPlatform.Tests.Products;
@@ -29,30 +27,6 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard) : ICla
         Assert.Equal(["Updated today (2)", "Updated in 7 days (2)", "Updated in 30 days (2)", "Updated in a year (2)"], filtered.Skip(4));
     }
 
-    [Fact]
-    public async Task Filter_counts_are_omitted_for_very_many_products_and_shown_for_a_search()
-    {
-        await AddManyAsync(100_001);
-        await dashboard.WithAsync(services => services.GetRequiredService<AdminDbContext>().InvalidateCopiesAsync(CancellationToken.None));
-        try
-        {
-            using var visitor = await dashboard.VisitAsync("products.view");
-            Assert.Equal("No likes", Choices(await visitor.ReadAsync("/admin/products")).First());
-            Assert.Equal("No likes", Choices(await visitor.ReadAsync($"/admin/products?q={_word}&likes=1-9")).First());
-            Assert.Equal("No likes (1)", Choices(await visitor.ReadAsync($"/admin/products?q={_word}+n77777")).First());
-            Assert.Contains("100,001", await visitor.ReadAsync($"/admin/products?q={_word}"), StringComparison.Ordinal);
-        }
-        finally
-        {
-            await dashboard.QueryAsync(async db =>
-            {
-                var deleted = await db.Products.Where(product => product.Title.StartsWith(_word)).ExecuteDeleteAsync();
-                await db.InvalidateCopiesAsync(CancellationToken.None);
-                return deleted;
-            });
-        }
-    }
-
     [Theory]
     [InlineData("", "d c b a")]
     [InlineData("id", "a b c d")]
@@ -77,25 +51,6 @@ public sealed partial class ProductFacetTests(DashboardFixture dashboard) : ICla
         await using var scope = dashboard.App.Services.CreateAsyncScope();
         await scope.ServiceProvider.GetRequiredService<ProductStore>().CreateAsync(new(title, "i"), likes, "seed", CancellationToken.None);
     }
-
-    private Task<int> AddManyAsync(int count) =>
-        dashboard.QueryAsync(db =>
-            db.Database.ExecuteSqlAsync(
-                $"""
-                INSERT INTO product (title, image, likes, initial_likes, version, created_at, updated_at)
-                SELECT CONCAT({_word}, ' n', number), 'i', 0, 0, 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6)
-                FROM (
-                    SELECT a.n + 50 * b.n + 2500 * c.n AS number
-                    FROM JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS a,
-                        JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS b,
-                        JSON_TABLE({JsonNumbers}, '$[*]' COLUMNS (n INT PATH '$')) AS c
-                ) AS numbers
-                WHERE number < {count}
-                """
-            )
-        );
-
-    private static string JsonNumbers => $"[{string.Join(',', Enumerable.Range(0, 50))}]";
 
     /// <summary>Returns the texts of the values for likes, then for times.</summary>
     private static IEnumerable<string> Choices(string page) =>

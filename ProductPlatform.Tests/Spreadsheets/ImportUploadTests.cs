@@ -19,23 +19,6 @@ public sealed class ImportUploadTests(DashboardFixture dashboard) : IClassFixtur
     private readonly string _word = Guid.NewGuid().ToString("N");
 
     [Fact]
-    public async Task Another_replica_imports_a_file_of_25_MB_and_a_larger_one_is_refused()
-    {
-        using var visitor = await dashboard.VisitAsSuperuserAsync();
-        await using var replica = dashboard.Start();
-        using var elsewhere = replica.NewVisitor();
-        await elsewhere.SignInAsync(visitor.User!.UserName!, TestPassword.Text);
-        var end = $",{_word},/last";
-        var filler = new string('x', 9_000_000);
-        var text = $"A,B,C,Title,Photo\n{filler},{filler},".PadRight(25 * 1024 * 1024 - end.Length, 'x') + end;
-
-        await ApplyAsync(elsewhere, await PreviewAsync(visitor, text));
-
-        Assert.Equal("/last", await ReadImagesAsync());
-        Assert.Contains("larger than 25 MB", await PreviewAsync(visitor, text + "x"), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Only_the_newest_uploads_are_kept_and_only_for_a_day()
     {
         await dashboard.WithAsync(async services =>

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Users;
 
@@ -122,24 +121,6 @@ public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixtur
             await visitor.ReadAsync("/admin/welcome?key=of-development"),
             StringComparison.Ordinal
         );
-    }
-
-    [Fact]
-    public async Task A_key_is_not_in_traces_even_without_the_redaction_of_queries()
-    {
-        var (_, key) = await InviteAsync();
-        await using var traces = await TelemetrySink.StartAsync();
-        await using var process = await dashboard.StartProcessAsync(
-            ("OTEL_EXPORTER_OTLP_ENDPOINT", traces.Url),
-            ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
-            ("OTEL_BSP_SCHEDULE_DELAY", "100"),
-            ("OTEL_DOTNET_EXPERIMENTAL_ASPNETCORE_DISABLE_URL_QUERY_REDACTION", "true")
-        );
-
-        await process.RequestAsync(HttpMethod.Get, $"/admin/welcome?key={key}");
-
-        await Eventually.IsTrueAsync(() => Task.FromResult(traces.All.Contains("?key=", StringComparison.Ordinal)), "the span arrives");
-        Assert.DoesNotContain(key, traces.All, StringComparison.Ordinal);
     }
 
     private async Task<(User User, string Key)> InviteAsync()

@@ -33,6 +33,16 @@ public sealed class UnitFileTests : IDisposable
     }
 
     [Fact]
+    public void The_warm_up_of_the_shop_has_more_views_than_a_method_needs_to_be_optimized()
+    {
+        Units.WriteServices(new Release("/opt/shop"), _folder, "/etc/shop.env");
+
+        var words = File.ReadAllText(Path.Combine(_folder, "productplatform-main-api.service")).Split([' ', '=', '\r', '\n']);
+        var threshold = Convert.ToInt32(words[Array.IndexOf(words, "DOTNET_TC_CallCountThreshold") + 1], 16);
+        Assert.InRange(Convert.ToInt32(words[Array.IndexOf(words, "Catalogue__WarmUpViews") + 1], 10), threshold + 1, 2 * threshold);
+    }
+
+    [Fact]
     public void A_unit_of_an_installation_does_not_migrate_and_can_write_its_pictures()
     {
         var site = new Site("shop.example.com", "admin.example.com", "owner@example.com", WebServer.Caddy)

@@ -123,11 +123,8 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
         var old = _copy;
         var expirations = _expirations;
         var hasExpired = old?.Expirations != expirations;
-        if (
-            old is null
-            || (hasExpired && old.Value is not null)
-            || await source.Versions.ReadWithVersionAsync(TryApplyAsync) is not { } updated
-        )
+        var mustLoad = hasExpired && old is { Value: not null };
+        if (old is null || mustLoad || await source.Versions.ReadWithVersionAsync(TryApplyAsync) is not { } updated)
             return await Share(ref _loading, LoadCopyAsync);
 
         // Keep a value that was read completely in the meantime.

@@ -7,7 +7,7 @@ using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 
-namespace ProductPlatform.Tests.Messaging;
+namespace ProductPlatform.SystemTests.Messaging;
 
 /// <summary>
 /// Tests that every committed message is acknowledged. The inbox can't recognize likes without a message ID, so a missing acknowledgement

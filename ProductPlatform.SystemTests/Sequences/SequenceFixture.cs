@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>Runs the dashboard and the shop, and reads their products in the form of the model.</summary>
 public sealed class SequenceFixture : IAsyncLifetime

@@ -8,7 +8,7 @@ using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Messaging.Contracts;
 
-namespace ProductPlatform.Tests.Shop.Memory;
+namespace ProductPlatform.SystemTests.Shop;
 
 /// <summary>Changes products and likes at random, and compares the catalogue in memory with the results of queries.</summary>
 public sealed class CataloguePropertyTests

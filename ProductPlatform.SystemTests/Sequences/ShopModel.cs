@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>The fields of a product as texts, by the names in its form. A missing value is empty.</summary>
 internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)

@@ -5,7 +5,7 @@ using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 
-namespace ProductPlatform.Tests.AppHost;
+namespace ProductPlatform.SystemTests.AppHost;
 
 public sealed class ErrorLineTests
 {

@@ -4,7 +4,7 @@ using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment.Servers;
 
-namespace ProductPlatform.Tests.Releases;
+namespace ProductPlatform.SystemTests.Releases;
 
 /// <summary>Tests that the databases of each commit in <c>eng/releases.txt</c> open with all their data.</summary>
 public sealed class ReleasedDataTests

@@ -2,7 +2,7 @@ using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>Runs generated sequences of an owner's actions through the dashboard's forms. <c>FUZZ_SEED</c> gives others.</summary>
 public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture<SequenceFixture>

@@ -12,7 +12,7 @@ using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 
-namespace ProductPlatform.Tests.Shop.Memory;
+namespace ProductPlatform.Fixtures.Hosts;
 
 /// <summary>A database and its catalogue in memory. Checksums are rare, so no complete read hides a missed change.</summary>
 internal sealed class FollowedShop : IAsyncDisposable

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.Tests.Fixtures;
+namespace ProductPlatform.Fixtures.Hosts;
 
 /// <summary>The dashboard with a signed-in administrator, and Main.Worker, which receives the changes.</summary>
 public sealed class CatalogueFixture : IAsyncLifetime

@@ -7,7 +7,7 @@ using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.Tests.Products;
+namespace ProductPlatform.SystemTests.Products;
 
 /// <summary>Tests that a change of several chunks of products is one transaction, which holds up only its own products.</summary>
 public sealed class WholeChangeTests

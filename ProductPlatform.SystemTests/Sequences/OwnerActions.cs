@@ -1,7 +1,7 @@
 using System.Globalization;
 using CsCheck;
 
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>A generated action. Its numbers choose among the products, values and changes that exist when it runs.</summary>
 internal sealed record OwnerAction(string Name, int Which, int What, Delivery Delivery)

@@ -1,6 +1,6 @@
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>What happens to the request that confirms an action. None of these may change its effect.</summary>
 internal enum Delivery

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.Tests.Messaging;
+namespace ProductPlatform.SystemTests.Messaging;
 
 /// <summary>Tests that invalid messages become dead letters and delay no other messages.</summary>
 public sealed class PoisonTests : PoisonScenario

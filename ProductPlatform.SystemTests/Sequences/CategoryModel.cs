@@ -1,4 +1,4 @@
-namespace ProductPlatform.Tests.Sequences;
+namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>What an owner expects of renamed categories. The undo of a rename is a rename too.</summary>
 internal sealed class CategoryModel(ShopModel shop)

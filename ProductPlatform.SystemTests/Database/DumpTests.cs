@@ -5,7 +5,7 @@ using ProductPlatform.Database.Schema;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 
-namespace ProductPlatform.Tests.Database;
+namespace ProductPlatform.SystemTests.Database;
 
 /// <summary>Tests the dumps of backups. CI runs them on MariaDB and on MySQL.</summary>
 public sealed class DumpTests

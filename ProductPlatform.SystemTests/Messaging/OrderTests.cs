@@ -11,7 +11,7 @@ using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
 
-namespace ProductPlatform.Tests.Messaging;
+namespace ProductPlatform.SystemTests.Messaging;
 
 /// <summary>Tests events without a version, as of the Python services. Their order of arrival must be kept.</summary>
 public sealed class OrderTests : IAsyncLifetime, IDisposable
