@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.MemorySearch;
 
@@ -53,30 +54,41 @@ internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<C
     protected override async Task<CatalogueState> ApplyChangesAsync(MainDbContext db, CatalogueState old, DateTime? since) =>
         await ApplyLikesAsync(db, since is null ? old : await ApplyProductsAsync(db, old));
 
-    protected override Task FollowAsync(Differences differences) =>
-        Last?.Titles.HasRoomFor(differences.Changed.Count) == false
-            ? RenewAsync()
-            : CorrectAsync(
-                async (db, old) =>
-                {
-                    var state = await ReadAgainAsync(db, old, differences.FindSuspects(old.Titles.Ids));
-                    return WithLikes(state, await ProductTotals.ReadAsync(db, differences.Liked, CancellationToken.None));
-                }
-            );
+    protected override async Task FollowAsync(Differences differences)
+    {
+        var hasRoom = Last?.Titles.HasRoomFor(differences.Changed.Count) == true;
+        if (hasRoom)
+            await CorrectAsync((db, old) => ReadAgainAsync(db, old, differences));
+        if (!hasRoom || LacksNewestTexts(Last!.Snapshot, differences))
+            await RenewAsync();
+    }
+
+    /// <summary>If the memory for texts is full, only a complete read gives some of it to a new product.</summary>
+    private static bool LacksNewestTexts(CatalogueSnapshot snapshot, Differences differences) =>
+        snapshot.ContentBytes > 0
+        && snapshot
+            .Find(snapshot.Select(Sorting.Newest).From(0).Take(1))
+            .Any(newest => newest.Content is null && differences.Changed.Contains(newest.Id));
+
+    private async Task<CatalogueState> ReadAgainAsync(MainDbContext db, CatalogueState old, Differences differences)
+    {
+        var builder = ContinueWith(old);
+        var titles = await builder.ReplaceAsync(db, differences.Changed.Union(old.Titles.Unconfirmed));
+        var state = old with { Snapshot = builder.Snapshot, Titles = old.Titles.Correct(titles), Descriptions = builder.Descriptions };
+        return WithLikes(state, await ProductTotals.ReadAsync(db, differences.Liked, CancellationToken.None));
+    }
 
     private async Task<CatalogueState> ApplyProductsAsync(MainDbContext db, CatalogueState old)
     {
         var (changes, next) = await old.Changes.ReadAsync(db, Now, CancellationToken.None);
         var missing = changes.Where(change => old.Snapshot.Find(change.Id)?.ChangedAt != (change.IsInShop ? change.At : null));
-        return await ReadAgainAsync(db, old with { Changes = next }, missing.Select(change => change.Id));
+        var builder = ContinueWith(old);
+        var titles = await builder.ReplaceAsync(db, missing.Select(change => change.Id));
+        return new CatalogueState(builder.Snapshot, old.Titles.Apply(titles), builder.Descriptions, next, old.Likes);
     }
 
-    private async Task<CatalogueState> ReadAgainAsync(MainDbContext db, CatalogueState old, IEnumerable<int> ids)
-    {
-        var builder = new CatalogueBuilder(MaxContentBytes, old.Snapshot) { Snapshot = old.Snapshot, Descriptions = old.Descriptions };
-        var titles = await builder.ReplaceAsync(db, ids);
-        return old with { Snapshot = builder.Snapshot, Titles = old.Titles.Apply(titles), Descriptions = builder.Descriptions };
-    }
+    private CatalogueBuilder ContinueWith(CatalogueState old) =>
+        new(MaxContentBytes, old.Snapshot) { Snapshot = old.Snapshot, Descriptions = old.Descriptions };
 
     private async Task<CatalogueState> ApplyLikesAsync(MainDbContext db, CatalogueState old)
     {

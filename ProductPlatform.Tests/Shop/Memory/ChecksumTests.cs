@@ -88,6 +88,34 @@ public sealed class ChecksumTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_removal_that_a_failover_has_lost_is_undone_although_the_version_has_grown()
+    {
+        await _shop.GetAsync();
+        var now = _shop.Time.GetUtcNow().UtcDateTime;
+        var before = await _shop.Db.Products.Where(product => product.Id == 5).Select(product => product.ChangedAt).SingleAsync();
+        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET deleted_at = {now}, changed_at = {now} WHERE id = 5");
+        await _shop.Db.CountChangeAsync(default);
+        Assert.Null((await _shop.GetAsync()).Find(5));
+
+        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET deleted_at = NULL, changed_at = {before} WHERE id = 5");
+
+        await _shop.WatchUntilAsync(() => _shop.Catalogue.Last!.Snapshot.Find(5) is not null, "the product is back");
+    }
+
+    [Fact]
+    public async Task A_new_product_gets_its_texts_in_memory_although_that_is_full()
+    {
+        await using var full = await FollowedShop.CreateAsync(Products, megabytes: 1);
+        Assert.Null((await full.GetAsync()).Find(1)!.Value.Content);
+
+        await full.Db.Database.ExecuteSqlAsync(
+            $"INSERT INTO product (id, title, image, version, description) VALUES (5000, 'Jug', '', 1, REPEAT('x', 2000))"
+        );
+
+        await full.WatchUntilAsync(() => full.Catalogue.Last!.Snapshot.Find(5000)?.Content is not null, "the texts are in memory");
+    }
+
+    [Fact]
     public async Task After_very_many_changes_everything_is_read_again_and_single_ones_are_still_found()
     {
         await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET sku = id");
@@ -97,6 +125,9 @@ public sealed class ChecksumTests : IAsyncLifetime
 
         await _shop.WatchUntilAsync(() => !_listener.Reports.IsEmpty, "the change is found");
         Assert.Equal([7], Assert.Single(_listener.Reports).Changed);
+
+        await _shop.Db.Database.ExecuteSqlAsync($"DELETE FROM product");
+        await _shop.WatchUntilAsync(() => _listener.Loads == 3, "the empty table is read");
     }
 
     private static string CreateStatement(int id, Change change, HashSet<int> stored) =>

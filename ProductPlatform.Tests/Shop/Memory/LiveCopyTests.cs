@@ -62,6 +62,40 @@ public sealed class LiveCopyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_failed_read_after_a_migration_is_repeated()
+    {
+        await GetAsync();
+        _copy.DelayLoads().SetException(new TimeoutException());
+        await _shop.Db.CountMigrationAsync(default);
+        await GetAsync();
+        await WaitForLoadAsync(2);
+
+        _copy.DelayLoads().SetResult();
+
+        await Eventually.GetAsync(() => _copy.UpdateAsync(default), updated => updated.Value.Loads > 2);
+    }
+
+    [Fact]
+    public async Task A_failed_correction_fails_no_caller()
+    {
+        await GetAsync();
+        TaskCompletionSource started = new();
+        TaskCompletionSource<(int, int)> result = new();
+        var correcting = _copy.CorrectWithAsync(() =>
+        {
+            started.TrySetResult();
+            return result.Task;
+        });
+        await started.Task;
+        var caller = _copy.UpdateAsync(default);
+
+        result.SetException(new FormatException());
+
+        Assert.Equal((1, 0), (await caller).Value);
+        await Assert.ThrowsAsync<FormatException>(() => correcting);
+    }
+
+    [Fact]
     public async Task A_caller_whose_version_was_lost_in_a_failover_gets_the_current_value()
     {
         await GetAsync();
@@ -131,6 +165,8 @@ public sealed class LiveCopyTests : IAsyncLifetime
 
         internal bool IsTold { get; private set; }
 
+        internal Task CorrectWithAsync(Func<Task<(int, int)>> correct) => CorrectAsync((_, _) => correct());
+
         internal TaskCompletionSource DelayLoads()
         {
             var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -146,8 +182,9 @@ public sealed class LiveCopyTests : IAsyncLifetime
 
         protected override async Task<(int Loads, int Updates)> LoadAsync(MainDbContext db)
         {
+            var delay = _delay;
             var number = ++Loads;
-            await _delay;
+            await delay;
             return (number, 0);
         }
 

@@ -143,7 +143,7 @@ public sealed partial class ChecksumWatch<TContext>(
             return true;
 
         var isLiked = rows.ToLookup(row => products.DiffersOnlyInLikes(row.Key, row.Value), row => row.Key);
-        await TellCopiesAsync(new Differences([.. isLiked[false]], [.. isLiked[true]], inOtherTables, products.Contains));
+        await TellCopiesAsync(new Differences([.. isLiked[false]], [.. isLiked[true]], inOtherTables));
 
         // After a failure, the next round finds the same differences.
         foreach (var (id, checksum) in rows)

@@ -4,15 +4,7 @@ namespace ProductPlatform.Database.Changes;
 /// <param name="Changed">The products that are new or gone, or that differ in more than their likes.</param>
 /// <param name="Liked">The products that differ only in their likes.</param>
 /// <param name="InOtherTables">Whether another table or the version differs.</param>
-/// <param name="WasStored">Tells whether a product existed at the first of the two checksums.</param>
-public sealed record Differences(IReadOnlyList<int> Changed, IReadOnlyList<int> Liked, bool InOtherTables, Func<int, bool> WasStored)
+public sealed record Differences(IReadOnlyList<int> Changed, IReadOnlyList<int> Liked, bool InOtherTables)
 {
     public bool AreOnlyLikes => Changed.Count == 0 && !InOtherTables;
-
-    /// <summary>
-    /// Returns the products that a copy must read again. That includes a product that was added and removed between the checksums,
-    /// which neither of them contains.
-    /// </summary>
-    /// <param name="copied">The products that the copy has.</param>
-    public IEnumerable<int> FindSuspects(IEnumerable<int> copied) => AreOnlyLikes ? [] : Changed.Union(copied.Where(id => !WasStored(id)));
 }

@@ -1,3 +1,5 @@
+using System.Runtime.ExceptionServices;
+
 namespace ProductPlatform.Database.Changes;
 
 /// <summary>
@@ -78,7 +80,8 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
     {
         // A complete read that has already started would replace the corrected value.
         await (_loading ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _correction = correct;
+        ExceptionDispatchInfo? failure = null;
+        _correction = TryCorrectAsync;
         try
         {
             await UpdateAsync(CancellationToken.None);
@@ -86,6 +89,22 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
         finally
         {
             _correction = null;
+        }
+
+        failure?.Throw();
+
+        async Task<T> TryCorrectAsync(TContext db, T value)
+        {
+            try
+            {
+                return await correct(db, value);
+            }
+            catch (Exception exception)
+            {
+                // Catch everything: a row that can't be read must not fail the requests that share the update.
+                failure = ExceptionDispatchInfo.Capture(exception);
+                return value;
+            }
         }
     }
 
@@ -129,7 +148,7 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
 
         // Keep a value that was read completely in the meantime.
         Interlocked.CompareExchange(ref _copy, updated, old);
-        if (hasExpired || updated.Version.Migrations != old.Version.Migrations)
+        if (hasExpired || updated.Version.Migrations != _copy!.LoadedMigrations)
             LoadInBackground();
         return updated;
 
@@ -141,7 +160,7 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
             var value = await ApplyChangesAsync(db, old.Value, version == old.Version ? null : old.ReadAt);
             if (_correction is { } correct)
                 value = await correct(db, value);
-            return new Copy(version, value, now, timestamp, expirations);
+            return new Copy(version, value, now, timestamp, expirations, old.LoadedMigrations);
         }
     }
 
@@ -151,7 +170,7 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
         var (timestamp, now) = (Time.GetTimestamp(), Time.GetUtcNow().UtcDateTime);
         var expirations = _expirations;
         var copy = await source.Versions.ReadWithVersionAsync(
-            async (db, version) => new Copy(version, await LoadAsync(db), now, timestamp, expirations)
+            async (db, version) => new Copy(version, await LoadAsync(db), now, timestamp, expirations, version.Migrations)
         );
         _copy = copy;
         return copy;
@@ -159,5 +178,6 @@ public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
 
     /// <param name="ReadAt">The start of the read, for comparisons with stored rows.</param>
     /// <param name="Timestamp">The same time for ages, which must not depend on corrections of the clock.</param>
-    private sealed record Copy(DataVersion Version, T Value, DateTime ReadAt, long Timestamp, int Expirations);
+    /// <param name="LoadedMigrations">That part of the version at the last complete read. Updates repeat a read until it succeeds.</param>
+    private sealed record Copy(DataVersion Version, T Value, DateTime ReadAt, long Timestamp, int Expirations, long LoadedMigrations);
 }

@@ -16,16 +16,17 @@ internal sealed class RowChecksums(ITable table)
 
     private readonly SortedList<int, ulong> _known = [];
 
-    /// <summary>The SQL for the checksum of a row. Its lower half covers the likes, and its upper half all other columns.</summary>
+    /// <summary>
+    /// The SQL for the checksum of a row. Its lower half covers the likes, and its upper half all other columns. With a single CRC, the
+    /// same change of two rows would cancel out in a sum too often.
+    /// </summary>
     internal string Expression { get; } =
-        $"(({CreateExpression(table.Columns.Where(column => column.Name != Likes))} << 32) + CRC32(CONCAT(id, ',', {Likes})))";
+        $"(({CreateExpression(table.Columns.Where(column => column.Name != Likes))} << 32) + CRC32(CRC32(CONCAT(id, ',', {Likes}))))";
 
     internal decimal Sum { get; private set; }
 
     internal static string CreateExpression(IEnumerable<IColumn> columns) =>
         $"CRC32(CONCAT_WS(',', {string.Join(", ", columns.Select(column => $"IFNULL(CRC32(`{column.Name}`), -1)"))}))";
-
-    internal bool Contains(int id) => _known.ContainsKey(id);
 
     internal bool DiffersOnlyInLikes(int id, ulong? checksum) => _known.TryGetValue(id, out var known) && known >> 32 == checksum >> 32;
 

@@ -80,13 +80,15 @@ internal sealed partial class BatchTransaction<TContext, TEvent>(
                 result.Applied.Add(delivery);
         }
 
-        var byHasId = result.Applied.ToLookup(delivery => delivery.HasMessageId);
         db.AddRange(
-            byHasId[false]
-                .Select(delivery => new UnacknowledgedMessage(delivery.Id, Fingerprints.Create(delivery.Properties, delivery.Body), now))
+            result.Applied.Select(delivery =>
+                delivery.HasMessageId
+                    ? (object)new InboxMessage(delivery.Id, now)
+                    : new UnacknowledgedMessage(delivery.Id, Fingerprints.Create(delivery.Properties, delivery.Body), now)
+            )
         );
         await handler.HandleAsync(db, [.. result.Applied.Select(delivery => (TEvent)delivery.Event!)], cancellationToken);
-        await db.InsertAsync([.. byHasId[true].Select(delivery => new InboxMessage(delivery.Id, now))], cancellationToken);
+        await db.InsertAddedAsync<InboxMessage>(cancellationToken);
         await db.SaveChangesAsync(cancellationToken);
         return result;
     }
