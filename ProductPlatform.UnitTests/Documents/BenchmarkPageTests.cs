@@ -8,18 +8,18 @@ public sealed partial class BenchmarkPageTests
     private static readonly string Folder = Path.Combine(Repository.Root, "bench");
 
     [Fact]
-    public void The_page_lists_exactly_the_missed_goals_of_its_result_file()
+    public void The_page_lists_exactly_the_verdicts_of_its_result_files()
     {
         var page = File.ReadAllText(Path.Combine(Folder, "README.md"));
-        var results = ReadFirstTable(File.ReadAllText(Path.Combine(Folder, ResultFile().Match(page).Value)));
-        var listed = ReadFirstTable(page[page.IndexOf("### Missed goals", StringComparison.Ordinal)..]);
+        var section = page[page.IndexOf("### Goals", StringComparison.Ordinal)..page.IndexOf("### Measurements", StringComparison.Ordinal)];
+        var results = ResultFile()
+            .Matches(section)
+            .SelectMany(link => ReadFirstTable(File.ReadAllText(Path.Combine(Folder, link.Value))))
+            .ToList();
 
-        Assert.Contains(results, row => row["met"] == "yes");
-        Assert.Equal(results.Where(row => row["met"] == "no").Select(Describe), listed.Select(Describe));
+        Assert.Contains(results, row => row["verdict"] == "met");
+        Assert.Equal(results, ReadFirstTable(section));
     }
-
-    private static string Describe(Dictionary<string, string> row) =>
-        $"{row["workload"]}: {row["result"]}, {row["goal"]}".Replace(" × limit", "", StringComparison.Ordinal);
 
     /// <summary>Returns the cells of each row by their headings.</summary>
     private static List<Dictionary<string, string>> ReadFirstTable(string text)
@@ -32,6 +32,6 @@ public sealed partial class BenchmarkPageTests
         return [.. lines.Skip(2).Select(cells => lines[0].Zip(cells).ToDictionary())];
     }
 
-    [GeneratedRegex(@"results/[0-9-]+\.md")]
+    [GeneratedRegex(@"results/[0-9a-z-]+\.md")]
     private static partial Regex ResultFile();
 }
