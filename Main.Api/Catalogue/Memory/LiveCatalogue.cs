@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.MemorySearch;
 
