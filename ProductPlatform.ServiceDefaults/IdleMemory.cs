@@ -13,7 +13,7 @@ internal sealed partial class IdleMemory : BackgroundService
     /// <summary>What the polling of an idle process and a few requests allocate in an interval.</summary>
     private const long MaxQuietAllocation = 2 * MiB;
 
-    /// <summary>A collection stops all requests, so it must be worth it.</summary>
+    /// <summary>A collection pauses all requests, so it runs only after this much growth.</summary>
     private const long MinGrowth = 12 * MiB;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
