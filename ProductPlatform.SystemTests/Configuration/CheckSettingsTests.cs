@@ -90,7 +90,7 @@ public sealed class CheckSettingsTests
         var result = await GetProgram(Service.MainApi, Create("Catalogue__Size=1")).WithArguments("check-settings").ExecuteBufferedAsync();
 
         Assert.Equal(
-            "Warning: Catalogue:Size is ignored: Catalogue has Megabytes, WarmUpLimit.\nThe settings are valid.\n",
+            "Warning: Catalogue:Size is ignored: Catalogue has Megabytes, WarmUpLimit, WarmUpViews.\nThe settings are valid.\n",
             result.StandardOutput
         );
     }
