@@ -137,6 +137,18 @@ public sealed class ConsumerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_removal_that_names_itself_as_its_like_is_dead_lettered()
+    {
+        await StartCountingAsync(("Messaging:MaxAttempts", "1"));
+        await using var channel = await _scenario.OpenChannelAsync();
+        var id = Guid.CreateVersion7().ToString();
+
+        await channel.SendAsync(Topology.UnlikeQueue, EventNames.ProductUnliked, $$"""{"id":{{_product}},"like":"{{id}}"}""", id);
+
+        Assert.Equal(id, Assert.Single(await _scenario.TakeAsync("admin.dead", 1)).BasicProperties.MessageId);
+    }
+
+    [Fact]
     public async Task A_like_for_an_unknown_product_is_acknowledged_and_ignored()
     {
         await StartCountingAsync();
