@@ -110,9 +110,9 @@ public static class RetentionExtensions
         await new ChangeFeed(db).ExpireAsync(ids, cancellationToken);
         var deleted = await db.ProductHistory.Where(entry => ids.Contains(entry.Id)).ExecuteDeleteAsync(cancellationToken);
 
-        // The titles of deleted products are read from the history.
+        // The titles of deleted products are read from the history, which has no checksum.
         if (deleted > 0)
-            await db.CountChangeAsync(cancellationToken);
+            await db.RenewCopiesAsync(cancellationToken);
         return deleted;
     }
 

@@ -91,7 +91,7 @@ public sealed class CataloguePropertyTests
                 $"DELETE FROM product_changes; UPDATE product SET title = {random.Next(1000)}, changed_at = '2020-01-01'"
             );
             if (round > 6)
-                await shop.Db.CountMigrationAsync(default);
+                await shop.Db.RenewCopiesAsync(default);
         }
 
         Task ApplyAsync(IEnumerable<ProductEvent> events, int secondsAhead) =>

@@ -110,7 +110,7 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
 
         await _shop.Db.Database.ExecuteSqlAsync($"DELETE FROM product WHERE id = 2; DELETE FROM product_changes");
         if (isMigrated)
-            await _shop.Db.CountMigrationAsync(default);
+            await _shop.Db.RenewCopiesAsync(default);
 
         Assert.Null((await _shop.GetByVersionAsync()).Find(2));
     }

@@ -51,7 +51,7 @@ public sealed class LiveCopyTests : IAsyncLifetime
         await GetAsync();
         var slow = _copy.DelayLoads();
 
-        await _shop.Db.CountMigrationAsync(default);
+        await _shop.Db.RenewCopiesAsync(default);
 
         Assert.Equal((1, 1), await GetAsync());
         await WaitForLoadAsync(2);
@@ -66,7 +66,7 @@ public sealed class LiveCopyTests : IAsyncLifetime
     {
         await GetAsync();
         _copy.DelayLoads().SetException(new TimeoutException());
-        await _shop.Db.CountMigrationAsync(default);
+        await _shop.Db.RenewCopiesAsync(default);
         await GetAsync();
         await WaitForLoadAsync(2);
 

@@ -40,7 +40,7 @@ public static class ChangeCounter
     /// Makes the copies read their data again in the background. The step is random, because after a restore an old entity tag could
     /// refer to different data. It is small enough for the copies of version 1.1.0 to stay in use.
     /// </summary>
-    public static Task CountMigrationAsync(this DbContext db, CancellationToken cancellationToken) =>
+    public static Task RenewCopiesAsync(this DbContext db, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO product_changes (slot, changes) VALUES ({MigrationSlot}, {Random.Shared.Next(1_000_000, 2_000_000)})

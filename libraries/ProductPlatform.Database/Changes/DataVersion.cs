@@ -2,7 +2,7 @@ namespace ProductPlatform.Database.Changes;
 
 /// <summary>The two parts of the version of the products.</summary>
 /// <param name="Changes">The number of transactions that have changed products.</param>
-/// <param name="Migrations">A number that increases with each <c>migrate</c>.</param>
+/// <param name="Migrations">A number that increases with each <c>migrate</c>, and when history expires.</param>
 internal readonly record struct DataVersion(long Changes, long Migrations)
 {
     /// <summary>A larger step means other data, such as the backup of another installation.</summary>
