@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using static Microsoft.Playwright.Assertions;
 
-namespace ProductPlatform.SystemTests.Users.Browser;
+namespace ProductPlatform.Tests.Users.Browser;
 
 public sealed class GroupTests(AccountsFixture accounts) : IClassFixture<AccountsFixture>
 {

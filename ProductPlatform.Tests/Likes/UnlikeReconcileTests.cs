@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Likes;
+namespace ProductPlatform.Tests.Likes;
 
 /// <summary>Tests <c>reconcile</c> with removed likes, and the correction of the totals in the shop.</summary>
 public sealed class UnlikeReconcileTests : UnlikeScenario

@@ -4,7 +4,7 @@ using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 using static Microsoft.Playwright.Assertions;
 
-namespace ProductPlatform.SystemTests.Products.Browser;
+namespace ProductPlatform.Tests.Products.Browser;
 
 public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<BrowserFixture>
 {

@@ -1,6 +1,6 @@
 using static Microsoft.Playwright.Assertions;
 
-namespace ProductPlatform.SystemTests.Users.Browser;
+namespace ProductPlatform.Tests.Users.Browser;
 
 /// <summary>Tests the page of the user's own account, and unlocking an account.</summary>
 public sealed class MyAccountTests(AccountsFixture accounts) : IClassFixture<AccountsFixture>
