@@ -17,6 +17,10 @@ internal sealed class TestHost : IAsyncDisposable
 
     private readonly string _name;
     private readonly string _root;
+
+    /// <summary>If hosts shared their groups, the systemd of one would remove the group of a unit that the other is starting.</summary>
+    private readonly List<ControlGroup> _unitGroups = [.. ControlGroup.CreateForUnits()];
+
     private CommandTask<CommandResult>? _container;
     private int _init;
 
@@ -134,6 +138,7 @@ internal sealed class TestHost : IAsyncDisposable
         await StopAsync(isPowerCut: true);
         await RunOutsideAsync($"ip netns delete {_name}; umount '{_root}'; rm '{_root}.img'");
         Memory.Dispose();
+        _unitGroups.ForEach(group => group.Dispose());
     }
 
     private static async Task<(int ExitCode, string Output)> ExecuteAsync(Command command, string description)
@@ -153,8 +158,7 @@ internal sealed class TestHost : IAsyncDisposable
         return (result.ExitCode, output.ToString().Trim());
     }
 
-    private Command Limit(string[] command) =>
-        Cli.Wrap("sh").WithArguments(["-c", "echo $$ >\"$0\" && exec \"$@\"", Memory.Members, .. command]);
+    private Command Limit(string[] command) => Cli.Wrap("env").WithArguments(Memory.Group.Wrap(command));
 
     private async Task BootAsync()
     {
@@ -174,7 +178,7 @@ internal sealed class TestHost : IAsyncDisposable
             $"--bind-ro={TestNetwork.Folder}/sdk:/downloads/sdk",
             $"--bind-ro={TestNetwork.Folder}/packages:/downloads/packages",
         ];
-        _container = Limit(nspawn)
+        _container = Limit(_unitGroups.Aggregate(nspawn, (command, group) => group.Wrap(command)))
             .WithEnvironmentVariables(variables =>
                 variables
                     // The systemd of Debian 13 needs version 2 of control groups.
