@@ -63,9 +63,19 @@ internal static class BenchCommand
 
     private static async Task<int> RunAsync(BenchOptions options, string command, string results, CancellationToken cancellationToken)
     {
+        var workloads = BenchRun.SelectWorkloads(options);
+        if (workloads.Count == 0)
+        {
+            var kind = options.OnlyGoals ? "workload with a goal" : "workload";
+            await Console.Error.WriteLineAsync(
+                $"No {kind} has '{options.Only}' in its name. The result files in bench/results list the workloads."
+            );
+            return 1;
+        }
+
         if (Environment.GetEnvironmentVariable(LogLevelVariable) is null)
             Environment.SetEnvironmentVariable(LogLevelVariable, "None");
-        var run = await BenchRun.RunAsync(options, command, cancellationToken);
+        var run = await BenchRun.RunAsync(workloads, options, command, cancellationToken);
         var file = await ResultFiles.WriteAsync(run, results);
         Console.WriteLine(await File.ReadAllTextAsync(file, cancellationToken));
         Console.WriteLine($"Written to {file}");

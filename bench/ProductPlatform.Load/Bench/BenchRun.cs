@@ -9,22 +9,22 @@ namespace ProductPlatform.Load.Bench;
 /// <summary>Starts separate servers, runs all selected workloads in turn, and returns the results.</summary>
 internal static class BenchRun
 {
-    internal static async Task<Run> RunAsync(BenchOptions options, string command, CancellationToken cancellationToken)
-    {
-        var started = Stopwatch.GetTimestamp();
-        var at = DateTimeOffset.Now;
-        var workloads = AllWorkloads
+    internal static List<Workload> SelectWorkloads(BenchOptions options) =>
+        AllWorkloads
             .For(options)
             .Where(workload => options.Only.Split('|').Any(part => workload.Name.Contains(part, StringComparison.OrdinalIgnoreCase)))
             .Where(workload => workload.Goal is not null || !options.OnlyGoals)
             .ToList();
-        if (workloads.Count == 0)
-        {
-            throw new ArgumentException(
-                $"No workload has '{options.Only}' in its name. The result files in bench/results list the workloads."
-            );
-        }
 
+    internal static async Task<Run> RunAsync(
+        List<Workload> workloads,
+        BenchOptions options,
+        string command,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = Stopwatch.GetTimestamp();
+        var at = DateTimeOffset.Now;
         await using var host = await PlatformHost.StartAsync(options);
         List<Row> rows = [];
         foreach (var workload in workloads)
