@@ -7,6 +7,7 @@ using Admin.Api.Pictures.Copying;
 using Admin.Api.PythonPair.Products;
 using Admin.Api.PythonPair.Users;
 using Admin.Api.V2;
+using Admin.Data.Consistency;
 using ProductPlatform.ServiceDefaults.InternalApi;
 using ProductPlatform.ServiceDefaults.Management;
 
@@ -23,6 +24,7 @@ builder.AddWebDefaults();
 builder.AddAdminData();
 builder.AddUsers();
 builder.AddAdminPublishing();
+builder.AddConsistencyHealth();
 builder.AddProductSearch();
 builder.AddHttpDefaults();
 

@@ -1,4 +1,5 @@
 using Admin.Data.Actions;
+using Admin.Data.Consistency;
 using Admin.Data.Shop;
 using Admin.Data.Uploads;
 using Admin.Data.Webhooks;
@@ -29,6 +30,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ShopStore>();
         builder.Services.AddScoped<PageStore>();
         builder.Services.AddScoped<WebhookStore>();
+        builder.Services.AddScoped<ConsistencyStore>();
     }
 
     /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>

@@ -1,5 +1,6 @@
 using Admin.Data.Audit;
 using Admin.Data.Auth;
+using Admin.Data.Consistency;
 using Admin.Data.DeadLetters;
 using Admin.Data.Insights;
 using Admin.Data.Likes;
@@ -64,6 +65,8 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.AddMessaging();
+        modelBuilder.Entity<ConsistencyState>();
+        modelBuilder.Entity<ForeignLikeCount>();
         modelBuilder.ApplyConfiguration(new StoredShopModel());
         base.OnModelCreating(modelBuilder);
     }

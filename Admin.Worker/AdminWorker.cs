@@ -4,6 +4,7 @@ using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Sending;
+using Admin.Worker.Consistency;
 using Admin.Worker.Pictures;
 using Admin.Worker.Webhooks;
 using ProductPlatform.Messaging;
@@ -13,7 +14,7 @@ using ProductPlatform.ServiceDefaults.InternalApi;
 
 namespace Admin.Worker;
 
-/// <summary>Counts likes and visits, sends webhooks, and maintains Admin's data.</summary>
+/// <summary>Counts likes and visits, repairs lost events, sends webhooks, and maintains Admin's data.</summary>
 internal sealed class AdminWorker : IWorker
 {
     public static string Name => "admin-worker";
@@ -32,6 +33,7 @@ internal sealed class AdminWorker : IWorker
         builder.AddConsumer<AdminDbContext, VisitsCounted, VisitCounter>(Topology.VisitQueue);
         builder.AddConsumer<AdminDbContext, ArrivalsCounted, ArrivalCounter>(Topology.ArrivalQueue);
         builder.AddAdminRetention();
+        builder.AddConsistency();
         builder.Services.AddHostedService<LikeTotals>();
         builder.Services.AddHostedService<HiddenProductAnnouncer>();
         builder.AddPictureStorage();

@@ -9,7 +9,7 @@ using ProductPlatform.Workers;
 
 namespace Main.Worker;
 
-/// <summary>Applies Admin's events to Main's database, and serves an internal API for the commands of Admin.Worker.</summary>
+/// <summary>Applies Admin's events to Main's database, and serves an internal API with which Admin compares both services.</summary>
 internal sealed class MainWorker : IWorker
 {
     public static string Name => "main-worker";
@@ -36,5 +36,6 @@ internal sealed class MainWorker : IWorker
         internals.MapProducts();
         internals.MapLikes();
         internals.MapShop();
+        internals.MapRepairs();
     }
 }

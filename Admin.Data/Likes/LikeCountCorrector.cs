@@ -12,7 +12,8 @@ namespace Admin.Data.Likes;
 /// </summary>
 public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOptions> options, TimeProvider time)
 {
-    private const int ChunkSize = 1000;
+    /// <summary>A like has up to two IDs. MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
+    public const int ChunkSize = 490;
 
     /// <summary>The maximum time between two statements of a reconcile. Reading a page of likes from Main takes less.</summary>
     public static readonly TimeSpan Silence = TimeSpan.FromSeconds(60);
@@ -49,10 +50,16 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
     }
 
     /// <summary>Returns Admin's like count of each product. All statements of a repeatable-read transaction see the same state.</summary>
-    public Task<Dictionary<int, ProductLikeCount>> GetCountsAsync(CancellationToken cancellationToken) =>
-        db
-            .Products.AsNoTracking()
-            .Select(product => new ProductLikeCount(product.Id, product.Title, (long)product.Likes - (long)product.InitialLikes))
+    /// <param name="ids">Null for all products.</param>
+    public Task<Dictionary<int, ProductLikeCount>> GetCountsAsync(IReadOnlyCollection<int>? ids, CancellationToken cancellationToken) =>
+        (ids is null ? db.Products : db.Products.Where(product => ids.Contains(product.Id)))
+            .Select(product => new ProductLikeCount(
+                product.Id,
+                product.Title,
+                (long)product.Likes - (long)product.InitialLikes,
+                db.Set<ForeignLikeCount>().Where(foreign => foreign.ProductId == product.Id).Sum(foreign => foreign.Likes),
+                product.CreatedAt
+            ))
             .ToDictionaryAsync(count => count.ProductId, cancellationToken);
 
     /// <summary>Adds likes from Main to the counts of their products. Likes of products that Admin doesn't have are ignored.</summary>
@@ -134,12 +141,36 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
                     token
                 );
                 await RemoveAsync(lost.Where(like => like.Removal is not null), token);
+                await db.Set<ForeignLikeCount>().Where(foreign => foreign.ProductId == productId).ExecuteDeleteAsync(token);
                 await db.CountChangeAsync(token);
                 return true;
             },
             cancellationToken,
             new TransactionOptions { IdleTimeout = Silence }
         );
+
+    /// <summary>Applies lost events as their consumers would. Like those, it needs neither the lock nor the fence.</summary>
+    /// <returns>The number of events that had not been applied.</returns>
+    public Task<int> DeliverAsync(int productId, IReadOnlyList<MainLike> lost, LikeCounter counter, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                await LockedCounts.LockAsync(db, [productId], token);
+                var likes = (int)
+                    await MarkAppliedAsync(lost.Where(like => like.Removal is null).Select(like => like.MessageId!.Value), token);
+                await counter.HandleAsync(db, [.. Enumerable.Repeat(new ProductLiked(productId), likes)], token);
+                return likes + await RemoveAsync(lost.Where(like => like.Removal is not null), token);
+            },
+            cancellationToken,
+            new TransactionOptions { LockTimeout = TimeSpan.FromSeconds(2), Retry = false }
+        );
+
+    /// <summary>
+    /// Whether the inbox would have the last event of a like if it was applied. A like that is older than its product was counted by Django
+    /// and imported with the product, or belongs to a product that Admin has lost in a restore.
+    /// </summary>
+    public bool WouldBeInInbox(MainLike like, ProductLikeCount product) =>
+        !_horizon.IsOld(like.LastEvent.MessageId) && InboxHorizon.GetTime(like.LastEvent.MessageId) >= product.CreatedAt;
 
     /// <summary>
     /// Returns the messages of a like that count as applied only because of their age. If the count is wrong, one such message may never
@@ -157,9 +188,10 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
     private bool IsOld(MainEvent message) => !message.Waiting && _horizon.IsOld(message.MessageId);
 
     /// <summary>Applies lost removals as their consumer would. The product must be locked.</summary>
-    private async Task RemoveAsync(IEnumerable<MainLike> removed, CancellationToken cancellationToken)
+    private async Task<int> RemoveAsync(IEnumerable<MainLike> removed, CancellationToken cancellationToken)
     {
-        foreach (var chunk in (await FindMissingAsync(removed, cancellationToken)).Chunk(ChunkSize))
+        var missing = await FindMissingAsync(removed, cancellationToken);
+        foreach (var chunk in missing.Chunk(ChunkSize))
         {
             await MarkAppliedAsync(chunk.Select(like => like.LastEvent.MessageId!.Value), cancellationToken);
             await _remover.HandleAsync(
@@ -169,6 +201,8 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
             );
             await db.SaveChangesAsync(cancellationToken);
         }
+
+        return missing.Count;
     }
 
     private Task<HashSet<Guid>> FindAppliedAsync(IEnumerable<MainLike> likes, CancellationToken cancellationToken)

@@ -20,6 +20,8 @@ public sealed partial class LikeCounter(TimeProvider time, ILogger<LikeCounter> 
             likes.Remove(product);
         }
 
+        var foreign = events.Where(like => like.IsForeign && likes.ContainsKey(like.ProductId)).CountBy(like => like.ProductId);
+        await ForeignLikeCount.AddAsync(db, foreign.Select(count => (count.Key, (long)count.Value)), cancellationToken);
         await CountPeriodAsync(db, likes, cancellationToken);
         await counts.AddAsync(likes, cancellationToken);
     }

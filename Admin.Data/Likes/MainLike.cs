@@ -20,7 +20,8 @@ public sealed record MainLike(long Id, int ProductId, Guid? MessageId, bool Wait
 
 /// <summary>The like counts of a product in Main and in Admin.</summary>
 /// <param name="Counted">Admin's count without the initial likes.</param>
-public sealed record ProductLikeCount(int ProductId, string Title, long Counted)
+/// <param name="Foreign">The <see cref="ForeignLikeCount"/>.</param>
+public sealed record ProductLikeCount(int ProductId, string Title, long Counted, long Foreign, DateTime CreatedAt)
 {
     public long InMain { get; internal set; }
 
@@ -32,4 +33,13 @@ public sealed record ProductLikeCount(int ProductId, string Title, long Counted)
 
     /// <summary>The error of the count. Likes whose messages are delayed don't change it.</summary>
     public long Drift => Counted - Applied;
+
+    /// <summary>Whether the count is what the inbox says, with or without the foreign likes, which <c>reconcile</c> removes.</summary>
+    private bool MatchesInbox => Drift == 0 || Drift == Foreign;
+
+    /// <summary>Whether the count includes exactly these events although the inbox lacks them, for example because it was emptied.</summary>
+    public bool HasCounted(IReadOnlyList<MainLike> missing) => !MatchesInbox && Drift - Foreign == missing.Sum(like => like.Effect);
+
+    /// <summary>Whether the count leaves no room for any of these events. A count that is too low can include a removal, but no like.</summary>
+    public bool HasNotCounted(IReadOnlyList<MainLike> missing) => MatchesInbox || (Drift < 0 && missing.All(like => like.Removal is null));
 }

@@ -392,6 +392,91 @@ namespace Admin.Data.Migrations
                     b.ToTable("sessions", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Consistency.ConsistencyState", b =>
+                {
+                    b.Property<int>("Id")
+                        .HasColumnType("int")
+                        .HasColumnName("id");
+
+                    b.Property<DateTime?>("ComparedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("compared_at");
+
+                    b.Property<int>("Differences")
+                        .HasColumnType("int")
+                        .HasColumnName("differences");
+
+                    b.Property<DateTime>("DueAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("due_at");
+
+                    b.Property<string>("Failure")
+                        .HasColumnType("text")
+                        .HasColumnName("failure");
+
+                    b.Property<int>("Failures")
+                        .HasColumnType("int")
+                        .HasColumnName("failures");
+
+                    b.Property<string>("Progress")
+                        .HasColumnType("text")
+                        .HasColumnName("progress");
+
+                    b.Property<string>("Report")
+                        .HasColumnType("text")
+                        .HasColumnName("report");
+
+                    b.Property<Guid?>("Round")
+                        .HasColumnType("char(36)")
+                        .HasColumnName("round");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("consistency");
+                });
+
+            modelBuilder.Entity("Admin.Data.Consistency.Difference", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
+
+                    b.Property<string>("Cause")
+                        .IsRequired()
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("cause");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("kind");
+
+                    b.Property<DateTime?>("RetryAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("retry_at");
+
+                    b.Property<DateTime>("Since")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("since");
+
+                    b.Property<int>("SubjectId")
+                        .HasColumnType("int")
+                        .HasColumnName("subject_id");
+
+                    b.Property<long>("Version")
+                        .HasColumnType("bigint")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id");
+
+                    b.ToTable("consistency_differences", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.DeadLetters.Replay", b =>
                 {
                     b.Property<long>("Id")
@@ -544,6 +629,21 @@ namespace Admin.Data.Migrations
                         .HasDatabaseName("ix_searches_is_sample");
 
                     b.ToTable("searches", (string)null);
+                });
+
+            modelBuilder.Entity("Admin.Data.Likes.ForeignLikeCount", b =>
+                {
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<long>("Likes")
+                        .HasColumnType("bigint")
+                        .HasColumnName("likes");
+
+                    b.HasKey("ProductId");
+
+                    b.ToTable("foreign_likes");
                 });
 
             modelBuilder.Entity("Admin.Data.Likes.LikePeriod", b =>

@@ -4,15 +4,6 @@ using ProductPlatform.Messaging.Publishing;
 
 namespace Admin.Data.Products;
 
-/// <summary>A product in Main's database.</summary>
-/// <param name="Deleted">Whether Main only stores that the product was deleted.</param>
-/// <param name="Members">The bits of the members that have a value. Earlier releases send only the two flags.</param>
-public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false, long Members = 0)
-{
-    internal MemberSet Filled =>
-        new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
-}
-
 public sealed record ResyncResult(int Announced, int Deleted);
 
 /// <summary>
@@ -80,11 +71,7 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
                     product.Version = ProductVersions.Next(product.Version, main.GetValueOrDefault(product.Id)?.Version ?? 0);
                     // After Admin was restored from a backup, Main can have details that Admin never saw.
                     product.AddMembers(main.GetValueOrDefault(product.Id)?.Filled ?? MemberSet.None);
-                    db.Outbox.Add(
-                        product.IsHidden
-                            ? OutgoingEvents.ProductDeleted(product.Id, product.Version, now)
-                            : OutgoingEvents.ProductUpdated(ProductJournal.CreateState(product), product.Version, now)
-                    );
+                    db.Outbox.Add(AnnouncedProduct.From(product).CreateEvent(now));
                     product.HiddenAt = product.IsHidden ? now : null;
                 }
 

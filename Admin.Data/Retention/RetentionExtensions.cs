@@ -69,6 +69,12 @@ public static class RetentionExtensions
                 "changed_at < {0} AND NOT EXISTS (SELECT 1 FROM product WHERE id = product_id)",
                 _ => TimeSpan.FromDays(1)
             ),
+            RetentionRule.Create<AdminDbContext>(
+                "foreign_likes",
+                "NOT EXISTS (SELECT 1 FROM product WHERE id = product_id) "
+                    + "AND NOT EXISTS (SELECT 1 FROM product_history WHERE product_history.product_id = foreign_likes.product_id)",
+                _ => TimeSpan.Zero
+            ),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),

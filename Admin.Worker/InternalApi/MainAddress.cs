@@ -22,7 +22,7 @@ internal static class MainAddress
     /// <exception cref="InvalidOperationException">The address of Main.Worker is not configured.</exception>
     internal static void AddMainClient(this IHostApplicationBuilder builder, Uri? address)
     {
-        if (address is null && !builder.Configuration.GetSection($"services:{MainClient.ServiceName}").Exists())
+        if (address is null && !IsDiscoverable(builder))
         {
             throw new InvalidOperationException(
                 "The address of Main.Worker is missing. Set it with --main-url, for example --main-url http://localhost:5001."
@@ -33,4 +33,16 @@ internal static class MainAddress
         var main = new Uri((address?.AbsoluteUri.TrimEnd('/') ?? $"https+http://{MainClient.ServiceName}") + "/");
         builder.Services.AddHttpClient<MainClient>(http => http.BaseAddress = main).WithInternalSecret();
     }
+
+    /// <summary>Lets the worker start without the address. Each request of the client then fails, and names the setting.</summary>
+    internal static void AddOptionalMainClient(this IHostApplicationBuilder builder)
+    {
+        if (IsDiscoverable(builder))
+            builder.AddMainClient(address: null);
+        else
+            builder.Services.AddHttpClient<MainClient>();
+    }
+
+    private static bool IsDiscoverable(IHostApplicationBuilder builder) =>
+        builder.Configuration.GetSection($"services:{MainClient.ServiceName}").Exists();
 }

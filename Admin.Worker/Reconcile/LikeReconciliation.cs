@@ -1,7 +1,6 @@
-using System.Data;
 using System.Text.Json.Serialization;
+using Admin.Worker.Consistency;
 using Admin.Worker.InternalApi;
-using ProductPlatform.Database.Transactions;
 
 namespace Admin.Worker.Reconcile;
 
@@ -34,10 +33,8 @@ internal sealed record LikeReport(
 }
 
 /// <summary>Compares Main's likes with its totals and with Admin's counts, and corrects differences while both services run.</summary>
-internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector corrector, MainClient main, LostLikeFinder finder)
+internal sealed class LikeReconciliation(LikeComparison comparison, LikeCountCorrector corrector, MainClient main, LossFinder finder)
 {
-    private const int ChunkSize = 1000;
-
     /// <param name="timeout">How long to wait for likes whose messages have not arrived.</param>
     /// <param name="cancellationToken">Cancels the work. Counts that are already corrected stay corrected.</param>
     internal async Task<LikeReport> RunAsync(bool repair, TimeSpan timeout, CancellationToken cancellationToken)
@@ -52,9 +49,9 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
 
         try
         {
-            var products = await CompareAsync(cancellationToken);
+            var products = await comparison.CompareAllAsync(cancellationToken);
             var missing = products.SelectMany(product => product.Missing).ToList();
-            var (lostLikes, pending) = await finder.FindAsync(missing, timeout, cancellationToken);
+            var (lostLikes, pending) = await finder.FindAsync(comparison, missing, timeout, cancellationToken);
             var lost = lostLikes.ToLookup(like => like.ProductId);
 
             // Likes that are counted but missing in the inbox are no difference: their inbox rows were deleted early.
@@ -74,7 +71,7 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
             return new LikeReport(
                 products.Count,
                 products.Sum(product => product.InMain),
-                pending,
+                pending.Count,
                 [.. wrong.Select(product => Describe(product, [.. lost[product.ProductId]]))],
                 repair,
                 totals
@@ -85,23 +82,6 @@ internal sealed class LikeReconciliation(AdminDbContext db, LikeCountCorrector c
             await corrector.ReleaseAsync();
         }
     }
-
-    /// <summary>
-    /// Compares the counts in a snapshot of Admin's database that is taken before Main's likes are read. So every like that is applied in
-    /// the snapshot is among Main's likes.
-    /// </summary>
-    private Task<List<ProductLikeCount>> CompareAsync(CancellationToken cancellationToken) =>
-        db.InTransactionAsync(
-            async token =>
-            {
-                var products = await corrector.GetCountsAsync(token);
-                await foreach (var likes in main.GetLikesAsync(null, token).Chunk(ChunkSize).WithCancellation(token))
-                    await corrector.AddLikesAsync(products, likes, token);
-                return products.Values.OrderBy(product => product.ProductId).ToList();
-            },
-            cancellationToken,
-            new TransactionOptions { Isolation = IsolationLevel.RepeatableRead, IdleTimeout = LikeCountCorrector.Silence }
-        );
 
     private static LikeDifference Describe(ProductLikeCount product, List<MainLike> lost) =>
         new(

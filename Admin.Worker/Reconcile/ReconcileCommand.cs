@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Admin.Worker.Consistency;
 using Admin.Worker.InternalApi;
-using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Worker.Reconcile;
@@ -33,10 +33,8 @@ internal static class ReconcileCommand
 
     internal static void AddReconciling(this IHostApplicationBuilder builder, Uri? mainUrl)
     {
-        builder.AddDeadLetters();
         builder.AddMainClient(mainUrl);
-        builder.Services.AddScoped<LikeCountCorrector>();
-        builder.Services.AddScoped<LostLikeFinder>();
+        builder.AddLikeComparison();
         builder.Services.AddScoped<LikeReconciliation>();
     }
 

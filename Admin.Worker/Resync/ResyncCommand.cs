@@ -1,3 +1,4 @@
+using Admin.Data.Consistency;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Shop;
@@ -50,7 +51,11 @@ internal static class ResyncCommand
 
         var products = client.GetProductsAsync(cancellationToken);
         var main = await products.ToDictionaryAsync(product => product.Id, cancellationToken: cancellationToken);
-        return await services.GetRequiredService<ProductResync>().RunAsync(main, cancellationToken);
+        var result = await services.GetRequiredService<ProductResync>().RunAsync(main, cancellationToken);
+
+        // These events can be lost too, and they aren't in the list of changes.
+        await services.GetRequiredService<ConsistencyStore>().RequestCompletePassAsync(cancellationToken);
+        return result;
     }
 
     private static Task UpdatePicturesAsync(IServiceProvider services, CancellationToken cancellationToken) =>

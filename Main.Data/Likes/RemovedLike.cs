@@ -17,6 +17,10 @@ public sealed class RemovedLike
     public Guid RemovalId { get; init; }
 
     public DateTime RemovedAt { get; init; }
+
+    /// <summary>Forces the index, because the server would read all rows for a query that sorts by ID.</summary>
+    public static IQueryable<RemovedLike> Since(MainDbContext db, DateTime time) =>
+        db.RemovedLikes.FromSql($"SELECT * FROM removed_likes FORCE INDEX (ix_removed_likes_removed_at) WHERE removed_at >= {time}");
 }
 
 internal sealed class RemovedLikeModel : IEntityTypeConfiguration<RemovedLike>

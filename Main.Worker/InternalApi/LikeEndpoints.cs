@@ -5,7 +5,7 @@ using ProductPlatform.Database.Transactions;
 
 namespace Main.Worker.InternalApi;
 
-/// <summary>Gives the command <c>reconcile</c> of Admin.Worker the likes, without their users and visitors, and the totals.</summary>
+/// <summary>Gives Admin.Worker the likes, without their users and visitors, and the totals.</summary>
 internal static class LikeEndpoints
 {
     private const int MaxPage = 10_000;
@@ -15,6 +15,7 @@ internal static class LikeEndpoints
     internal static void MapLikes(this IEndpointRouteBuilder app)
     {
         app.MapGet("/likes", ListAsync);
+        app.MapGet("/likes/removed", ListRemovedAsync);
         app.MapGet("/likes/totals", ListTotalsAsync);
         app.MapPost("/likes/totals/{product:int}/recount", RecountAsync);
     }
@@ -43,17 +44,12 @@ internal static class LikeEndpoints
                 db.Outbox.Any(message => message.MessageId == like.MessageId),
                 null
             ));
-        var removedLikes = db
-            .RemovedLikes.Where(like => removed && like.Id > after && (product == null || like.ProductId == product))
-            .OrderBy(like => like.Id)
-            .Take(limit)
-            .Select(like => new LikeBody(
-                like.Id,
-                like.ProductId,
-                like.MessageId,
-                db.Outbox.Any(message => message.MessageId == like.MessageId),
-                new RemovalBody(like.RemovalId, db.Outbox.Any(message => message.MessageId == like.RemovalId))
-            ));
+        var removedLikes = SelectPage(
+            db,
+            db.RemovedLikes.Where(like => removed && (product == null || like.ProductId == product)),
+            after,
+            limit
+        );
 
         // In a snapshot, a like that is removed meanwhile is in exactly one of the tables.
         var both = await db.InTransactionAsync<List<LikeBody>>(
@@ -63,6 +59,32 @@ internal static class LikeEndpoints
         );
         return TypedResults.Ok(both.OrderBy(like => like.Id).Take(limit).ToList());
     }
+
+    /// <param name="since">The earliest time of a removal.</param>
+    private static async Task<Ok<List<LikeBody>>> ListRemovedAsync(
+        MainDbContext db,
+        DateTimeOffset since,
+        CancellationToken cancellationToken,
+        long after = 0,
+        int limit = MaxPage
+    ) =>
+        TypedResults.Ok(
+            await SelectPage(db, RemovedLike.Since(db, since.UtcDateTime), after, Math.Clamp(limit, 1, MaxPage))
+                .ToListAsync(cancellationToken)
+        );
+
+    private static IQueryable<LikeBody> SelectPage(MainDbContext db, IQueryable<RemovedLike> likes, long after, int limit) =>
+        likes
+            .Where(like => like.Id > after)
+            .OrderBy(like => like.Id)
+            .Take(limit)
+            .Select(like => new LikeBody(
+                like.Id,
+                like.ProductId,
+                like.MessageId,
+                db.Outbox.Any(message => message.MessageId == like.MessageId),
+                new RemovalBody(like.RemovalId, db.Outbox.Any(message => message.MessageId == like.RemovalId))
+            ));
 
     private static async Task<Ok<List<ProductTotal>>> ListTotalsAsync(
         MainDbContext db,

@@ -1,39 +1,52 @@
+using Main.Data.Products;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ProductPlatform.Catalogue;
 
 namespace Main.Worker.InternalApi;
 
-/// <summary>Returns the IDs and versions of all products, including deleted ones, for the command <c>resync</c> of Admin.Worker.</summary>
+/// <summary>Gives Admin the IDs and versions of products, including deleted ones.</summary>
 internal static class ProductEndpoints
 {
     private const int MaxPage = 10_000;
 
-    internal static void MapProducts(this IEndpointRouteBuilder app) => app.MapGet("/products", ListAsync);
+    internal static void MapProducts(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/products", ListAsync);
+        app.MapPost("/products/find", FindAsync);
+    }
 
-    private static async Task<Ok<List<ProductBody>>> ListAsync(
+    private static Task<Ok<List<ProductBody>>> ListAsync(
         MainDbContext db,
         CancellationToken cancellationToken,
         long after = 0,
         int limit = MaxPage
     ) =>
+        ReadAsync(
+            db.Products.Where(product => product.Id > after).OrderBy(product => product.Id).Take(Math.Clamp(limit, 1, MaxPage)),
+            cancellationToken
+        );
+
+    private static Task<Ok<List<ProductBody>>> FindAsync(List<int> ids, MainDbContext db, CancellationToken cancellationToken) =>
+        ReadAsync(db.Products.Where(product => ids.Contains(product.Id)), cancellationToken);
+
+    private static async Task<Ok<List<ProductBody>>> ReadAsync(IQueryable<Product> products, CancellationToken cancellationToken) =>
         TypedResults.Ok(
-            await db
-                .Products.AsNoTracking()
-                .Where(product => product.Id > after)
-                .OrderBy(product => product.Id)
-                .Take(Math.Clamp(limit, 1, MaxPage))
+            await products
+                .AsNoTracking()
                 .AsAsyncEnumerable()
                 .Select(product => new ProductBody(
                     product.Id,
                     product.Version,
                     product.DeletedAt != null,
-                    MemberSet.FindFilled(product.Content).Bits
+                    MemberSet.FindFilled(product.Content).Bits,
+                    product.ChangedAt,
+                    product.DeletedAt is null ? ContentHash.From(product.Content) : null
                 ))
                 .ToListAsync(cancellationToken)
         );
 
     /// <param name="Members">The bits of the members that have a value.</param>
-    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members)
+    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash)
     {
         // Admin.Worker of earlier releases reads these instead of the members.
         public bool HasDetails => new MemberSet(Members).Overlaps(MemberSet.First);

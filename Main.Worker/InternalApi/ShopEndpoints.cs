@@ -2,15 +2,18 @@ using ProductPlatform.Catalogue;
 
 namespace Main.Worker.InternalApi;
 
-/// <summary>Returns the highest version of the shop's identity, pages and renames, for the command <c>resync</c> of Admin.Worker.</summary>
+/// <summary>Gives Admin.Worker the versions of the shop's identity, pages and renames.</summary>
 internal static class ShopEndpoints
 {
-    internal static void MapShop(this IEndpointRouteBuilder app) => app.MapGet("/shop/version", GetVersionAsync);
-
-    private static async Task<long> GetVersionAsync(MainDbContext db, CancellationToken cancellationToken)
+    internal static void MapShop(this IEndpointRouteBuilder app)
     {
-        var shop = await StoredShop.ReadAsync(db, cancellationToken);
-        var pages = await db.Pages.Select(page => page.Version).ToListAsync(cancellationToken);
-        return pages.Append(shop.Version).Append(shop.RenamesVersion).Max();
+        app.MapGet("/shop/version", GetHighestAsync);
+        app.MapGet("/shop/versions", GetAllAsync);
     }
+
+    private static async Task<long> GetHighestAsync(MainDbContext db, CancellationToken cancellationToken) =>
+        (await GetAllAsync(db, cancellationToken)).GetHighest();
+
+    private static Task<ShopVersions> GetAllAsync(MainDbContext db, CancellationToken cancellationToken) =>
+        ShopVersions.ReadAsync(db, cancellationToken);
 }

@@ -44,7 +44,8 @@ internal static class StatusReport
         [
             DescribeVersion(platform.Release),
             new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
-            DescribeServices(failures),
+            DescribeServices(failures.FindAll(failure => !failure.IsAboutData)),
+            .. DescribeData(failures),
             await ServerStatus.DescribeAsync(platform, failures, cancellationToken),
             await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
             DescribePorts(platform),
@@ -83,6 +84,12 @@ internal static class StatusReport
             ? new("Disk", $"The disk of {folder} is nearly full: {text}. Make room on it.", Alert.Disk)
             : new("Disk", text);
     }
+
+    /// <summary>Both of Admin's services report the same result, so it gets one line.</summary>
+    internal static IEnumerable<Finding> DescribeData(List<HealthFailure> failures) =>
+        failures.Find(failure => failure.IsAboutData) is { } found
+            ? [new("Data", $"{found.Check} {found.Description}", Alert.Degraded)]
+            : [];
 
     private static IEnumerable<Finding> DescribeSending(SendingState? sending)
     {

@@ -29,7 +29,7 @@ internal static class Restart
 
         Progress.Step("Checking the health of the services");
         using var health = new Health(platform.Site, platform.Settings);
-        await health.WaitAsync(Service.All, _ => true, cancellationToken, TimeSpan.FromMinutes(1));
+        await health.WaitAsync(Service.All, failure => !failure.IsAboutData, cancellationToken, TimeSpan.FromMinutes(1));
         Progress.End();
         Console.WriteLine($"All four services are healthy, with the settings of {Paths.Settings}.");
         if (verdict.Warnings is not [])

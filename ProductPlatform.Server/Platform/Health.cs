@@ -9,6 +9,9 @@ namespace ProductPlatform.Server.Platform;
 /// <param name="IsOutage">Whether the service can't do its work, and isn't only degraded.</param>
 internal sealed record HealthFailure(Service Service, string Check, string Description, bool IsOutage)
 {
+    /// <summary>Whether the comparison of Admin and Main reports it. Its result is stored, so a restart neither causes nor ends it.</summary>
+    public bool IsAboutData => Check == "consistency";
+
     public override string ToString() => $"{Service.Name}: {Check} {Description}";
 }
 

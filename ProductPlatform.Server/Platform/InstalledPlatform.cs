@@ -134,7 +134,11 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
         // The mail server is no part of this machine.
         bool IsNew(HealthFailure failure) =>
             failure.IsOutage
-            || (failure.Check != "mail" && !known.Any(old => (old.Service, old.Check) == (failure.Service, failure.Check)));
+            || (
+                failure.Check != "mail"
+                && !failure.IsAboutData
+                && !known.Any(old => (old.Service, old.Check) == (failure.Service, failure.Check))
+            );
     }
 
     /// <summary>Restarts one service, and waits until it does its work.</summary>

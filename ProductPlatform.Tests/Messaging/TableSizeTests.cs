@@ -43,6 +43,7 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "outbox",
                 "dead_letter_replay",
                 "reconcile_fence",
+                "consistency",
                 "current_import",
                 "product_feed",
                 "shop",
@@ -54,6 +55,8 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "picture_file_names",
                 "gallery_pictures",
                 "pictures",
+                // Each round of the comparison replaces the rows.
+                "consistency_differences",
                 // A new key every three months.
                 "protection_keys",
             ]

@@ -58,7 +58,7 @@ public sealed class IncomingMessageTests
     [InlineData("\"1\"")]
     public void An_id_can_be_a_number_or_a_string_of_digits(string body)
     {
-        Assert.Equal(new ProductLiked(1), Read("admin", "product_liked", body));
+        Assert.Equal(new ProductLiked(1, IsForeign: true), Read("admin", "product_liked", body));
         Assert.Equal(new ProductEvent(1, null, null), Read("main", "product_deleted", body));
     }
 

@@ -15,6 +15,7 @@ internal sealed record ServerFinding(string Subject, string Text, string? Alert 
         {
             ("Services", _) when Alert == "degraded" => T("The shop runs, but one of its parts has trouble."),
             ("Services" or "Servers", _) => T("A part of the shop doesn't run. Visitors may be affected."),
+            ("Data", _) => T("The shop and the dashboard may differ."),
             ("Version", _) => T("A restore, an upgrade or a repair was interrupted."),
             ("Certificates", _) => T("A certificate for HTTPS is missing or ends soon."),
             ("Backup", _) => T("The nightly backup doesn't work."),

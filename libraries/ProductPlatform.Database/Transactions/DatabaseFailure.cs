@@ -92,6 +92,10 @@ public static class DatabaseFailure
     public static bool IsRefused(Exception exception) =>
         IsReadOnly(exception) || IsLockTimeout(exception) || IsInvalidData(exception) || FindMySqlError(exception) is { Number: 1213 };
 
+    /// <summary>Whether the cause is a lock, a value, a trigger (1644) or a check (3819), so that other rows can be changed.</summary>
+    public static bool MayAffectOnlySomeRows(Exception exception) =>
+        IsLockTimeout(exception) || IsInvalidData(exception) || FindMySqlError(exception) is { Number: 1213 or 1644 or 3819 };
+
     /// <summary>Whether the server has rejected a value: the SQLSTATE classes 22 (data exception) and 23 (constraint violation).</summary>
     public static bool IsInvalidData(Exception exception) => FindMySqlError(exception) is { SqlState: ['2', '2' or '3', _, _, _] };
 

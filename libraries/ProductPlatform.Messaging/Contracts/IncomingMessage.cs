@@ -11,6 +11,8 @@ public sealed class IncomingMessage(IReadOnlyBasicProperties properties, ReadOnl
 
     private const int MaxNameLength = 60;
 
+    internal string? Producer => properties.AppId;
+
     /// <summary>Reads the event of a message of <paramref name="queue"/>.</summary>
     /// <exception cref="InvalidMessageException">The queue does not support the event, or the body is not valid for it.</exception>
     internal TEvent Read<TEvent>(string queue)

@@ -1,7 +1,10 @@
 namespace ProductPlatform.Messaging.Contracts;
 
-public sealed record ProductLiked(int ProductId) : IIncomingEvent<ProductLiked>
+/// <param name="IsForeign">Whether another producer has sent the like, so that Main doesn't have it.</param>
+public sealed record ProductLiked(int ProductId, bool IsForeign = false) : IIncomingEvent<ProductLiked>
 {
+    private const string OwnProducer = "Main.Api";
+
     public static ProductLiked? Read(string? name, IncomingMessage message) =>
-        name == EventNames.ProductLiked ? new ProductLiked(message.ReadId()) : null;
+        name == EventNames.ProductLiked ? new ProductLiked(message.ReadId(), IsForeign: message.Producer != OwnProducer) : null;
 }

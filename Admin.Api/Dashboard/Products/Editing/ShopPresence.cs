@@ -40,7 +40,9 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
         if (await FindCopyAsync(product, cancellationToken) is not { } copy)
             return known with { IsUnchecked = true };
 
-        return copy.IsOutdated(product) ? new ShopPresence(ShopState.Pending) : known;
+        var isOutdated =
+            copy.Deleted != product.IsHidden || (!product.IsHidden && AnnouncedProduct.From(product).Compare(copy) == CopyState.Behind);
+        return isOutdated ? new ShopPresence(ShopState.Pending) : known;
     }
 
     private async Task<ProductRevision?> FindHidingAsync(int id, CancellationToken cancellationToken)
@@ -54,15 +56,15 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
     }
 
     /// <summary>Returns null if Main.Worker doesn't respond in time, because the page must not depend on it.</summary>
-    private async Task<Copy?> FindCopyAsync(Product product, CancellationToken cancellationToken)
+    private async Task<MainProduct?> FindCopyAsync(Product product, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(Timeout);
         try
         {
             var path = $"internal/products?limit=1&after={product.Id - 1}";
-            var rows = await http.GetFromJsonAsync<List<Copy>>(path, timeout.Token);
-            return rows is [var copy] && copy.Id == product.Id ? copy : new Copy(product.Id, Version: 0, Deleted: true);
+            var rows = await http.GetFromJsonAsync<List<MainProduct>>(path, timeout.Token);
+            return rows is [var copy] && copy.Id == product.Id ? copy : MainProduct.Unknown(product.Id);
         }
         catch (Exception exception)
             when (exception is HttpRequestException or ExecutionRejectedException or JsonException
@@ -71,11 +73,6 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
         {
             return null;
         }
-    }
-
-    private sealed record Copy(int Id, long Version, bool Deleted)
-    {
-        internal bool IsOutdated(Product product) => product.IsHidden ? !Deleted : Deleted || Version < product.Version;
     }
 }
 

@@ -1,0 +1,21 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Data.Products;
+
+/// <summary>A product in Main's database.</summary>
+/// <param name="Deleted">Whether Main only stores that the product was deleted.</param>
+/// <param name="Members">The bits of the members that have a value. Earlier releases send only the two flags.</param>
+public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false, long Members = 0)
+{
+    /// <summary>When Main applied the last event, in UTC. Earlier releases don't send it.</summary>
+    public DateTime? ChangedAt { get; init; }
+
+    /// <summary>The <see cref="ContentHash"/>; null if the product is deleted.</summary>
+    public string? Hash { get; init; }
+
+    internal MemberSet Filled =>
+        new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
+
+    /// <summary>Stands for a product of which Main has received no event.</summary>
+    public static MainProduct Unknown(int id) => new(id, Version: 0, Deleted: true);
+}

@@ -1,0 +1,89 @@
+using Admin.Data.Consistency;
+using Admin.Data.Products;
+using Admin.Worker.InternalApi;
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Messaging.Contracts;
+
+namespace Admin.Worker.Consistency;
+
+/// <param name="Version">The version of Admin's last event.</param>
+internal sealed record Mismatch(Subject Subject, long Version, CopyState State);
+
+/// <summary>Compares products, settings and pages with Main's copies. It reads Main first, because Admin's versions only increase.</summary>
+internal sealed class CatalogueComparison(AdminDbContext db, MainClient main) : IEventPath<Mismatch>
+{
+    /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
+    private const int ChunkSize = 500;
+
+    /// <summary>The last row of the outbox that can belong to a mismatch. Later changes must not keep a loss from being found.</summary>
+    private long? _lastEvent;
+
+    public IReadOnlyList<string> Queues => Topology.WorkerQueues(Topology.MainQueue);
+
+    /// <summary>Compares the settings, the pages and some products.</summary>
+    internal async Task<List<Mismatch>> CompareAsync(IEnumerable<int> products, CancellationToken cancellationToken)
+    {
+        var found = await CompareShopAsync(cancellationToken);
+        foreach (var ids in products.Order().Chunk(ChunkSize))
+        {
+            var copies = (await main.FindProductsAsync(ids, cancellationToken)).ToDictionary(copy => copy.Id);
+            found.AddRange(
+                from product in await AnnouncedProduct.ReadAsync(db, ids, cancellationToken)
+                let state = product.Compare(copies.GetValueOrDefault(product.Id) ?? MainProduct.Unknown(product.Id))
+                where state != CopyState.Current
+                select new Mismatch(new Subject(SubjectKind.Product, product.Id), product.Version, state)
+            );
+        }
+
+        return found;
+    }
+
+    /// <summary>If a product has changed again, its event stays missing until Main has at least the version of that event.</summary>
+    public async Task<List<Mismatch>> FindMissingAsync(List<Mismatch> events, CancellationToken cancellationToken)
+    {
+        var others = events.FindAll(item => !IsProduct(item));
+        List<Mismatch> missing = [];
+        if (others.Count > 0)
+        {
+            var behind = (await CompareShopAsync(cancellationToken)).Where(item => item.State == CopyState.Behind);
+            missing.AddRange(others.IntersectBy(behind.Select(item => item.Subject), item => item.Subject));
+        }
+
+        foreach (var chunk in events.Where(IsProduct).Chunk(ChunkSize))
+        {
+            var copies = await main.FindProductsAsync([.. chunk.Select(item => item.Subject.Id)], cancellationToken);
+            var versions = copies.Where(copy => ProductVersions.IsValid(copy.Version)).ToDictionary(copy => copy.Id, copy => copy.Version);
+            missing.AddRange(chunk.Where(item => versions.GetValueOrDefault(item.Subject.Id) < item.Version));
+        }
+
+        return missing;
+    }
+
+    public async Task<List<Mismatch>> FindPublishedAsync(List<Mismatch> events, CancellationToken cancellationToken)
+    {
+        var last = _lastEvent ??= await db.Outbox.MaxAsync(message => (long?)message.Id, cancellationToken) ?? 0;
+        return await db.Outbox.AnyAsync(message => message.Id <= last, cancellationToken) ? [] : events;
+    }
+
+    private static bool IsProduct(Mismatch item) => item.Subject.Kind == SubjectKind.Product;
+
+    private async Task<List<Mismatch>> CompareShopAsync(CancellationToken cancellationToken)
+    {
+        var copy = await main.GetShopVersionsAsync(cancellationToken);
+        var own = await ShopVersions.ReadAsync(db, cancellationToken);
+        List<Mismatch> found = [];
+        Compare(new Subject(SubjectKind.Settings), own.Settings, copy.Settings, own.Settings > 0 && own.SettingsHash != copy.SettingsHash);
+        Compare(new Subject(SubjectKind.Renames), own.Renames, copy.Renames);
+        foreach (var id in own.Pages.Keys.Union(copy.Pages.Keys))
+            Compare(new Subject(SubjectKind.Page, id), own.Pages.GetValueOrDefault(id), copy.Pages.GetValueOrDefault(id));
+
+        return found;
+
+        void Compare(Subject subject, long version, long copied, bool hasOtherContent = false)
+        {
+            if (copied != version || hasOtherContent)
+                found.Add(new Mismatch(subject, version, copied > version ? CopyState.Ahead : CopyState.Behind));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using Admin.Data.Consistency;
+using ProductPlatform.ServiceDefaults;
+
+namespace Admin.Worker.Consistency;
+
+/// <summary>Describes differences for an operator. The text has IDs and no titles, because health checks can be public.</summary>
+internal static class DifferenceText
+{
+    private const int MaxIds = 5;
+
+    /// <returns>Null if there are no differences.</returns>
+    internal static string? Describe(List<Difference> differences, PrintedCommands commands, bool mayRepair)
+    {
+        var groups = differences
+            .GroupBy(row => (row.Cause, IsLike: row.Kind == SubjectKind.Like), row => row.Subject)
+            .OrderBy(group => group.Key);
+        return differences.Count == 0
+            ? null
+            : string.Join(' ', groups.Select(group => Explain(group.Key.Cause, group.Key.IsLike, Name(group))));
+
+        string Explain(DifferenceCause cause, bool isLike, string subjects)
+        {
+            var correction = commands.Create("admin-worker", isLike ? ["reconcile", "--repair"] : ["resync"]);
+            var letters = commands.Create(isLike ? "admin-worker" : "main-worker", "dead-letters", "list");
+            var receiver = isLike ? "Admin" : "Main";
+            return cause switch
+            {
+                DifferenceCause.MainIsAhead =>
+                    $"Main has changes of {subjects} that Admin lacks, as after a restore of Admin. To replace Main's catalogue with Admin's, run '{correction}'.",
+                DifferenceCause.Undecided =>
+                    $"Admin can't tell whether it has counted {subjects}. To set the counts to Main's likes, run '{correction}'.",
+                DifferenceCause.Refused =>
+                    $"{receiver} can't apply the events for {subjects}. Look for a locked row in its database, and for the reason in '{letters}'.",
+                _ when mayRepair => $"{receiver} lacks events for {subjects}. A later round delivers them.",
+                _ => $"{receiver} lacks events for {subjects}. Set Consistency:Repair to true, or run '{correction}'.",
+            };
+        }
+    }
+
+    /// <summary>Returns a text such as "products 1, 2 and the settings".</summary>
+    internal static string Name(IEnumerable<Subject> subjects) =>
+        string.Join(
+            " and ",
+            subjects
+                .GroupBy(subject => subject.Kind, subject => subject.Id)
+                .OrderBy(ids => ids.Key)
+                .Select(ids =>
+                    ids.Key switch
+                    {
+                        SubjectKind.Product => List("product", [.. ids]),
+                        SubjectKind.Page => List("page", [.. ids]),
+                        SubjectKind.Like => $"the likes of {List("product", [.. ids])}",
+                        SubjectKind.Renames => "the renamed categories",
+                        _ => "the settings",
+                    }
+                )
+        );
+
+    private static string List(string noun, List<int> ids) =>
+        ids.Count switch
+        {
+            1 => $"{noun} {ids[0]}",
+            <= MaxIds => $"{noun}s {string.Join(", ", ids.Order())}",
+            _ => $"{ids.Count} {noun}s ({string.Join(", ", ids.Order().Take(MaxIds))} and others)",
+        };
+}

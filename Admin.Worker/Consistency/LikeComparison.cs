@@ -1,0 +1,85 @@
+using System.Data;
+using Admin.Worker.InternalApi;
+using ProductPlatform.Database.Transactions;
+using ProductPlatform.Messaging.Contracts;
+
+namespace Admin.Worker.Consistency;
+
+/// <summary>Compares Main's likes with Admin's inbox and counts, for <c>reconcile</c> and for the regular comparison.</summary>
+internal sealed class LikeComparison(AdminDbContext db, LikeCountCorrector corrector, MainClient main) : IEventPath<MainLike>
+{
+    /// <summary>For more products, reading all likes is faster than a request for each product.</summary>
+    private const int MaxSingleProducts = 500;
+
+    public IReadOnlyList<string> Queues => [Topology.AdminQueue, Topology.UnlikeQueue];
+
+    internal Task<List<ProductLikeCount>> CompareAllAsync(CancellationToken cancellationToken) =>
+        CompareAsync(ids: null, main.GetLikesAsync(null, cancellationToken), cancellationToken);
+
+    /// <summary>Compares those of the products that exist in Admin.</summary>
+    internal async Task<List<ProductLikeCount>> CompareAsync(HashSet<int> ids, CancellationToken cancellationToken) =>
+        ids.Count switch
+        {
+            0 => [],
+            > MaxSingleProducts => (await CompareAllAsync(cancellationToken)).FindAll(product => ids.Contains(product.ProductId)),
+            _ => await CompareAsync(
+                ids,
+                ids.ToAsyncEnumerable().SelectMany(id => main.GetLikesAsync(id, cancellationToken)),
+                cancellationToken
+            ),
+        };
+
+    /// <summary>Returns the likes that were added or removed after a position, and whose last event isn't in the inbox.</summary>
+    internal async Task<List<MainLike>> FindMissingAfterAsync(MainPosition position, CancellationToken cancellationToken)
+    {
+        List<MainLike> missing = [];
+        var withEvent = main.GetLikesAfterAsync(position, cancellationToken).Where(like => like.MessageId is not null);
+        await foreach (var likes in withEvent.Chunk(LikeCountCorrector.ChunkSize).WithCancellation(cancellationToken))
+            missing.AddRange(await corrector.FindMissingAsync(likes, cancellationToken));
+
+        return missing;
+    }
+
+    public Task<List<MainLike>> FindMissingAsync(List<MainLike> events, CancellationToken cancellationToken) =>
+        corrector.FindMissingAsync(events, cancellationToken);
+
+    public async Task<List<MainLike>> FindPublishedAsync(List<MainLike> events, CancellationToken cancellationToken)
+    {
+        var published = events.Where(IsPublished).Select(like => like.Id).ToHashSet();
+        var remaining = events.Select(like => like.Id).Except(published).ToHashSet();
+        while (remaining.Count > 0)
+        {
+            var page = await main.GetLikesFromAsync(remaining.Min(), cancellationToken);
+            published.UnionWith(page.Where(like => IsPublished(like) && remaining.Contains(like.Id)).Select(like => like.Id));
+
+            // The next request starts after this page. Likes that no longer exist in Main are not requested again.
+            var last = page.Count == 0 ? long.MaxValue : page[^1].Id;
+            remaining.RemoveWhere(id => id <= last);
+        }
+
+        return events.FindAll(like => published.Contains(like.Id));
+    }
+
+    private static bool IsPublished(MainLike like) => !like.Waiting && !like.LastEvent.Waiting;
+
+    /// <summary>
+    /// Compares the counts in a snapshot of Admin's database that is taken before Main's likes are read. So every like that is applied in
+    /// the snapshot is among Main's likes.
+    /// </summary>
+    private Task<List<ProductLikeCount>> CompareAsync(
+        HashSet<int>? ids,
+        IAsyncEnumerable<MainLike> mainLikes,
+        CancellationToken cancellationToken
+    ) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                var products = await corrector.GetCountsAsync(ids, token);
+                await foreach (var likes in mainLikes.Chunk(LikeCountCorrector.ChunkSize).WithCancellation(token))
+                    await corrector.AddLikesAsync(products, likes, token);
+                return products.Values.OrderBy(product => product.ProductId).ToList();
+            },
+            cancellationToken,
+            new TransactionOptions { Isolation = IsolationLevel.RepeatableRead, IdleTimeout = LikeCountCorrector.Silence }
+        );
+}

@@ -1,0 +1,88 @@
+using Admin.Data.Consistency;
+
+namespace Admin.Worker.Consistency;
+
+/// <summary>Collects what one round of the comparison finds and repairs.</summary>
+/// <param name="open">The differences that the previous round has left.</param>
+/// <param name="started">In UTC.</param>
+internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool mayRepair)
+{
+    /// <summary>Limits the time that a round spends on locked rows and dead letters. The next round continues with the others.</summary>
+    private const int MaxRefusals = 50;
+
+    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
+
+    private readonly Dictionary<Subject, Difference> _open = open.ToDictionary(difference => difference.Subject);
+    private readonly Dictionary<Subject, Difference> _kept = [];
+    private readonly Dictionary<Subject, int> _repaired = [];
+    private int _refusals;
+
+    /// <summary>Whether the round compares everything instead of the changes.</summary>
+    internal bool IsComplete { get; set; }
+
+    /// <summary>The number of products and likes that were compared as a whole.</summary>
+    internal long Rows { get; set; }
+
+    internal string? LastRefusal { get; private set; }
+
+    /// <summary>The number of delivered events of each subject.</summary>
+    internal IReadOnlyDictionary<Subject, int> Repaired => _repaired;
+
+    internal IEnumerable<int> GetOpenIds(SubjectKind kind) =>
+        _open.Keys.Where(subject => subject.Kind == kind).Select(subject => subject.Id);
+
+    /// <summary>Returns the differences for the next round; null if they are those of the previous one.</summary>
+    internal List<Difference>? GetChangedDifferences() => _kept.Values.ToHashSet().SetEquals(_open.Values) ? null : [.. _kept.Values];
+
+    /// <summary>Returns the differences that the previous round has found too.</summary>
+    internal List<Difference> GetLasting() => [.. _kept.Values.Where(difference => FindKnown(difference.Subject) is not null)];
+
+    /// <summary>Returns whether a lost event may be delivered now. Otherwise, it is kept as a difference.</summary>
+    internal bool TryBeginRepair(Subject subject, long version = 0)
+    {
+        if (FindKnown(subject) is { } known && known.RetryAt > started && known.Version == version)
+        {
+            _kept[subject] = known;
+            return false;
+        }
+
+        if (mayRepair && _refusals < MaxRefusals)
+            return true;
+
+        Keep(subject, DifferenceCause.Lost, version);
+        return false;
+    }
+
+    /// <summary>Leaves a difference to the next round.</summary>
+    internal void Keep(Subject subject, DifferenceCause cause, long version = 0)
+    {
+        var previous = _open.GetValueOrDefault(subject);
+        if (previous is not null && cause == DifferenceCause.InTransit)
+        {
+            // A backlog says nothing new about a known difference.
+            _kept[subject] = previous;
+            return;
+        }
+
+        // The pause is as long as the difference is old, so it doubles with each refusal.
+        var since = FindKnown(subject)?.Since ?? started;
+        var pause = started - since < MaxRetryDelay ? started - since : MaxRetryDelay;
+        DateTime? retryAt = cause == DifferenceCause.Refused ? started + pause : null;
+        _kept[subject] = new Difference(subject.Kind, subject.Id, cause, version, since, retryAt) { Id = previous?.Id ?? 0 };
+    }
+
+    internal void AddRepaired(Subject subject, int events)
+    {
+        if (events > 0)
+            _repaired[subject] = events;
+    }
+
+    internal void CountRefusal(string reason)
+    {
+        _refusals++;
+        LastRefusal = reason;
+    }
+
+    private Difference? FindKnown(Subject subject) =>
+        _open.GetValueOrDefault(subject) is { Cause: not DifferenceCause.InTransit } known ? known : null;
+}
