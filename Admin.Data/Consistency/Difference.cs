@@ -36,7 +36,7 @@ public enum DifferenceCause
 /// <summary>What the last round of the comparison has left. The next round compares it again.</summary>
 /// <param name="Version">The version of the missing event; 0 for likes.</param>
 /// <param name="Since">The start of the round that first found it, in UTC.</param>
-/// <param name="RetryAt">When a refused repair may be tried again, in UTC.</param>
+/// <param name="RetryAt">When a refused repair or an undecided count is tried again, in UTC.</param>
 public sealed record Difference(SubjectKind Kind, int SubjectId, DifferenceCause Cause, long Version, DateTime Since, DateTime? RetryAt)
 {
     public long Id { get; init; }

@@ -39,16 +39,13 @@ internal sealed class CatalogueComparison(AdminDbContext db, MainClient main) : 
         return found;
     }
 
-    /// <summary>If a product has changed again, its event stays missing until Main has at least the version of that event.</summary>
+    /// <summary>Settings and pages that have changed again are left to the next round, which compares all of them.</summary>
     public async Task<List<Mismatch>> FindMissingAsync(List<Mismatch> events, CancellationToken cancellationToken)
     {
         var others = events.FindAll(item => !IsProduct(item));
         List<Mismatch> missing = [];
         if (others.Count > 0)
-        {
-            var behind = (await CompareShopAsync(cancellationToken)).Where(item => item.State == CopyState.Behind);
-            missing.AddRange(others.IntersectBy(behind.Select(item => item.Subject), item => item.Subject));
-        }
+            missing.AddRange(others.Intersect(await CompareShopAsync(cancellationToken)));
 
         foreach (var chunk in events.Where(IsProduct).Chunk(ChunkSize))
         {

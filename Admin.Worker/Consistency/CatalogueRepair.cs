@@ -27,7 +27,7 @@ internal sealed class CatalogueRepair(
 
     internal async Task RunAsync(Round round, IEnumerable<int> products, CancellationToken cancellationToken)
     {
-        var ids = products.Union(round.GetOpenIds(SubjectKind.Product)).ToList();
+        var ids = products.Union(round.TakeOpenIds(SubjectKind.Product)).ToList();
         round.Rows += ids.Count;
         var found = (await comparison.CompareAsync(ids, cancellationToken)).ToLookup(item => item.State);
         foreach (var item in found[CopyState.Ahead])

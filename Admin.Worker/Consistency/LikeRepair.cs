@@ -22,7 +22,7 @@ internal sealed class LikeRepair(
     {
         var counts = round.IsComplete
             ? await comparison.CompareAllAsync(cancellationToken)
-            : await comparison.CompareAsync([.. round.GetOpenIds(SubjectKind.Like), .. restored], cancellationToken);
+            : await comparison.CompareAsync([.. round.TakeOpenIds(SubjectKind.Like), .. restored], cancellationToken);
         round.Rows += counts.Sum(product => product.InMain);
         await UpdateForeignLikesAsync(counts, cancellationToken);
 

@@ -28,8 +28,17 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>The number of delivered events of each subject.</summary>
     internal IReadOnlyDictionary<Subject, int> Repaired => _repaired;
 
-    internal IEnumerable<int> GetOpenIds(SubjectKind kind) =>
-        _open.Keys.Where(subject => subject.Kind == kind).Select(subject => subject.Id);
+    /// <summary>Returns the open subjects to compare again. Undecided counts are kept until they are due, because all their likes are read.</summary>
+    internal List<int> TakeOpenIds(SubjectKind kind)
+    {
+        var waits = _open
+            .Values.Where(open => open.Kind == kind)
+            .ToLookup(open => open.Cause == DifferenceCause.Undecided && open.RetryAt > started);
+        foreach (var difference in waits[true])
+            _kept[difference.Subject] = difference;
+
+        return [.. waits[false].Select(difference => difference.SubjectId)];
+    }
 
     /// <summary>Returns the differences for the next round; null if they are those of the previous one.</summary>
     internal List<Difference>? GetChangedDifferences() => _kept.Values.ToHashSet().SetEquals(_open.Values) ? null : [.. _kept.Values];
@@ -40,7 +49,7 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Returns whether a lost event may be delivered now. Otherwise, it is kept as a difference.</summary>
     internal bool TryBeginRepair(Subject subject, long version = 0)
     {
-        if (FindKnown(subject) is { } known && known.RetryAt > started && known.Version == version)
+        if (FindKnown(subject) is { Cause: DifferenceCause.Refused } known && known.RetryAt > started && known.Version == version)
         {
             _kept[subject] = known;
             return false;
@@ -64,10 +73,10 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
             return;
         }
 
-        // The pause is as long as the difference is old, so it doubles with each refusal.
+        // The pause is as long as the difference is old, so it doubles with each attempt.
         var since = FindKnown(subject)?.Since ?? started;
         var pause = started - since < MaxRetryDelay ? started - since : MaxRetryDelay;
-        DateTime? retryAt = cause == DifferenceCause.Refused ? started + pause : null;
+        DateTime? retryAt = cause is DifferenceCause.Refused or DifferenceCause.Undecided ? started + pause : null;
         _kept[subject] = new Difference(subject.Kind, subject.Id, cause, version, since, retryAt) { Id = previous?.Id ?? 0 };
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Admin.Data.Consistency;
 using Admin.Worker.Consistency;
 using Admin.Worker.InternalApi;
 
@@ -33,7 +34,13 @@ internal sealed record LikeReport(
 }
 
 /// <summary>Compares Main's likes with its totals and with Admin's counts, and corrects differences while both services run.</summary>
-internal sealed class LikeReconciliation(LikeComparison comparison, LikeCountCorrector corrector, MainClient main, LossFinder finder)
+internal sealed class LikeReconciliation(
+    LikeComparison comparison,
+    LikeCountCorrector corrector,
+    MainClient main,
+    LossFinder finder,
+    ConsistencyStore rounds
+)
 {
     /// <param name="timeout">How long to wait for likes whose messages have not arrived.</param>
     /// <param name="cancellationToken">Cancels the work. Counts that are already corrected stay corrected.</param>
@@ -67,6 +74,10 @@ internal sealed class LikeReconciliation(LikeComparison comparison, LikeCountCor
                         : [];
                 await corrector.CorrectAsync(id, product.Drift, [.. lost[id]], old, cancellationToken);
             }
+
+            // The regular comparison would report a corrected count until it is due again.
+            if (repair)
+                await rounds.RequestCompletePassAsync(cancellationToken);
 
             return new LikeReport(
                 products.Count,

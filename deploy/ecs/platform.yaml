@@ -186,6 +186,19 @@ Resources:
           Dimensions: [{ Key: Queue, Value: $.queue }]
           Unit: Count
 
+  # Admin.Worker repeats this warning every ten minutes while the problem lasts.
+  ComparisonWarnings:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: '"The comparison needs attention"'
+      MetricTransformations:
+        - MetricNamespace: !Sub "ProductPlatform/${AWS::StackName}"
+          MetricName: ComparisonWarnings
+          MetricValue: "1"
+          DefaultValue: 0
+          Unit: Count
+
   # The processes main-api, main-worker, admin-api and admin-worker.
   Fn::ForEach::Sides:
     - Side
@@ -442,6 +455,21 @@ Resources:
       EvaluationPeriods: 10
       ComparisonOperator: GreaterThanThreshold
       Threshold: 1000
+      TreatMissingData: breaching
+  DataDiffers:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn: [ComparisonWarnings]
+    Properties:
+      AlarmDescription: Admin and Main differ, or can't be compared. See docs/deploy/monitoring.md#platformdatadiffers
+      ActionsEnabled: !If [IsRunning, true, false]
+      AlarmActions: [!Ref Alarms]
+      Namespace: !Sub "ProductPlatform/${AWS::StackName}"
+      MetricName: ComparisonWarnings
+      Statistic: Sum
+      Period: 900
+      EvaluationPeriods: 1
+      ComparisonOperator: GreaterThanThreshold
+      Threshold: 0
       TreatMissingData: breaching
   NoConsumers:
     Condition: HasBrokerName

@@ -17,6 +17,8 @@ Write(
     new("Likes by outcome", "ops", "sum by (outcome) (rate(likes_requests_total[5m]))"),
     new("Likes in Main and in Admin", "none", "max(likes_stored)", "max(likes_total)"),
     new("Difference of likes", "none", "platform:like_difference:likes"),
+    new("Repaired events per hour", "none", "sum by (kind) (increase(consistency_repaired_total[1h]))"),
+    new("Lasting differences", "none", "max(consistency_differences)"),
     new("Oldest event in the outbox", "s", "max by (job) (messaging_outbox_oldest_age_seconds)"),
     new("Messages in the queues", "none", "queue:messages:sum"),
     new("Refused sign-in attempts", "none", "sum by (reason) (increase(signin_refused_total[15m]))"),

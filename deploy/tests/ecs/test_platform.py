@@ -157,7 +157,7 @@ class PlatformTest(StackTest):
         alarms = {name: one["Properties"] for name, one in resources.items() if one["Type"] == "AWS::CloudWatch::Alarm"}
 
         self.assertEqual("operator@example.com", subscription["Endpoint"])
-        self.assertEqual(16, len(alarms))
+        self.assertEqual(17, len(alarms))
         self.assertTrue(all(alarm["AlarmActions"] == [{"Ref": "Alarms"}] for alarm in alarms.values()))
 
     def test_commands_run_before_the_services_start_with_the_new_image(self):

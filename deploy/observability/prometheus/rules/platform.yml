@@ -107,6 +107,20 @@ groups:
         annotations:
           summary: "{{ $labels.name }} in {{ $labels.job }} has not succeeded for more than an hour"
           runbook_url: docs/deploy/monitoring.md#platformjoboverdue
+      - alert: PlatformDataDiffers
+        expr: max(consistency_differences) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "differences between Admin and Main that aren't repaired: {{ $value }}"
+          runbook_url: docs/deploy/monitoring.md#platformdatadiffers
+      - alert: PlatformComparisonStalled
+        expr: max(consistency_stalled) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Admin and Main aren't compared, so lost events aren't repaired"
+          runbook_url: docs/deploy/monitoring.md#platformcomparisonstalled
       # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
       - alert: PlatformLikeDrift
         expr: >-

@@ -134,6 +134,26 @@ tests:
           - exp_labels: { severity: critical, job: main-api }
             exp_annotations: { summary: "the oldest event of main-api has been waiting for publication for 5m 0s", runbook_url: "docs/deploy/monitoring.md#platformoutboxold" }
 
+  - name: a lasting difference and a stalled comparison cause one alert each
+    interval: 1m
+    input_series:
+      - { series: 'consistency_differences{job="admin-worker", instance="a"}', values: "0x4 3x5" }
+      - { series: 'consistency_differences{job="admin-worker", instance="b"}', values: "0x4 3x5" }
+      - { series: 'consistency_stalled{job="admin-worker", instance="a"}', values: "0x4 1x5" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: PlatformDataDiffers, exp_alerts: [] }
+      - { eval_time: 4m, alertname: PlatformComparisonStalled, exp_alerts: [] }
+      - eval_time: 7m
+        alertname: PlatformDataDiffers
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "differences between Admin and Main that aren't repaired: 3", runbook_url: "docs/deploy/monitoring.md#platformdatadiffers" }
+      - eval_time: 7m
+        alertname: PlatformComparisonStalled
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "Admin and Main aren't compared, so lost events aren't repaired", runbook_url: "docs/deploy/monitoring.md#platformcomparisonstalled" }
+
   - name: a lost like causes an alert
     interval: 1m
     input_series:
