@@ -26,8 +26,14 @@ public sealed class ConsistencyStore(AdminDbContext db, TimeProvider time)
     /// <summary>Claims the next round if it is due. The caller has the claim if the result names its round.</summary>
     public async Task<ConsistencyState> ClaimAsync(Guid round, TimeSpan interval, CancellationToken cancellationToken)
     {
+        // Read before taking the time, because the first statement of a process can take most of a claim.
+        var state = await ReadAsync(cancellationToken);
+
         // A time beyond this comes from a wrong clock, or from a longer interval.
         var latest = Now + interval + 2 * ClaimTime;
+        if (state?.DueAt > Now && state.DueAt <= latest)
+            return state;
+
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO consistency (id, round, due_at, differences, failures) VALUES (1, {round}, {Now + ClaimTime}, 0, 0)

@@ -75,7 +75,8 @@ public sealed record AnnouncedProduct(int Id, long Version, ProductState? Shown,
             return CopyState.Current;
 
         // After a restore, Admin gives a version to a second change. The time tells this from a later change by another producer.
-        var hasOtherChange = copy.ChangedAt < ChangedAt && copy.Hash != (Shown is null ? null : ContentHash.From(Shown.Content));
+        var isEarlier = copy.ChangedAt > DateTime.UnixEpoch && copy.ChangedAt < ChangedAt;
+        var hasOtherChange = isEarlier && copy.Hash != (Shown is null ? null : ContentHash.From(Shown.Content));
         return copied > LatestVersion || hasOtherChange ? CopyState.Ahead : CopyState.Current;
     }
 

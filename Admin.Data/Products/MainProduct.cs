@@ -7,7 +7,7 @@ namespace Admin.Data.Products;
 /// <param name="Members">The bits of the members that have a value. Earlier releases send only the two flags.</param>
 public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false, long Members = 0)
 {
-    /// <summary>When Main applied the last event, in UTC. Earlier releases don't send it.</summary>
+    /// <summary>When Main applied the last event, in UTC. Earlier releases don't send it, and the first one didn't store it.</summary>
     public DateTime? ChangedAt { get; init; }
 
     /// <summary>The <see cref="ContentHash"/>; null if the product is deleted.</summary>

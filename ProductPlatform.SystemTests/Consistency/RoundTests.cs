@@ -44,8 +44,8 @@ public sealed class RoundTests : IAsyncLifetime
         Assert.Equal(["Mug"], await _loss.ReadShopAsync());
         Assert.Equal(0, await _loss.CountLikesAsync(product));
         Assert.Equal(2, ReadGauge("consistency.differences"));
-        Assert.Matches("resync.*reconcile --repair", await _loss.ReadProblemAsync());
         var warning = Assert.Single(_loss.Comparer.Services.GetFakeLogCollector().GetSnapshot()).Message;
+        Assert.Matches("resync.*reconcile --repair", await _loss.ReadProblemAsync());
         var template = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/ecs/platform.yaml"));
         Assert.Contains($"FilterPattern: '\"{warning.Split(':')[0]}\"'", template, StringComparison.Ordinal);
 
