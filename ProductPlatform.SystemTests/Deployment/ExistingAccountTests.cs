@@ -17,13 +17,13 @@ public sealed class ExistingAccountTests
     public async Task Every_kind_of_event_reaches_the_other_service()
     {
         await using var scenario = await Scenario.CreateAsync();
-        var mainAccount = await AddAccountAsync(
-            scenario,
+        var mainAccount = await scenario.AddBrokerAccountAsync(
+            Configure,
             write: @"^(product_liked|dead-letters|amq\.default|main|main\..+|admin|admin\..+)$",
             read: @"^(product_created|product_liked|dead-letters|main|main\..+|replay\..+)$"
         );
-        var adminAccount = await AddAccountAsync(
-            scenario,
+        var adminAccount = await scenario.AddBrokerAccountAsync(
+            Configure,
             write: @"^(product_created|dead-letters|amq\.default|main|main\..+|admin|admin\..+)$",
             read: @"^(product_created|product_liked|dead-letters|admin|admin\..+|main\.dead|main\.dead\..+|replay\..+)$"
         );
@@ -46,13 +46,5 @@ public sealed class ExistingAccountTests
         await scope.ServiceProvider.GetRequiredService<ShopStore>().TrySaveAsync(new("Oak", "EUR"), 0, _ => { }, default);
         await using var main = scenario.OpenMain();
         await Eventually.GetAsync(() => StoredShop.ReadAsync(main, default), shop => shop.Identity.Name == "Oak");
-    }
-
-    private static async Task<(string Key, string Value)> AddAccountAsync(Scenario scenario, string write, string read)
-    {
-        var address = new UriBuilder(scenario.Broker) { UserName = $"user{Guid.NewGuid():n}", Password = $"{Guid.NewGuid():n}" };
-        await scenario.Servers.RabbitMqCtlAsync("add_user", address.UserName, address.Password);
-        await scenario.Servers.RabbitMqCtlAsync("set_permissions", "-p", address.Path[1..], address.UserName, Configure, write, read);
-        return ("ConnectionStrings:messaging", address.Uri.AbsoluteUri);
     }
 }

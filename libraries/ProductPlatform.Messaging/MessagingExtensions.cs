@@ -134,6 +134,7 @@ public static class MessagingExtensions
             nodes
         ));
         builder.Services.AddSingleton<ConsumerWatch>();
+        builder.Services.AddSingleton<TopologyRenewal>();
         builder.Services.AddSingleton<MessagingMetrics>();
         builder.Services.AddSingleton<BrokerStatus>();
         builder.Services.AddSingleton<BrokerSupervisor>();

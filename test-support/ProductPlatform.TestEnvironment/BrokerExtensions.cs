@@ -10,6 +10,24 @@ internal static class BrokerExtensions
     internal static async Task<uint> CountAsync(this IChannel channel, string queue) =>
         (await channel.QueueDeclarePassiveAsync(queue)).MessageCount;
 
+    /// <summary>Runs a command of <c>rabbitmqctl</c> in the scenario's virtual host.</summary>
+    internal static Task<string> ControlBrokerAsync(this Scenario scenario, string command, params string[] arguments) =>
+        scenario.Servers.RabbitMqCtlAsync([command, "-p", new Uri(scenario.Broker).AbsolutePath[1..], .. arguments]);
+
+    /// <summary>Creates an account with these permissions, and returns the setting with which a service uses it.</summary>
+    internal static async Task<(string Key, string Value)> AddBrokerAccountAsync(
+        this Scenario scenario,
+        string configure,
+        string write,
+        string read
+    )
+    {
+        var address = new UriBuilder(scenario.Broker) { UserName = $"user{Guid.NewGuid():n}", Password = $"{Guid.NewGuid():n}" };
+        await scenario.Servers.RabbitMqCtlAsync("add_user", address.UserName, address.Password);
+        await scenario.ControlBrokerAsync("set_permissions", address.UserName, configure, write, read);
+        return ("ConnectionStrings:messaging", address.Uri.AbsoluteUri);
+    }
+
     /// <summary>Closes the connections with this client name in the scenario's virtual host.</summary>
     internal static Task<string> CloseConnectionsAsync(this Scenario scenario, string client) =>
         scenario.Servers.RabbitMqCtlAsync(

@@ -9,6 +9,7 @@ internal sealed partial class BrokerSupervisor(
     BrokerConnector connector,
     BrokerStatus status,
     ConsumerWatch consumers,
+    TopologyRenewal renewal,
     IHostEnvironment environment,
     IOptions<MessagingOptions> options,
     TimeProvider time,
@@ -38,7 +39,7 @@ internal sealed partial class BrokerSupervisor(
             var started = time.GetTimestamp();
             try
             {
-                await RunSessionAsync(role, health, session => consumers.WatchDuringAsync(work, session, role, queues), stopping);
+                await RunSessionAsync(role, health, WorkAsync, stopping);
             }
             catch (Exception exception)
             {
@@ -54,6 +55,12 @@ internal sealed partial class BrokerSupervisor(
                 var maxDelay = reason is null ? MaxDelayAtStartup : MaxDelay;
                 await Task.Delay(Backoff.GetDelay(failures, TimeSpan.FromMilliseconds(200), maxDelay), time, stopping);
             }
+        }
+
+        async Task WorkAsync(BrokerSession session)
+        {
+            using var renewing = renewal.Start(session, role, queues);
+            await consumers.WatchDuringAsync(work, session, role, queues);
         }
     }
 

@@ -101,6 +101,9 @@ public sealed class MessagingOptions : IValidatableObject
     [Range(typeof(TimeSpan), "01:00:00", "366.00:00:00")]
     public TimeSpan InboxRetention { get; set; } = TimeSpan.FromDays(14);
 
+    /// <summary>How often a process declares the exchanges and bindings again.</summary>
+    internal TimeSpan RenewalInterval { get; set; } = TimeSpan.FromSeconds(20);
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (QueueType == QueueKind.Quorum && !Durable)

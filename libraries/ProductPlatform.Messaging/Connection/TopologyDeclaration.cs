@@ -12,11 +12,7 @@ internal static class TopologyDeclaration
     {
         var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
         await using var closing = channel.CloseOnDispose();
-        foreach (var exchange in Topology.Exchanges)
-        {
-            var type = exchange == Topology.DeadLetterExchange ? ExchangeType.Direct : ExchangeType.Topic;
-            await channel.ExchangeDeclareAsync(exchange, type, durable: true, cancellationToken: cancellationToken);
-        }
+        await DeclareExchangesAsync(channel, cancellationToken);
 
         List<string> mismatched = [];
         var broker = QueueArguments.GetBrokerVersion(connection.ServerProperties);
@@ -37,6 +33,43 @@ internal static class TopologyDeclaration
     {
         foreach (var (queue, exchange, routingKey) in bindings)
             await channel.QueueBindAsync(queue, exchange, routingKey, cancellationToken: cancellationToken);
+    }
+
+    /// <summary>Restores deleted exchanges, bindings and queues. Queues cost a channel each, so they are declared only if one is missing.</summary>
+    /// <param name="bindings">The bindings that only this service can declare.</param>
+    internal static async Task RenewAsync(
+        IConnection connection,
+        IReadOnlyList<QueueBinding> bindings,
+        MessagingOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await AttemptAsync();
+        }
+        catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.NotFound)
+        {
+            await DeclareAsync(connection, options, cancellationToken);
+            await AttemptAsync();
+        }
+
+        async Task AttemptAsync()
+        {
+            var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
+            await using var closing = channel.CloseOnDispose();
+            await DeclareExchangesAsync(channel, cancellationToken);
+            await BindAsync(channel, Topology.Bindings.Concat(bindings), cancellationToken);
+        }
+    }
+
+    private static async Task DeclareExchangesAsync(IChannel channel, CancellationToken cancellationToken)
+    {
+        foreach (var exchange in Topology.Exchanges)
+        {
+            var type = exchange == Topology.DeadLetterExchange ? ExchangeType.Direct : ExchangeType.Topic;
+            await channel.ExchangeDeclareAsync(exchange, type, durable: true, cancellationToken: cancellationToken);
+        }
     }
 
     /// <returns>False if the queue exists with other than the accepted arguments.</returns>

@@ -105,6 +105,16 @@ public static class Topology
         new(DeadQueue(AdminQueue), DeadLetterExchange, DeadQueue(AdminQueue)),
     ];
 
+    /// <summary>The bindings that only the publisher of their exchange declares.</summary>
+    internal static readonly IReadOnlyList<QueueBinding> PublisherBindings =
+    [
+        UnlikeBinding,
+        VisitBinding,
+        ArrivalBinding,
+        ShopBinding,
+        PageBinding,
+    ];
+
     public static string DeadQueue(string queue) =>
         queue switch
         {
@@ -133,6 +143,13 @@ public static class Topology
             (MainQueue, EventNames.PageChanged) => PageQueue,
             _ => queue,
         };
+
+    /// <summary>Returns the platform's queue for the events of an exchange, or null if only a later version knows the exchange.</summary>
+    internal static string? FindQueue(string exchange) =>
+        Bindings.Concat(PublisherBindings).FirstOrDefault(binding => binding.Exchange == exchange)?.Queue;
+
+    /// <summary>Returns the direct exchange that leads to a queue, for a publisher that may not use the default exchange.</summary>
+    internal static string RepeatExchange(string queue) => WorkerQueues(MainQueue).Contains(queue) ? "admin.repeats" : "main.repeats";
 
     /// <summary>Whether the Python services also declare the queue, so that its arguments must match theirs.</summary>
     internal static bool IsShared(string queue) => queue is MainQueue or AdminQueue;
