@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Dapper;
 using Main.Data.Likes;
 using MySqlConnector;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Workers;
 
 namespace Main.Worker;
@@ -52,6 +53,7 @@ internal static class ImportCommand
     )
     {
         await using var connection = new MySqlConnection(connectionString);
+        await connection.OpenWithDefaultsAsync(cancellationToken);
         var after = 0;
         while (true)
         {

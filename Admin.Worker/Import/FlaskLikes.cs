@@ -1,5 +1,6 @@
 using Dapper;
 using MySqlConnector;
+using ProductPlatform.Database.Transactions;
 
 namespace Admin.Worker.Import;
 
@@ -11,6 +12,7 @@ internal sealed record FlaskLikes(IReadOnlyDictionary<int, ulong> Counts, int Hi
     internal static async Task<FlaskLikes> ReadAsync(string connectionString, CancellationToken cancellationToken)
     {
         await using var connection = new MySqlConnection(connectionString);
+        await connection.OpenWithDefaultsAsync(cancellationToken);
         var likes = await connection.QueryAsync<(int Product, ulong Likes)>(
             new CommandDefinition(
                 """

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Admin.Data.Import;
 using MySqlConnector;
 using Npgsql;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Import;
@@ -44,7 +45,11 @@ internal static class ImportCommand
         var problems = await CommandTrail.RunAsync(
             services,
             "import",
-            () => import.RunAsync(django, likes, output, cancellationToken),
+            async () =>
+            {
+                await connection.OpenWithDefaultsAsync(cancellationToken);
+                return await import.RunAsync(django, likes, output, cancellationToken);
+            },
             problems =>
                 AuditText.FromList(
                     AuditPhrase.Added.With(string.Join(", ", import.Added.Select(part => $"{part.Count} {part.What}"))),

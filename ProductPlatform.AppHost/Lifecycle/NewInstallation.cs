@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using MySqlConnector;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Transactions;
 using ProductPlatform.Operations.Backups;
 
 namespace ProductPlatform.AppHost.Lifecycle;
@@ -46,7 +47,7 @@ internal static class NewInstallation
         try
         {
             await using var connection = new MySqlConnection(await database.GetConnectionStringAsync(cancellationToken));
-            await connection.OpenAsync(cancellationToken);
+            await connection.OpenWithDefaultsAsync(cancellationToken);
             return !await InstallationData.ExistsAsync(connection, cancellationToken);
         }
         catch (Exception exception) when (exception is MySqlException or ArgumentException)

@@ -36,7 +36,11 @@ public static class DatabaseExtensions
                     mysql => mysql.ExecutionStrategy(dependencies => new RetryingStrategy(dependencies))
                 );
                 var primary = services.GetRequiredKeyedService<PrimaryFinder>(connectionName);
-                options.AddInterceptors(new DatabaseAddressInterceptor(addresses, primary), new ReadOnlyServerInterceptor());
+                options.AddInterceptors(
+                    new DatabaseAddressInterceptor(addresses, primary),
+                    new SessionDefaultsInterceptor(),
+                    new ReadOnlyServerInterceptor()
+                );
                 options.AddInterceptors(services.GetServices<IInterceptor>());
                 options.UseNamedCollation();
                 options.ConfigureWarnings(ReduceErrorLogs);

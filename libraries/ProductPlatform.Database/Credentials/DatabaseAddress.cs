@@ -22,6 +22,10 @@ internal sealed class DatabaseAddress
         connection.AllowUserVariables = true;
         connection.UseAffectedRows = false;
         connection.PersistSecurityInfo = false;
+
+        // No session keeps the SQL mode NO_BACKSLASH_ESCAPES, so the driver must escape backslashes.
+        if (connection.NoBackslashEscapes)
+            connection.NoBackslashEscapes = false;
         if (connection.DnsCheckInterval == 0)
             connection.DnsCheckInterval = DnsCheckInterval;
         if (hosts.Count > 1 && !connection.ContainsKey(nameof(connection.ConnectionTimeout)))

@@ -78,7 +78,7 @@ public sealed class DumpLoader(DbConnection connection)
         {
             // The server closes the connection after some errors, such as a statement that is too long.
             await connection.CloseAsync();
-            await connection.OpenAsync(cancellationToken);
+            await connection.OpenWithDefaultsAsync(cancellationToken);
         }
     }
 

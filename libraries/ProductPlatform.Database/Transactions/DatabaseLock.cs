@@ -40,6 +40,9 @@ public sealed class DatabaseLock(DbContext db, string purpose)
     public async Task OpenAsync(TimeSpan idleTimeout, CancellationToken cancellationToken)
     {
         await db.Database.OpenConnectionAsync(cancellationToken);
+
+        // This connection can stay open for days, so it doesn't rely on an earlier check.
+        await SessionDefaults.CorrectIfUnusualAsync((MySqlConnection)db.Database.GetDbConnection(), cancellationToken);
         await db.Database.SetTimeoutsAsync(idleTimeout, lockTimeout: null, cancellationToken);
         _connectionId = ((MySqlConnection)db.Database.GetDbConnection()).ServerThread;
     }

@@ -22,7 +22,7 @@ internal static class DatabaseSession
 
     internal static async Task<bool> IsReadOnlyAsync(this MySqlConnection connection, CancellationToken cancellationToken)
     {
-        await using var command = new MySqlCommand($"SELECT {IsReadOnly}", connection);
+        await using var command = new MySqlCommand($"SELECT {IsReadOnly} LIMIT 1", connection);
         return Convert.ToBoolean(await command.ExecuteScalarAsync(cancellationToken), CultureInfo.InvariantCulture);
     }
 
