@@ -123,6 +123,7 @@ internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IR
         // Each container has the name of its volume, so the engine refuses a second server on it, even if two runs start at the same time.
         mysql.WithDataVolume(volumes.Database).WithContainerName(volumes.Database);
         messaging.WithDataVolume(volumes.Broker).WithContainerName(volumes.Broker);
+        messaging.OnResourceReady((_, _, _) => SetPoliciesAsync(engine, volumes.Broker));
         if (resetsPasswords && !areNew)
         {
             mysql.WithPasswordReset();
@@ -130,6 +131,22 @@ internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IR
         }
 
         return new(new DatabaseServer(name => mysql.AddDatabase(name)), messaging);
+    }
+
+    /// <summary>A file with definitions would keep the image from creating its account, so the policies are set after the start.</summary>
+    private static async Task SetPoliciesAsync(ContainerEngine engine, string container)
+    {
+        try
+        {
+            foreach (var arguments in BrokerPolicies.CreateCommands("/"))
+                await engine.RunAsync(["exec", "--user=rabbitmq", container, "rabbitmqctl", .. arguments]);
+        }
+        catch (DistributedApplicationException exception)
+        {
+            await Console.Out.WriteLineAsync(
+                $"The policies of the broker weren't set, and the next start tries again: {exception.Message}"
+            );
+        }
     }
 
     private static async Task<IResourceBuilder<MySqlServerResource>> AddMySqlAsync(IDistributedApplicationBuilder builder, Ports ports) =>

@@ -90,6 +90,8 @@ internal static class Upgrade
         if (InitialSettings.CorrectComments(platform.Settings) is var corrected && corrected.Text != platform.Settings.Text)
             corrected.Save();
         await Units.WriteAsync(platform, cancellationToken);
+        if (LocalBroker.IsManaged(platform.Settings))
+            await LocalBroker.UpdatePoliciesAsync(cancellationToken);
         if (platform.Site.WebServer == WebServer.Caddy)
             await Caddy.UpdateAsync(platform.Site, cancellationToken);
         await Systemd.RunAsync(["start", .. Units.Timers], cancellationToken);

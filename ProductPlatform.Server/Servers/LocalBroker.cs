@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 
 namespace ProductPlatform.Server.Servers;
 
@@ -127,13 +126,28 @@ internal static class LocalBroker
         }
     }
 
+    /// <summary>Sets the policies of this version. The services also work without them, so a stopped broker doesn't prevent an upgrade.</summary>
+    public static async Task UpdatePoliciesAsync(CancellationToken cancellationToken)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(TimeSpan.FromMinutes(1));
+        try
+        {
+            foreach (var arguments in BrokerPolicies.CreateCommands(Name))
+                await Tool.Create("rabbitmqctl", arguments).RunAsync(timeout.Token);
+        }
+        catch (Exception exception)
+            when (exception is OperationException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            await Console.Error.WriteLineAsync(
+                "The policies of the broker weren't updated. When it runs, repeat 'productplatform install'."
+            );
+        }
+    }
+
     /// <summary>An import only adds to the existing definitions. Unlike <c>add_user</c>, it shows no password in the list of processes.</summary>
     private static string CreateDefinitions(string password)
     {
-        var policies = JsonNode.Parse(Files.ReadResource("policies"))!["policies"]!.AsArray();
-        foreach (var policy in policies)
-            policy!["vhost"] = Name;
-
         var salt = RandomNumberGenerator.GetBytes(4);
         var user = new
         {
@@ -156,7 +170,7 @@ internal static class LocalBroker
                 vhosts = new[] { new { name = Name } },
                 users = new[] { user },
                 permissions = new[] { permission },
-                policies,
+                policies = BrokerPolicies.Read(Name),
             }
         );
     }

@@ -11,9 +11,9 @@ spec:
   resources: { requests: { cpu: 500m, memory: 2Gi }, limits: { cpu: "2", memory: 2Gi } }
   rabbitmq:
     additionalConfig: |
-      # A node imports the accounts when the file has changed. Otherwise, a restart keeps the passwords that rabbitmqctl has set.
+      # A node imports the accounts and policies when a file has changed. Otherwise, a restart keeps the passwords that rabbitmqctl has set.
       definitions.import_backend = local_filesystem
-      definitions.local.path = /run/platform/definitions.json
+      definitions.local.path = /run/platform
       definitions.skip_if_unchanged = true
       disk_free_limit.absolute = 2GB
       max_message_size = 1048576
@@ -36,5 +36,10 @@ spec:
           spec:
             containers:
               - name: rabbitmq
-                volumeMounts: [{ name: definitions, mountPath: /run/platform, readOnly: true }]
-            volumes: [{ name: definitions, secret: { secretName: messaging-definitions } }]
+                volumeMounts:
+                  # RabbitMQ imports every entry of the folder, and a whole volume also has hidden folders.
+                  - { name: definitions, mountPath: /run/platform/definitions.json, subPath: definitions.json, readOnly: true }
+                  - { name: policies, mountPath: /run/platform/policies.json, subPath: policies.json, readOnly: true }
+            volumes:
+              - { name: definitions, secret: { secretName: messaging-definitions } }
+              - { name: policies, configMap: { name: messaging-policies } }

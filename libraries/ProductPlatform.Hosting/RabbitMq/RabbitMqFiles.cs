@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using ProductPlatform.Operations;
 
 namespace ProductPlatform.Hosting.RabbitMq;
 
@@ -120,17 +121,7 @@ internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string dire
                         read = ".*",
                     },
                 },
-                policies = new[]
-                {
-                    new
-                    {
-                        vhost = "/",
-                        name = "no-delivery-limit",
-                        pattern = @"^(main|admin)(\.dead|\.unlikes|\.visits|\.arrivals|\.shop)?$",
-                        priority = 0,
-                        definition = new Dictionary<string, int> { ["delivery-limit"] = 1_000_000_000 },
-                    },
-                },
+                policies = BrokerPolicies.Read("/"),
             }
         );
 

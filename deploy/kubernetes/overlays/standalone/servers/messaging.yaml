@@ -32,10 +32,13 @@ spec:
             - { name: data, mountPath: /var/lib/rabbitmq/mnesia }
             - { name: tmp, mountPath: /tmp, subPath: tmp }
             - { name: tmp, mountPath: /var/log/rabbitmq, subPath: log }
-            - { name: definitions, mountPath: /run/platform, readOnly: true }
+            # RabbitMQ imports every entry of the folder, and a whole volume also has hidden folders.
+            - { name: definitions, mountPath: /run/platform/definitions.json, subPath: definitions.json, readOnly: true }
+            - { name: policies, mountPath: /run/platform/policies.json, subPath: policies.json, readOnly: true }
             - { name: settings, mountPath: /etc/rabbitmq/conf.d/20-platform.conf, subPath: rabbitmq.conf, readOnly: true }
       volumes:
         - { name: definitions, secret: { secretName: messaging-definitions } }
+        - { name: policies, configMap: { name: messaging-policies } }
         - { name: settings, configMap: { name: messaging } }
         - { name: tmp, emptyDir: {} }
   volumeClaimTemplates:
@@ -49,7 +52,7 @@ metadata:
 data:
   rabbitmq.conf: |
     definitions.import_backend = local_filesystem
-    definitions.local.path = /run/platform/definitions.json
+    definitions.local.path = /run/platform
     definitions.skip_if_unchanged = true
     max_message_size = 1048576
     # The limit of the container. RabbitMQ would otherwise plan with the memory of the whole node.
