@@ -18,7 +18,15 @@ internal sealed class OutboxHealthCheck<TContext>(IServiceProvider services, IOp
             var outbox = services.GetRequiredService<TContext>().Set<OutboxMessage>();
             var refused = await outbox.CountAsync(message => message.Attempts > 0, cancellationToken);
             if (refused > 0)
-                return HealthCheckResult.Degraded($"{refused} messages were returned or refused by the broker and are tried again");
+            {
+                var exchanges = await outbox
+                    .Where(message => message.LastError == Refusals.ByOwnQueue)
+                    .Select(message => message.Exchange)
+                    .Distinct()
+                    .ToListAsync(cancellationToken);
+                var cause = exchanges.Count == 0 ? "" : $"; full or unavailable: {string.Join(", ", exchanges.Select(Topology.FindQueue))}";
+                return HealthCheckResult.Degraded($"{refused} messages were returned or refused by the broker and are tried again{cause}");
+            }
 
             var oldest = await outbox
                 .OrderBy(message => message.Id)

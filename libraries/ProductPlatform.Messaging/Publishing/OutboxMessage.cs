@@ -36,12 +36,12 @@ public sealed class OutboxMessage(string exchange, string type, byte[] body, Dat
 
     public DateTime OccurredAt { get; private set; } = occurredAt;
 
-    /// <summary>How often the broker returned or rejected the event.</summary>
+    /// <summary>How often the broker returned or rejected the event. Consecutive refusals of the platform's queue count once.</summary>
     public int Attempts { get; private set; }
 
     public DateTime? NextAttemptAt { get; private set; }
 
-    /// <summary>The reason for the last failed attempt.</summary>
+    /// <summary>The reason for the last failed attempt: one of <see cref="Refusals"/>.</summary>
     public string? LastError { get; private set; }
 
     /// <summary>Sets the trace of an event that is created outside of its request.</summary>

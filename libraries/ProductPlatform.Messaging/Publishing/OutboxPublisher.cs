@@ -7,6 +7,19 @@ namespace ProductPlatform.Messaging.Publishing;
 /// outcome is unknown.</param>
 internal readonly record struct PublishOutcome(bool Confirmed, string? Refusal);
 
+/// <summary>The reasons in <see cref="OutboxMessage.LastError"/>. They decide the route of the next attempt, so the texts must not change.</summary>
+internal static class Refusals
+{
+    /// <summary>No queue has the event.</summary>
+    internal const string Returned = "returned: no queue is bound for it";
+
+    /// <summary>At least one queue refused the event, and all others have it. The broker doesn't say which one.</summary>
+    internal const string ByAnyQueue = "refused by the broker";
+
+    /// <summary>The platform's queue didn't take the event when it was sent only there.</summary>
+    internal const string ByOwnQueue = "refused by the platform's queue";
+}
+
 /// <summary>Publishes messages in parallel. They are persistent and mandatory, and the broker confirms each one.</summary>
 /// <param name="channel">A channel that tracks confirms.</param>
 internal sealed class OutboxPublisher(
@@ -23,7 +36,8 @@ internal sealed class OutboxPublisher(
     internal Exception? Problem => _problem;
 
     /// <summary>Publishes messages and waits for their outcomes, which are returned in the order of the messages.</summary>
-    internal async Task<PublishOutcome[]> PublishAsync(IReadOnlyList<OutboxMessage> messages)
+    /// <param name="route">Replaces the exchange and the routing key of the messages.</param>
+    internal async Task<PublishOutcome[]> PublishAsync(IReadOnlyList<OutboxMessage> messages, QueueBinding? route = null)
     {
         // The client's rate limiter does not limit unconfirmed messages, and it rejects publishes when many are waiting.
         using var window = new SemaphoreSlim(options.PublishWindow);
@@ -31,13 +45,13 @@ internal sealed class OutboxPublisher(
         foreach (var message in messages)
         {
             await window.WaitAsync(CancellationToken.None);
-            publishes.Add(PublishAsync(message, window));
+            publishes.Add(PublishAsync(message, route, window));
         }
 
         return await Task.WhenAll(publishes);
     }
 
-    private async Task<PublishOutcome> PublishAsync(OutboxMessage message, SemaphoreSlim window)
+    private async Task<PublishOutcome> PublishAsync(OutboxMessage message, QueueBinding? route, SemaphoreSlim window)
     {
         try
         {
@@ -49,7 +63,13 @@ internal sealed class OutboxPublisher(
 
             // Never cancel a publish, because that corrupts the client's numbering of confirms (rabbitmq-dotnet-client #1900).
             var properties = CreateProperties(message, appId, activity, options);
-            var publishing = channel.BasicPublishAsync(message.Exchange, message.Type, mandatory: true, properties, message.Body);
+            var publishing = channel.BasicPublishAsync(
+                route?.Exchange ?? message.Exchange,
+                route?.RoutingKey ?? message.Type,
+                mandatory: true,
+                properties,
+                message.Body
+            );
             await WaitForConfirmAsync(publishing.AsTask());
             metrics.CountConfirmed(message.Type);
             return new PublishOutcome(true, null);
@@ -57,7 +77,7 @@ internal sealed class OutboxPublisher(
         catch (PublishException exception)
         {
             metrics.CountReturned(message.Type);
-            return new PublishOutcome(false, exception.IsReturn ? "returned: no queue is bound for it" : "refused by the broker");
+            return new PublishOutcome(false, exception.IsReturn ? Refusals.Returned : Refusals.ByAnyQueue);
         }
         catch (Exception exception)
         {

@@ -34,6 +34,8 @@ internal sealed partial class OutboxRelay<TContext>(
     /// <summary>The same without another replica. The commits of this process wake the relay, so only the workers' events wait for it.</summary>
     private static readonly TimeSpan AloneInterval = TimeSpan.FromSeconds(3);
 
+    private readonly RefusedEvents _refused = new(time, logger);
+
     /// <summary>
     /// The time after which another relay takes over if the active one executes no statement. An idle relay executes one with every poll.
     /// </summary>
@@ -45,11 +47,12 @@ internal sealed partial class OutboxRelay<TContext>(
     private async Task RelayAsync(BrokerSession session)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, session.Stopping);
-        var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
-        var channel = await session.Connection.CreateChannelAsync(confirms, ending.Token);
-        await using var closing = channel.CloseOnDispose();
-        await TopologyDeclaration.BindAsync(channel, bindings, ending.Token);
-        var publisher = new OutboxPublisher(channel, session, environment.ApplicationName, options.Value, metrics);
+        await using var router = new OutboxRouter(
+            session,
+            channel => new OutboxPublisher(channel, session, environment.ApplicationName, options.Value, metrics),
+            logger
+        );
+        await router.OpenAsync(bindings, ending.Token);
         while (true)
         {
             try
@@ -63,7 +66,7 @@ internal sealed partial class OutboxRelay<TContext>(
                 await outbox.OpenAsync(LeaderTimeout, ending.Token);
                 try
                 {
-                    await RelayAsync(outbox, publisher, session, ending.Token);
+                    await RelayAsync(outbox, router, session, ending.Token);
                 }
                 finally
                 {
@@ -83,7 +86,7 @@ internal sealed partial class OutboxRelay<TContext>(
         }
     }
 
-    private async Task RelayAsync(OutboxTable outbox, OutboxPublisher publisher, BrokerSession session, CancellationToken ending)
+    private async Task RelayAsync(OutboxTable outbox, OutboxRouter router, BrokerSession session, CancellationToken ending)
     {
         var interval = options.Value.PollInterval;
         while (true)
@@ -91,7 +94,7 @@ internal sealed partial class OutboxRelay<TContext>(
             if (!await outbox.TryLeadAsync(ending))
                 continue;
 
-            var due = await outbox.ReadDueAsync(options.Value.RelayBatchSize, ending);
+            var due = await outbox.ReadDueAsync(options.Value.RelayBatchSize, _refused.GetPausedExchanges(), ending);
             if (due.Count == 0)
             {
                 await outbox.EnsurePrimaryAsync(ending);
@@ -101,12 +104,12 @@ internal sealed partial class OutboxRelay<TContext>(
 
             interval = options.Value.PollInterval;
 
-            var publishing = publisher.PublishAsync(due);
+            var publishing = router.PublishAsync(due);
             while (await Task.WhenAny(publishing, Task.Delay(PingInterval, time, CancellationToken.None)) != publishing)
                 await outbox.PingAsync();
 
-            await SettleAsync(outbox, due, await publishing, session);
-            if (publisher.Problem is { } problem)
+            await SettleAsync(outbox, router, due, await publishing, session);
+            if (router.Problem is { } problem)
             {
                 var reason = BrokerFailure.GetReason(problem);
                 throw new IOException($"The broker did not confirm a message, which stays in the outbox: {reason}");
@@ -135,35 +138,26 @@ internal sealed partial class OutboxRelay<TContext>(
         return interval;
     }
 
-    private async Task SettleAsync(OutboxTable outbox, List<OutboxMessage> due, PublishOutcome[] outcomes, BrokerSession session)
+    private async Task SettleAsync(
+        OutboxTable outbox,
+        OutboxRouter router,
+        List<OutboxMessage> due,
+        PublishOutcome[] outcomes,
+        BrokerSession session
+    )
     {
         // Do not cancel: a confirmed row that is not deleted is published again.
         await outbox.DeleteAsync([.. due.Where((_, i) => outcomes[i].Confirmed).Select(message => message.Id)]);
-        var refused = due.Zip(outcomes, (message, outcome) => (message, outcome.Refusal))
-            .Where(entry => entry.Refusal is not null)
-            .ToList();
-        foreach (var (message, refusal) in refused)
-        {
-            Log.Refused(logger, message.Type, message.MessageId, refusal!);
-            await outbox.PostponeAsync(message, refusal!);
-        }
+        await _refused.RecordAsync(outbox, router, due, outcomes);
 
-        if (refused.Count > 0)
-        {
-            // A queue or binding was deleted: declare the topology again before the next attempt.
-            await TopologyDeclaration.DeclareAsync(session.Connection, options.Value, session.Lost);
-            var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Lost);
-            await using var closing = channel.CloseOnDispose();
-            await TopologyDeclaration.BindAsync(channel, bindings, session.Lost);
-        }
+        // A queue or binding was deleted: restore it before the next attempt.
+        if (outcomes.Any(outcome => outcome.Refusal == Refusals.Returned))
+            await TopologyDeclaration.RenewAsync(session.Connection, bindings, options.Value, session.Lost);
     }
 
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Warning, "The outbox cannot be read ({Failure}). Retrying.")]
         internal static partial void DatabaseUnavailable(ILogger logger, string failure);
-
-        [LoggerMessage(LogLevel.Warning, "The event {Event} {MessageId} stays in the outbox: {Refusal}.")]
-        internal static partial void Refused(ILogger logger, string @event, Guid messageId, string refusal);
     }
 }

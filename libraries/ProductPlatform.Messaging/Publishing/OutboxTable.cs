@@ -79,11 +79,15 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
     /// Reads the events that are due. It does not continue after the last ID: IDs are assigned before the commit, so a lower one can appear
     /// later.
     /// </summary>
-    internal Task<List<OutboxMessage>> ReadDueAsync(int limit, CancellationToken cancellationToken)
+    /// <param name="paused">The exchanges whose refused events are left out.</param>
+    internal Task<List<OutboxMessage>> ReadDueAsync(int limit, IReadOnlyCollection<string> paused, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow().UtcDateTime;
-        return db.Set<OutboxMessage>()
-            .AsNoTracking()
+        var messages = db.Set<OutboxMessage>().AsNoTracking();
+        foreach (var exchange in paused)
+            messages = messages.Where(message => message.Attempts == 0 || message.Exchange != exchange);
+
+        return messages
             .Where(message => message.NextAttemptAt == null || message.NextAttemptAt <= now)
             .OrderBy(message => message.Id)
             .Take(limit)
@@ -95,16 +99,33 @@ internal sealed class OutboxTable(DbContext db, TimeProvider time)
             ? Task.CompletedTask
             : db.Set<OutboxMessage>().Where(message => confirmed.Contains(message.Id)).ExecuteDeleteAsync(CancellationToken.None);
 
-    /// <summary>Schedules the next attempt for a returned or rejected event. The delay increases up to one minute.</summary>
-    internal Task PostponeAsync(OutboxMessage message, string error)
+    /// <summary>
+    /// Stores a new reason for events that stay due. Their exchange and routing key don't change, so an earlier version can still publish them.
+    /// </summary>
+    internal Task MarkAsync(IEnumerable<OutboxMessage> messages, string error) =>
+        CountFailureAsync(messages.Where(message => message.LastError != error), error, TimeSpan.Zero);
+
+    /// <summary>Schedules the next attempt for returned or rejected events. The delay increases up to one minute.</summary>
+    internal async Task PostponeAsync(IEnumerable<OutboxMessage> messages, string error)
     {
-        var attempts = message.Attempts + 1;
-        var next = time.GetUtcNow().UtcDateTime + Backoff.GetDelay(attempts, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));
-        return db.Set<OutboxMessage>()
-            .Where(row => row.Id == message.Id)
+        foreach (var group in messages.GroupBy(message => message.Attempts + 1))
+            await CountFailureAsync(group, error, Backoff.GetDelay(group.Key, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1)));
+    }
+
+    private async Task CountFailureAsync(IEnumerable<OutboxMessage> messages, string error, TimeSpan delay)
+    {
+        var ids = messages.Select(message => message.Id).ToList();
+        if (ids.Count == 0)
+            return;
+
+        var next = time.GetUtcNow().UtcDateTime + delay;
+        await db.Set<OutboxMessage>()
+            .Where(row => ids.Contains(row.Id))
             .ExecuteUpdateAsync(
                 row =>
-                    row.SetProperty(m => m.Attempts, attempts).SetProperty(m => m.NextAttemptAt, next).SetProperty(m => m.LastError, error),
+                    row.SetProperty(m => m.Attempts, m => m.Attempts + 1)
+                        .SetProperty(m => m.NextAttemptAt, next)
+                        .SetProperty(m => m.LastError, error),
                 CancellationToken.None
             );
     }
