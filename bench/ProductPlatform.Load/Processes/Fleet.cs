@@ -27,15 +27,20 @@ internal sealed class Fleet : IAsyncDisposable
             ["Visits__SamePerHour"] = "0",
             ["Visits__AllPerHour"] = "0",
             ["Logging__LogLevel__Default"] = "Warning",
+            ["Consistency__Repair"] = options.Repairs ? "true" : "false",
         };
+        if (options.ComparisonInterval is { } interval)
+            shared["Consistency__Interval"] = interval.ToString();
 
         AdminApi = Create("Admin.Api", "admindb", scenario.AdminDatabase, options, shared);
         Uri[] adminAddresses = options.AdminAddress is { } address ? [address] : [.. AdminApi.Select(api => api.Address)];
         foreach (var (admin, i) in adminAddresses.Select((admin, i) => (admin, i)))
             shared[$"services__admin-api__http__{i}"] = admin.ToString().TrimEnd('/');
         MainApi = Create("Main.Api", "maindb", scenario.MainDatabase, options, shared);
-        AdminWorker = Create("Admin.Worker", "admindb", scenario.AdminDatabase, options, shared);
         MainWorker = Create("Main.Worker", "maindb", scenario.MainDatabase, options, shared);
+        foreach (var (i, worker) in MainWorker.Index())
+            shared[$"services__main-worker__http__{i}"] = worker.Address.ToString().TrimEnd('/');
+        AdminWorker = Create("Admin.Worker", "admindb", scenario.AdminDatabase, options, shared);
     }
 
     internal static IReadOnlyList<string> ServiceNames { get; } = ["Admin.Api", "Main.Api", "Admin.Worker", "Main.Worker"];

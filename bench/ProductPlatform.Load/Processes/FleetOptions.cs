@@ -25,6 +25,12 @@ internal sealed record FleetOptions(int Replicas)
     /// <summary>Returns the path of a service's program.</summary>
     public Func<string, string> Program { get; init; } = Repository.Program;
 
+    /// <summary>Whether Admin.Worker repairs differences. By default it only reports them, because a repair would hide a lost event.</summary>
+    public bool Repairs { get; init; }
+
+    /// <summary>The pause between two comparisons of the services; null for that of a deployment.</summary>
+    public TimeSpan? ComparisonInterval { get; init; }
+
     /// <summary>Additional environment variables.</summary>
     public IReadOnlyDictionary<string, string> Environment { get; init; } = new Dictionary<string, string>();
 
