@@ -10,7 +10,10 @@ namespace ProductPlatform.SystemTests.Chaos;
 public sealed class ChaosTests(ITestOutputHelper output)
 {
     [Fact]
-    public Task No_data_is_lost_or_duplicated_during_faults() => RunAsync("--short");
+    public Task No_data_is_lost_or_duplicated_during_faults() => RunAsync("faults", "--short");
+
+    [Fact]
+    public Task Events_that_the_broker_has_lost_are_repaired_without_a_command() => RunAsync("losses", "--short");
 
     [Fact]
     public Task No_request_fails_or_waits_while_the_broker_is_unavailable() => RunAsync("outage", "--short");

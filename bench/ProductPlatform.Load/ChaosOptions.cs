@@ -33,6 +33,13 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
         ConvergeWithin = TimeSpan.FromMinutes(3),
     };
 
+    /// <summary>The short run that loses messages once in each way.</summary>
+    internal static readonly ChaosOptions ShortLosses = new(TimeSpan.Zero, Seed: 7, Clients: 3)
+    {
+        ComparisonInterval = TimeSpan.FromSeconds(3),
+        ClientPause = TimeSpan.FromMilliseconds(20),
+    };
+
     /// <summary>In a run of this length, every kind of fault must happen.</summary>
     private static readonly TimeSpan MinDurationForAllFaults = TimeSpan.FromMinutes(5);
 
@@ -87,8 +94,14 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
     /// </summary>
     public TimeSpan WithoutIdWithin { get; init; } = TimeSpan.FromSeconds(40);
 
+    /// <summary>The pause between two comparisons in a run that loses messages; null for that of a deployment.</summary>
+    public TimeSpan? ComparisonInterval { get; init; }
+
+    /// <summary>How long the check waits for late data after <see cref="ConvergeWithin"/>.</summary>
+    public TimeSpan LateWithin { get; init; } = TimeSpan.FromMinutes(2);
+
     /// <summary>The time after which missing data counts as lost instead of late.</summary>
-    public TimeSpan GiveUpAfter => ConvergeWithin + TimeSpan.FromMinutes(2);
+    public TimeSpan GiveUpAfter => ConvergeWithin + LateWithin;
 
     internal bool ExpectsEveryFault => Duration >= MinDurationForAllFaults;
 

@@ -5,6 +5,7 @@ using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Chaos;
 using ProductPlatform.Load.Cluster;
 using ProductPlatform.Load.Kubernetes;
+using ProductPlatform.Load.Losses;
 using ProductPlatform.Load.Upgrade;
 
 const string LogLevelVariable = "Logging__LogLevel__Default";
@@ -36,22 +37,36 @@ var cluster = new Option<bool>("--cluster")
     Description = "Kills, freezes and restarts the nodes of a MySQL group and a RabbitMQ cluster instead.",
 };
 
-var root = new RootCommand(
-    "Kills processes, closes connections, and duplicates, reorders and corrupts messages under load, then checks the data."
-)
-{
-    minutes,
-    seed,
-    clients,
-    brief,
-    cluster,
-};
+var root = new RootCommand("Runs 'faults', and then each fault of 'losses' once.") { minutes, seed, clients, brief, cluster };
 root.SetAction(
     (parse, cancellationToken) =>
         parse.GetValue(cluster)
             ? RunAsync("Cluster faults", parse, ChaosOptions.ShortCluster, options => ClusterRun.RunAsync(options, cancellationToken))
-            : RunAsync("Chaos", parse, ChaosOptions.Short, options => ChaosRun.RunAsync(options, cancellationToken))
+            : RunBothPhasesAsync(parse, cancellationToken)
 );
+
+var faults = new Command(
+    "faults",
+    "Kills processes, closes connections, and duplicates, reorders and corrupts messages under load. Repairs are off."
+);
+faults.SetAction(RunFaultsAsync);
+root.Add(faults);
+
+var noRepair = new Option<bool>("--no-repair") { Description = "Turns repairs off, to show that the run then fails." };
+var losses = new Command("losses", "Removes bindings, purges queues and replaces the broker under load. The platform must repair the data.")
+{
+    noRepair,
+};
+losses.SetAction(
+    (parse, cancellationToken) =>
+        RunAsync(
+            "Lost messages",
+            parse,
+            ChaosOptions.ShortLosses,
+            options => LossRun.RunAsync(options, repairs: !parse.GetValue(noRepair), cancellationToken)
+        )
+);
+root.Add(losses);
 
 var outage = new Command(
     "outage",
@@ -74,11 +89,30 @@ root.Add(BenchCommand.Create());
 root.Add(LimitCommand.Create());
 return await root.Parse(args).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromMinutes(5) });
 
+Task<int> RunFaultsAsync(ParseResult parse, CancellationToken cancellationToken) =>
+    RunAsync("Chaos", parse, ChaosOptions.Short, options => ChaosRun.RunAsync(options, cancellationToken));
+
+async Task<int> RunBothPhasesAsync(ParseResult parse, CancellationToken cancellationToken)
+{
+    var exitCode = await RunFaultsAsync(parse, cancellationToken);
+    if (exitCode != 0 || cancellationToken.IsCancellationRequested)
+        return exitCode;
+
+    return await RunAsync(
+        "Lost messages",
+        parse,
+        ChaosOptions.ShortLosses,
+        options => LossRun.RunAsync(options, repairs: true, cancellationToken),
+        duration: TimeSpan.Zero
+    );
+}
+
 async Task<int> RunAsync(
     string what,
     ParseResult parse,
     ChaosOptions shortForm,
-    Func<ChaosOptions, Task<(bool Succeeded, string Table)>> run
+    Func<ChaosOptions, Task<(bool Succeeded, string Table)>> run,
+    TimeSpan? duration = null
 )
 {
     // The errors that services log during faults would hide the other output. A log level in the environment shows them.
@@ -86,11 +120,10 @@ async Task<int> RunAsync(
         Environment.SetEnvironmentVariable(LogLevelVariable, "None");
     var chosen = parse.GetValue(brief)
         ? shortForm
-        : new ChaosOptions(TimeSpan.FromMinutes(parse.GetValue(minutes)), parse.GetValue(seed), parse.GetValue(clients));
+        : new ChaosOptions(duration ?? TimeSpan.FromMinutes(parse.GetValue(minutes)), parse.GetValue(seed), parse.GetValue(clients));
     var options = chosen with { OnProgress = step => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}") };
-    Console.WriteLine(
-        $"{what} for {options.Duration.TotalMinutes:0.#} minutes with seed {options.Seed}. Press Ctrl+C to stop early and check the data."
-    );
+    var length = options.Duration > TimeSpan.Zero ? $" for {options.Duration.TotalMinutes:0.#} minutes" : "";
+    Console.WriteLine($"{what}{length} with seed {options.Seed}. Press Ctrl+C to stop early and check the data.");
     var (good, table) = await run(options);
     Console.WriteLine(table);
     Console.WriteLine(good ? "Passed: no data is lost, duplicated or different." : "Failed: see the table.");

@@ -2,6 +2,7 @@ using CliWrap.Exceptions;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
+using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 
 namespace ProductPlatform.Load.Checking;
@@ -40,7 +41,8 @@ internal static class Backlog
     {
         try
         {
-            var counts = await control(["list_queues", "-p", new Uri(scenario.Broker).AbsolutePath[1..], "--no-table-headers", "messages"]);
+            var virtualHost = new ConnectionFactory { Uri = new Uri(scenario.Broker) }.VirtualHost;
+            var counts = await control(["list_queues", "-p", virtualHost, "--no-table-headers", "messages"]);
             var queues = counts.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
             return queues.Length > 0 && queues.All(count => count == "0");
         }

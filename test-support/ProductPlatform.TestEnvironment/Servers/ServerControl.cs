@@ -44,6 +44,19 @@ public sealed class ServerControl : IFaultTarget
         await WaitForExitAsync();
     }
 
+    /// <summary>Kills the broker, deletes its data and starts it again. It then has only the default virtual host, without queues.</summary>
+    public async Task ReplaceWithEmptyAsync()
+    {
+        if (_resource is not NativeRabbitMqResource broker)
+            throw new NotSupportedException($"{_resource.Name} is not a native broker.");
+
+        await KillAsync();
+        var data = new DirectoryInfo(Path.Combine(Path.GetDirectoryName(broker.Files.PidFile)!, "data"));
+        data.Delete(recursive: true);
+        data.Create();
+        await StartAsync();
+    }
+
     /// <summary>Suspends the server (SIGSTOP). Its connections stay open.</summary>
     public async Task FreezeAsync()
     {
