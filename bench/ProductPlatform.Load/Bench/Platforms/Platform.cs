@@ -28,6 +28,8 @@ internal sealed class Platform : IAsyncDisposable
 
     internal Replica MainApi => _fleet.MainApi[0];
 
+    internal Replica AdminWorker => _fleet.AdminWorker[0];
+
     internal Replica MainWorker => _fleet.MainWorker[0];
 
     /// <summary>The process IDs of the services by name.</summary>
@@ -48,6 +50,8 @@ internal sealed class Platform : IAsyncDisposable
                 ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products, sentences: kind.IsQuiet ? 18 : 5)
                 : BulkRows.AddMainProductsAsync(scenario.MainDatabase, products)
         );
+        if (kind.HasHistory)
+            await BulkRows.AddHistoryAsync(scenario, products);
         await BulkRows.AddUsersAsync(scenario.AdminDatabase, kind.IsQuiet ? 10 : users);
         var fleet = await Fleet.StartAsync(scenario, options, CancellationToken.None);
         await scenario.WaitForQueueAsync(Topology.MainQueue);

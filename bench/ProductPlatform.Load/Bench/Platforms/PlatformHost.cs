@@ -18,6 +18,12 @@ internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
     /// <summary>Whether it has few users, and descriptions of 1,000 characters.</summary>
     public bool IsQuiet { get; init; }
 
+    /// <summary>Whether each product has a history entry, a like and their inbox rows, all at least an hour old.</summary>
+    public bool HasHistory { get; init; }
+
+    /// <summary>The pause between two comparisons of the services; null for that of a deployment.</summary>
+    public TimeSpan? ComparisonInterval { get; init; }
+
     /// <summary>The programs of another version; null for those of this run.</summary>
     public ShippedPrograms? Programs { get; init; }
 }
@@ -75,6 +81,7 @@ internal sealed class PlatformHost : IAsyncDisposable
             {
                 AccountSuffix = $"-{++_started}",
                 Program = programs.GetPath,
+                ComparisonInterval = kind.ComparisonInterval,
                 Environment = (await GetEnvironmentAsync(kind))
                     .Concat(programs.GetVariables())
                     .Append(new("Webhooks__AllowedHosts", WebhookReceiver.Host))

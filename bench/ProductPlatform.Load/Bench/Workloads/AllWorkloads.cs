@@ -42,6 +42,8 @@ internal static class AllWorkloads
             .. PopularProductWorkload.For(options),
             .. ImportWorkloads.For(options),
             WebhookWorkloads.Import(options),
+            IdleComparisonWorkload.Rows(options),
+            ComparedLikesWorkload.Rate,
             // This workload starts the whole platform several times, so it isn't quick.
             .. options.Quick && options.Only.Length == 0 ? [] : StartWorkload.All,
         ];

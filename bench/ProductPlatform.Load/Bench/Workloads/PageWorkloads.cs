@@ -107,12 +107,7 @@ internal static class PageWorkloads
         static async Task<Wrk> PrepareAsync(Platform platform)
         {
             const int likedProducts = 1000;
-            await BulkRows.SpreadLikesAsync(
-                platform.Scenario.MainDatabase,
-                platform.Products,
-                likedProducts,
-                5 * platform.Products / likedProducts
-            );
+            await BulkRows.SpreadLikesAsync(platform.Scenario, platform.Products, likedProducts, 5 * platform.Products / likedProducts);
             // The first search waits until the titles are in memory, which every page begins to prepare.
             using var client = new LoadClient(platform.MainApi.Address);
             await client.SendAsync(HttpMethod.Get, "/?q=1");

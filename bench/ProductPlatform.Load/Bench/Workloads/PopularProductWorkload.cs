@@ -17,7 +17,7 @@ internal static class PopularProductWorkload
     private static async Task<Measurement> MeasureAsync(PlatformHost host)
     {
         var platform = await host.UseAsync(host.Options.TenthCatalogue);
-        await BulkRows.AddLikesAsync(platform.Scenario.MainDatabase, Popular, host.Options.LargeCatalogue);
+        await BulkRows.AddLikesAsync(platform.Scenario, Popular, host.Options.LargeCatalogue);
         await using (var db = platform.Scenario.OpenMain())
             await ProductTotals.RecountAsync(db, Popular, CancellationToken.None);
 
