@@ -30,7 +30,7 @@ internal sealed class LossFaults(Scenario scenario, Fleet fleet, SecondConsumer 
     /// <summary>Whether every fault so far has been repaired in time.</summary>
     internal bool AreRepaired => _unrepaired.Count == 0 && _faultsWithoutRepairs == 0 && _log.IsInTime;
 
-    internal bool HaveLostEveryKind => _lost.Distinct().Count() == MarkedChanges.Kinds;
+    internal bool HaveLostEveryKind => _lost.Distinct().Count() == MarkedChanges.Kinds && _purged > 0;
 
     private Replica[] Workers => [.. fleet.AdminWorker, .. fleet.MainWorker];
 
@@ -74,6 +74,13 @@ internal sealed class LossFaults(Scenario scenario, Fleet fleet, SecondConsumer 
 
     private async Task LoseAsync(string fault, Func<MarkedChanges, Task> injectAsync)
     {
+        // While a binding is still missing, the next fault would find an empty queue.
+        await Eventually.IsTrueAsync(
+            AreBoundAsync,
+            "the platform has renewed its bindings",
+            options.ConvergeWithin,
+            TimeSpan.FromSeconds(3)
+        );
         using var changes = new MarkedChanges(scenario, fleet);
         await changes.PrepareAsync();
         await injectAsync(changes);
@@ -92,6 +99,12 @@ internal sealed class LossFaults(Scenario scenario, Fleet fleet, SecondConsumer 
         _repairs += repairs;
         if (repairs == 0)
             _faultsWithoutRepairs++;
+    }
+
+    private async Task<bool> AreBoundAsync()
+    {
+        var lines = (await scenario.Servers.RabbitMqCtlAsync("list_bindings", "source_name", "destination_name")).Split('\n');
+        return Bindings.All(binding => lines.Contains($"{binding.Exchange}\t{binding.Queue}"));
     }
 
     /// <summary>The platform renews its bindings, so they are removed repeatedly until the changes are published.</summary>

@@ -71,7 +71,10 @@ internal static class LossRun
                 .Line("the data is equal, and the workers are healthy", isHealthy ? "yes" : "no")
                 .Line("events at the second consumer", consumer.Received)
                 .Line("copies of marked products at the second consumer", consumer.Copies);
-            good = isHealthy && faults is { AreRepaired: true, HaveLostEveryKind: true } && consumer is { Received: > 0, Copies: 0 };
+
+            // Ctrl+C can end the run before all faults have happened.
+            var hadLosses = faults.HaveLostEveryKind || cancellationToken.IsCancellationRequested;
+            good = isHealthy && hadLosses && faults.AreRepaired && consumer is { Received: > 0, Copies: 0 };
         }
         catch (TimeoutException timeout)
         {
