@@ -12,7 +12,7 @@ internal sealed class StartupReport(
     ProjectResource dashboard,
     DistributedApplicationModel model,
     ResourceNotificationService notifications,
-    ResourceLoggerService logs,
+    EndedPrograms programs,
     IConfiguration configuration,
     TextWriter output,
     IHostApplicationLifetime lifetime
@@ -30,8 +30,9 @@ internal sealed class StartupReport(
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken, lifetime.ApplicationStopping);
         try
         {
-            if (await ReportStartAsync(stopping.Token))
-                await ReportFailuresAsync(stopping.Token);
+            var watching = programs.WatchAsync(stopping.Token);
+            await ReportFailuresAsync(await ReportStartAsync(stopping.Token), stopping.Token);
+            await watching;
         }
         catch (OperationCanceledException)
         {
@@ -39,8 +40,8 @@ internal sealed class StartupReport(
         }
     }
 
-    /// <summary>Returns whether the platform has become ready.</summary>
-    private async Task<bool> ReportStartAsync(CancellationToken cancellationToken)
+    /// <summary>Returns the ended programs that it has reported, or that have ended with that one.</summary>
+    private async Task<List<EndedProgram>> ReportStartAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -54,28 +55,30 @@ internal sealed class StartupReport(
             await ReportUntilAsync(healthy, cancellationToken);
             await healthy;
             await output.WriteLineAsync(Describe());
-            return true;
+            return [];
         }
         catch (DistributedApplicationException exception)
         {
             // Resources that depend on a failed one also fail. The first one is the cause.
-            var cause = FindEnded().FirstOrDefault() is { } ended ? await DescribeAsync(ended, cancellationToken) : exception.Message;
-            await output.WriteLineAsync($"The platform is not ready: {cause}\nCtrl-C stops the other programs.{DescribeLogs()}");
-            return false;
+            var failed = programs.Find().ToList();
+            var cause = failed is [var ended, ..] ? await programs.DescribeAsync(ended, cancellationToken) : exception.Message;
+            await output.WriteLineAsync(
+                $"The platform is not ready: {cause}\nCtrl-C stops the other programs. Then start again.{DescribeLogs()}"
+            );
+            return failed;
         }
     }
 
-    /// <summary>Reports the programs that fail after the start, because nothing restarts them.</summary>
-    private async Task ReportFailuresAsync(CancellationToken cancellationToken)
+    /// <summary>Reports the programs that end later, because nothing restarts them.</summary>
+    private async Task ReportFailuresAsync(List<EndedProgram> reported, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(Interval);
-        List<EndedProgram> reported = [];
         while (await timer.WaitForNextTickAsync(cancellationToken))
         {
-            var failed = FindEnded().Where(ended => ended.ExitCode is not (null or 0)).ToList();
+            var failed = programs.Find().ToList();
             foreach (var ended in failed.Except(reported))
             {
-                var failure = await DescribeAsync(ended, cancellationToken);
+                var failure = await programs.DescribeAsync(ended, cancellationToken);
                 await output.WriteLineAsync($"{failure}\nStart it again in the Aspire dashboard.{DescribeLogs()}");
             }
 
@@ -90,7 +93,7 @@ internal sealed class StartupReport(
         while (await Task.WhenAny(healthy, Task.Delay(Interval, cancellationToken)) != healthy)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (FindEnded().FirstOrDefault() is { } ended)
+            if (programs.Find().FirstOrDefault() is { } ended)
                 throw new DistributedApplicationException(ended.Summary);
             var starting = FindStarting().ToList();
             var refusals = starting.Select(each => HealthProblem.FindRefusal(each.Resource, each.Snapshot));
@@ -112,19 +115,6 @@ internal sealed class StartupReport(
 
     private static bool IsLate(CustomResourceSnapshot snapshot) =>
         TimeProvider.System.GetUtcNow().UtcDateTime - snapshot.StartTimeStamp?.ToUniversalTime() > UsualStartTime;
-
-    /// <summary>Returns the required programs that have ended.</summary>
-    private IEnumerable<EndedProgram> FindEnded() =>
-        from resource in model.Resources
-        where resource is ExecutableResource or ContainerResource or ProjectResource
-        let snapshot = notifications.TryGetCurrentState(resource.Name, out var current) ? current.Snapshot : null
-        where KnownResourceStates.TerminalStates.Contains(snapshot?.State?.Text)
-        // Successful migrations end with the exit code 0.
-        where resource is not ProjectResource || snapshot!.ExitCode is not (null or 0)
-        select new EndedProgram(resource, snapshot!.ExitCode);
-
-    private async Task<string> DescribeAsync(EndedProgram ended, CancellationToken cancellationToken) =>
-        await ErrorLine.ReadAsync(logs, ended.Resource, cancellationToken) is { } error ? $"{ended.Summary}\n  {error}" : ended.Summary;
 
     private string DescribeLogs() => GetLoginUrl() is { } login ? $" The console logs are at {login}" : "";
 
@@ -175,11 +165,6 @@ internal sealed class StartupReport(
         && configuration["AppHost:BrowserToken"] is { Length: > 0 } token
             ? $"{dashboard}/login?t={token}"
             : null;
-
-    private sealed record EndedProgram(IResource Resource, int? ExitCode)
-    {
-        public string Summary => $"{Resource.Name} has ended{(ExitCode is { } code ? $" with exit code {code}" : "")}.";
-    }
 }
 
 internal static class StartupReportExtensions
@@ -196,6 +181,7 @@ internal static class StartupReportExtensions
         if (!builder.ExecutionContext.IsRunMode)
             return;
         builder.Services.AddSingleton(Console.Out);
+        builder.Services.AddSingleton<EndedPrograms>();
         builder.Services.Insert(
             0,
             ServiceDescriptor.Singleton<IHostedService>(provider =>

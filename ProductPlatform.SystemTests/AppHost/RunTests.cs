@@ -52,6 +52,32 @@ public sealed class RunTests
         Directory.Delete(data, recursive: true);
     }
 
+    [Fact]
+    public async Task Programs_that_end_with_the_exit_code_0_are_reported_with_the_reason_and_the_next_step()
+    {
+        Requires.NativeServers();
+        var data = Directory.CreateTempSubdirectory("productplatform-").FullName;
+        await using (var platform = PlatformProcess.Start([.. Ports, $"--DataDirectory={data}"]))
+        {
+            await platform.WaitUntilReadyAsync();
+            platform.Signal("Main.Worker", ProcessSignal.Terminate);
+            await platform.WaitForOutputAsync("main-worker has ended.\n  Its log names no error");
+            platform.Signal("beam.smp", ProcessSignal.Kill);
+            await platform.WaitForOutputAsync("messaging has ended");
+            platform.AssertShown("Start it again in the Aspire dashboard.");
+        }
+
+        foreach (var file in Directory.EnumerateFiles(data, "*.wal", SearchOption.AllDirectories))
+            await File.WriteAllBytesAsync(file, new byte[1024]);
+        await using (var platform = PlatformProcess.Start([.. Ports, $"--DataDirectory={data}"]))
+        {
+            await platform.WaitForOutputAsync("Then start again.");
+            platform.AssertShownPattern(@"not ready: messaging has ended.*\n.*wal.*\nRemove this cause first");
+        }
+
+        Directory.Delete(data, recursive: true);
+    }
+
     [Theory]
     [InlineData("Ports:AdminApi")]
     [InlineData("Ports:RabbitMQ")]

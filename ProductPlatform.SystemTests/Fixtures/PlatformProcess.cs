@@ -116,6 +116,18 @@ internal sealed class PlatformProcess : IAsyncDisposable
         return await WaitForExitAsync();
     }
 
+    /// <summary>Sends a signal to the process of this platform whose program has this file name.</summary>
+    public void Signal(string program, ProcessSignal signal)
+    {
+        var directory = Directory
+            .EnumerateDirectories("/proc")
+            .Single(path =>
+                ReadFile(Path.Combine(path, "environ")).Contains(_mark, StringComparison.Ordinal)
+                && Path.GetFileName(ReadFile(Path.Combine(path, "cmdline")).Split('\0')[0]) == program
+            );
+        ProcessSignals.Send(int.Parse(Path.GetFileName(directory), CultureInfo.InvariantCulture), signal);
+    }
+
     /// <summary>Kills the AppHost and returns the exit code of <c>./run</c>.</summary>
     public async Task<int> KillHostAsync()
     {
