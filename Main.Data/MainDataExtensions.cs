@@ -26,6 +26,11 @@ public static class MainDataExtensions
     public static void AddMainKeys(this IHostApplicationBuilder builder) =>
         builder.AddProtectionKeys<MainDbContext>("ProductPlatform.Main");
 
-    public static void AddMainPublishing(this IHostApplicationBuilder builder) =>
+    public static void AddMainPublishing(this IHostApplicationBuilder builder)
+    {
         builder.AddPublishing<MainDbContext>(Topology.AdminQueue, Topology.UnlikeBinding, Topology.VisitBinding, Topology.ArrivalBinding);
+
+        // Its counter must exist before the first like.
+        builder.Services.ActivateSingleton<LikeStore>();
+    }
 }

@@ -37,5 +37,6 @@ internal sealed class MainWorker : IWorker
         internals.MapLikes();
         internals.MapShop();
         internals.MapRepairs();
+        internals.MapQueues();
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.FileProviders;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.ServiceDefaults;
 
@@ -21,6 +22,7 @@ public static class ServiceDefaultsExtensions
         builder.Services.AddHostedService<IdleMemory>();
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);
+        builder.AddMonitoring();
 
         builder.Configuration.AddServiceNamesWithUnderscores();
         builder.Services.AddServiceDiscovery();

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using ProductPlatform.ServiceDefaults.InternalApi;
 using ProductPlatform.ServiceDefaults.Management;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.ServiceDefaults;
 
@@ -33,6 +34,6 @@ public static class WebDefaultsExtensions
         app.Services.GetService<IStartupValidator>()?.Validate();
         app.MapHealth();
         if (!app.Configuration.GetValue<bool>("OTEL_SDK_DISABLED"))
-            app.MapPrometheusScrapingEndpoint("/metrics").ForManagement();
+            app.MapMetrics().ForManagement();
     }
 }

@@ -37,6 +37,7 @@ internal static class DashboardExtensions
             });
         builder.AddDeadLetters();
         builder.Services.AddSingleton<DeadLetterLists>();
+        builder.Services.AddScoped<OverviewHealth>();
         builder.Services.AddScoped<Replays>();
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
@@ -87,7 +88,7 @@ internal static class DashboardExtensions
                     }
                 );
                 pages.UseUtf8ForUtf7Forms();
-                pages.UseExceptionPage(Addresses.Root + "/error/500", IsTemporary);
+                pages.UseExceptionPage(Addresses.Root + "/error/500", IsTemporary, showsReference: true);
                 pages.UseStatusCodePagesWithReExecute(Addresses.Root + "/error/{0}");
                 pages.UseFormRetries();
             }

@@ -19,7 +19,7 @@ internal sealed class IndexModel(
     AdminDbContext db,
     ProductCounter products,
     LikesOverTime likes,
-    HealthCheckService checks,
+    OverviewHealth health,
     QueueDepth depth,
     SampleRemoval samples,
     AccessWarnings warnings,
@@ -105,7 +105,7 @@ internal sealed class IndexModel(
 
         if (SeesSystem)
         {
-            Health = await checks.CheckHealthAsync(cancellationToken);
+            Health = await health.CheckAsync(cancellationToken);
             Waiting = await db.Outbox.CountAsync(cancellationToken);
             Queues = await CountQueuesAsync(cancellationToken);
             seen.HasNoDeadLetters = Queues?.All(queue => queue.Dead == 0) ?? false;

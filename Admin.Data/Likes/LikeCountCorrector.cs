@@ -170,7 +170,7 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
     /// and imported with the product, or belongs to a product that Admin has lost in a restore.
     /// </summary>
     public bool WouldBeInInbox(MainLike like, ProductLikeCount product) =>
-        !_horizon.IsOld(like.LastEvent.MessageId) && InboxHorizon.GetTime(like.LastEvent.MessageId) >= product.CreatedAt;
+        !_horizon.IsOld(like.LastEvent.MessageId) && MessageIds.GetTime(like.LastEvent.MessageId) >= product.CreatedAt;
 
     /// <summary>
     /// Returns the messages of a like that count as applied only because of their age. If the count is wrong, one such message may never

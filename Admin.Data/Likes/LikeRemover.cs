@@ -37,7 +37,7 @@ public sealed class LikeRemover(IOptions<MessagingOptions> options, TimeProvider
             if (remaining > 0 && (isInInbox || _horizon.IsOld(like)))
             {
                 differences[product] = differences.GetValueOrDefault(product) - 1;
-                if ((_horizon.IsOld(like) ? InboxHorizon.GetTime(like) : receivedAt) is { } countedAt)
+                if ((_horizon.IsOld(like) ? MessageIds.GetTime(like) : receivedAt) is { } countedAt)
                     periods.Add((product, LikePeriod.GetStart(countedAt)));
             }
             else if (!isInInbox)

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Admin.Data.Webhooks;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Admin.Worker.Webhooks;
 
@@ -12,7 +13,9 @@ internal sealed class WebhookMetrics
     public WebhookMetrics(IMeterFactory meters)
     {
         var meter = meters.Create("ProductPlatform.Webhooks");
-        _attempts = meter.CreateCounter<long>("webhooks.attempts", "{request}", "The requests to endpoints, by outcome.");
+        _attempts = meter
+            .CreateCounter<long>("webhooks.attempts", "{request}", "The requests to endpoints, by outcome.")
+            .StartAtZero("outcome", "delivered", "failed");
         meter.CreateObservableGauge("webhooks.endpoints", () => States.Select(Count), "{endpoint}", "The endpoints, by state.");
     }
 

@@ -114,10 +114,7 @@ internal sealed partial class PageWarmUp(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            LogLevel.Warning,
-            "The service is ready without prepared pages ({Failure}). The first visitors wait for the catalogue."
-        )]
+        [LoggerMessage(LogLevel.Warning, "The first pages were not prepared ({Failure}). The first visitors wait for the catalogue.")]
         internal static partial void NotFinished(ILogger logger, string failure);
     }
 }

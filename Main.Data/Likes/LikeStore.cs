@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Text.Json;
 using System.Threading.RateLimiting;
 using ProductPlatform.Database.Transactions;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Main.Data.Likes;
 
@@ -36,7 +37,8 @@ public sealed class LikeStore(IServiceScopeFactory scopes, TimeProvider time, IM
             "likes.requests",
             "{like}",
             "Likes by outcome: those stored have outcome=liked, those removed outcome=unliked."
-        );
+        )
+        .StartAtZero("outcome", Enum.GetValues<LikeOutcome>().Select(GetName));
 
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
@@ -51,10 +53,12 @@ public sealed class LikeStore(IServiceScopeFactory scopes, TimeProvider time, IM
 
     public void Dispose() => _waiting.Dispose();
 
+    private static string GetName(LikeOutcome outcome) => JsonNamingPolicy.SnakeCaseLower.ConvertName($"{outcome}");
+
     private async Task<LikeResult> StoreAsync(LikeChange change, CancellationToken cancellationToken)
     {
         var result = await _commits.SubmitAsync(change, cancellationToken) ?? await WaitForProductAsync(change, cancellationToken);
-        _likes.Add(1, new KeyValuePair<string, object?>("outcome", JsonNamingPolicy.SnakeCaseLower.ConvertName($"{result.Outcome}")));
+        _likes.Add(1, new KeyValuePair<string, object?>("outcome", GetName(result.Outcome)));
         return result;
     }
 

@@ -445,6 +445,34 @@ namespace Main.Data.Migrations
                     b.ToTable("inbox", (string)null);
                 });
 
+            modelBuilder.Entity("ProductPlatform.Messaging.Receiving.StuckMessage", b =>
+                {
+                    b.Property<string>("Queue")
+                        .HasMaxLength(100)
+                        .HasColumnType("varchar(100)")
+                        .HasColumnName("queue");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<string>("Reason")
+                        .HasColumnType("text")
+                        .HasColumnName("reason");
+
+                    b.Property<DateTime>("SeenAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("seen_at");
+
+                    b.Property<DateTime>("Since")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("since");
+
+                    b.HasKey("Queue");
+
+                    b.ToTable("stuck_messages", (string)null);
+                });
+
             modelBuilder.Entity("ProductPlatform.Messaging.Receiving.UnacknowledgedMessage", b =>
                 {
                     b.Property<Guid>("DeliveryId")

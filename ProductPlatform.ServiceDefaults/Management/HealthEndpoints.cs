@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.ServiceDefaults.Management;
 
@@ -10,9 +11,33 @@ internal static class HealthEndpoints
     {
         app.MapHealthChecks(
             "/alive",
-            new HealthCheckOptions { Predicate = check => check.Tags.Contains(HealthTags.Live), ResponseWriter = WriteAsync }
+            new HealthCheckOptions { Predicate = check => check.Tags.Contains(HealthTags.Live), ResponseWriter = WriteLivenessAsync }
         );
-        app.MapHealthChecks("/health", new HealthCheckOptions { ResponseWriter = WriteAsync });
+        app.MapHealthChecks("/health", new HealthCheckOptions { ResponseWriter = WriteHealthAsync });
+    }
+
+    /// <summary>
+    /// With <c>?afterFirstRead</c>, a process must also have read its database once. Deployments probe this instead of <c>/ready</c> of a
+    /// worker, because an earlier version ignores the argument, and can therefore be deployed again.
+    /// </summary>
+    private static async Task WriteLivenessAsync(HttpContext context, HealthReport report)
+    {
+        if (
+            context.Request.Query.ContainsKey("afterFirstRead")
+            && !await context.RequestServices.GetRequiredService<FirstRead>().HasSucceededAsync(context.RequestAborted)
+        )
+        {
+            context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+            report = new HealthReport(report.Entries, HealthStatus.Unhealthy, report.TotalDuration);
+        }
+
+        await WriteAsync(context, report);
+    }
+
+    private static Task WriteHealthAsync(HttpContext context, HealthReport report)
+    {
+        context.RequestServices.GetRequiredService<HealthMonitor>().Record(report);
+        return WriteAsync(context, report);
     }
 
     /// <summary>Writes the status and, if permitted, each check without its exception, which can contain secrets.</summary>

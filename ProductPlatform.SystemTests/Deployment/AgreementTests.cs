@@ -62,7 +62,7 @@ public sealed class AgreementTests
         foreach (var file in Directory.GetFiles(Path.Combine(Deployments.Folder, "kubernetes", "base"), "*-*.yaml"))
         {
             var process = Deployments.Yaml(file)[0]["spec"]!["template"]!["spec"]!["containers"]![0]!;
-            var expected = file.EndsWith("-api.yaml", StringComparison.Ordinal) ? "/ready" : "/alive";
+            var expected = file.EndsWith("-api.yaml", StringComparison.Ordinal) ? "/ready" : "/alive?afterFirstRead";
             Assert.Equal(expected, $"{process["readinessProbe"]!["httpGet"]!["path"]}");
         }
     }

@@ -32,7 +32,7 @@ public sealed class OrderTests : IAsyncLifetime, IDisposable
             "Main.Worker",
             builder =>
             {
-                builder.Logging.AddProvider(_log);
+                builder.Logging.AddProvider(_log).AddFilter("ProductPlatform.Messaging.Receiving", LogLevel.Debug);
                 builder.AddMainData();
                 builder.AddMainConsuming();
             }

@@ -44,6 +44,7 @@ public sealed class TableSizeTests : IAsyncLifetime
                 "dead_letter_replay",
                 "reconcile_fence",
                 "consistency",
+                "stuck_messages",
                 "current_import",
                 "product_feed",
                 "shop",
@@ -67,7 +68,7 @@ public sealed class TableSizeTests : IAsyncLifetime
         await AssertAllTablesAreLimitedAsync(
             await _scenario.StartMainWorkerAsync(),
             _scenario.OpenMain(),
-            ["outbox", "product_changes", "protection_keys", "shop", "text_pages"]
+            ["outbox", "product_changes", "protection_keys", "shop", "stuck_messages", "text_pages"]
         );
 
     private static async Task AssertAllTablesAreLimitedAsync<TContext>(IHost worker, TContext db, string[] bounded)

@@ -39,7 +39,7 @@ public sealed class PeriodicJobTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task A_failing_job_is_logged_once_tries_again_sooner_and_is_overdue_until_it_succeeds()
+    public async Task A_failing_job_is_logged_now_and_then_tries_again_sooner_and_is_overdue_until_it_succeeds()
     {
         _job.Work = () => throw new InvalidOperationException("Broken");
 
@@ -48,11 +48,15 @@ public sealed class PeriodicJobTests : IAsyncLifetime, IDisposable
         await AdvanceAsync(TimeSpan.FromMinutes(15));
 
         Assert.Equal(30 * 60, ReadOverdue());
-        Assert.Equal("Broken", Assert.Single(_services.GetFakeLogCollector().GetSnapshot()).Exception?.Message);
+        Assert.Equal(
+            ["Broken", "Broken", "Broken"],
+            _services.GetFakeLogCollector().GetSnapshot().Select(entry => entry.Exception?.Message)
+        );
         _job.Work = () => 0;
         await AdvanceAsync(TimeSpan.FromMinutes(15));
         _time.Advance(TimeSpan.FromHours(5));
         Assert.Equal((4, 0), (_job.Runs, ReadOverdue()));
+        Assert.EndsWith("works again.", _services.GetFakeLogCollector().LatestRecord.Message, StringComparison.Ordinal);
     }
 
     [Fact]

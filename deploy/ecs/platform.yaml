@@ -225,9 +225,9 @@ Resources:
                   StopTimeout: 30
                   LinuxParameters: { InitProcessEnabled: false, Capabilities: { Drop: [ALL] } }
                   PortMappings: [{ ContainerPort: 8080 }, { ContainerPort: 9090 }]
-                  # ECS replaces a task if this check fails, so the check doesn't include the database and the broker.
+                  # ECS replaces a task if this check fails, so it requires only one read of the database. A wrong secret then stops the deployment.
                   HealthCheck:
-                    Command: [CMD, dotnet, !FindInMap [Program, !Ref Side, !Ref Kind], probe, /alive]
+                    Command: [CMD, dotnet, !FindInMap [Program, !Ref Side, !Ref Kind], probe, "/alive?afterFirstRead"]
                     Interval: 10
                     Timeout: 10
                     Retries: 3

@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Database.Credentials;
 using ProductPlatform.Database.Schema;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Database;
 
@@ -48,17 +49,26 @@ public static class DatabaseExtensions
         );
         builder.AddSettings<CommitLookupOptions>(CommitLookupOptions.SectionName);
         builder.Services.AddSingleton<DatabaseHealthCheck<TContext>>();
-        builder.Services.AddHostedService<ServerSettingsCheck<TContext>>();
+        builder.Services.TryAddSingleton<FirstRead>();
+        builder.Services.AddHostedService<FirstReader<TContext>>();
         builder.EnrichMySqlDbContext<TContext>(settings => settings.DisableHealthChecks = true);
         builder
             .Services.AddHealthChecks()
             .AddCheck<DatabaseHealthCheck<TContext>>("database", HealthStatus.Unhealthy, [HealthTags.Database]);
     }
 
-    /// <summary>Logs failed connections and transactions at the Debug level. EF Core would log them as errors also when a client has
+    /// <summary>Logs failures at the Debug level. EF Core would log an error for each attempt, and also when a client has
     /// disconnected. The caller gets the exception and decides whether to log it.</summary>
     private static void ReduceErrorLogs(WarningsConfigurationBuilder warnings) =>
-        warnings.Log((RelationalEventId.ConnectionError, LogLevel.Debug), (RelationalEventId.TransactionError, LogLevel.Debug));
+        warnings.Log(
+            (RelationalEventId.ConnectionError, LogLevel.Debug),
+            (RelationalEventId.TransactionError, LogLevel.Debug),
+            (RelationalEventId.CommandError, LogLevel.Debug),
+            (CoreEventId.SaveChangesFailed, LogLevel.Debug),
+            (CoreEventId.QueryIterationFailed, LogLevel.Debug),
+            (RelationalEventId.ExecuteUpdateFailed, LogLevel.Debug),
+            (RelationalEventId.ExecuteDeleteFailed, LogLevel.Debug)
+        );
 
     private static void AddDatabaseAddress(this IHostApplicationBuilder builder, string connectionName, string productionSecret)
     {

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace ProductPlatform.Database;
 
 /// <summary>
-/// Checks that the database commits writes. The descriptions contain no address, user or error, because health responses are public.
+/// Checks that the database commits writes. The descriptions contain no address, user or error text, because health responses are public.
 /// </summary>
 internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes) : IHealthCheck
     where TContext : DbContext
@@ -12,19 +12,21 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
     private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
-    private Task<bool>? _commit;
+    private Task<string?>? _commit;
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        if (await SucceedsAsync(JoinCommitAsync(), MaxCommitTime, cancellationToken))
+        if (await WaitAsync(JoinCommitAsync(), MaxCommitTime, cancellationToken) is not { } cause)
             return HealthCheckResult.Healthy("connected");
 
-        return await SucceedsAsync(TryAsync(db => db.Database.CanConnectAsync(cancellationToken)), MaxConnectTime, cancellationToken)
-            ? HealthCheckResult.Degraded("connected, but takes no changes")
-            : HealthCheckResult.Unhealthy("disconnected");
+        var connecting = TryAsync(async db => await db.Database.CanConnectAsync(cancellationToken) ? null : cause);
+        return await WaitAsync(connecting, MaxConnectTime, cancellationToken) is null
+            ? HealthCheckResult.Degraded($"connected, but takes no changes: {cause}")
+            : HealthCheckResult.Unhealthy($"disconnected: {cause}");
     }
 
-    private static async Task<bool> SucceedsAsync(Task<bool> probe, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <returns>Null, or why the probe has failed.</returns>
+    private static async Task<string?> WaitAsync(Task<string?> probe, TimeSpan timeout, CancellationToken cancellationToken)
     {
         try
         {
@@ -32,12 +34,12 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
         }
         catch (TimeoutException)
         {
-            return false;
+            return DatabaseCause.NoAnswer;
         }
     }
 
     /// <summary>Checks share a running probe, because a blocked commit can't be cancelled and keeps its connection.</summary>
-    private Task<bool> JoinCommitAsync()
+    private Task<string?> JoinCommitAsync()
     {
         lock (_lock)
         {
@@ -46,7 +48,7 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
                 _commit = TryAsync(async db =>
                 {
                     await db.ProbeWriteAsync(CancellationToken.None);
-                    return true;
+                    return null;
                 });
             }
 
@@ -54,7 +56,7 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
         }
     }
 
-    private async Task<bool> TryAsync(Func<TContext, Task<bool>> probe)
+    private async Task<string?> TryAsync(Func<TContext, Task<string?>> probe)
     {
         try
         {
@@ -63,7 +65,7 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
         }
         catch (Exception exception) when (DatabaseFailure.IsUnusable(exception))
         {
-            return false;
+            return DatabaseCause.Describe(exception);
         }
     }
 }

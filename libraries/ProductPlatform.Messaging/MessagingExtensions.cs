@@ -50,6 +50,7 @@ public static class MessagingExtensions
     {
         builder.AddBroker();
         builder.AddInboxRetention<TContext>();
+        builder.Services.AddHostedService<StuckMessageJob<TContext>>();
         // Each consumer can wait for an unresponsive broker. One after another, they would exceed the shutdown timeout.
         builder.Services.Configure<HostOptions>(host => host.ServicesStopConcurrently = true);
         builder.Services.AddSingleton<IBatchHandler<TContext, TEvent>, THandler>();
@@ -65,9 +66,13 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<QueueDepth>();
     }
 
-    /// <summary>Maps the tables <c>outbox</c>, <c>inbox</c> and <c>inbox_unacknowledged</c>.</summary>
+    /// <summary>Maps the tables <c>outbox</c>, <c>inbox</c>, <c>inbox_unacknowledged</c> and <c>stuck_messages</c>.</summary>
     public static ModelBuilder AddMessaging(this ModelBuilder model) =>
-        model.ApplyConfiguration(new OutboxModel()).ApplyConfiguration(new InboxModel()).ApplyConfiguration(new UnacknowledgedModel());
+        model
+            .ApplyConfiguration(new OutboxModel())
+            .ApplyConfiguration(new InboxModel())
+            .ApplyConfiguration(new UnacknowledgedModel())
+            .ApplyConfiguration(new StuckMessageModel());
 
     private static void AddInboxRetention<TContext>(this IHostApplicationBuilder builder)
         where TContext : DbContext
@@ -138,10 +143,12 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<MessagingMetrics>();
         builder.Services.AddSingleton<BrokerStatus>();
         builder.Services.AddSingleton<BrokerSupervisor>();
+        builder.Services.AddActivatedSingleton<QueueAges>();
         builder
             .Services.AddHealthChecks()
             .AddCheck<BrokerHealthCheck>("messaging", HealthStatus.Degraded, [HealthTags.Messaging])
-            .AddCheck<QueueHealthCheck>("queues", HealthStatus.Degraded);
+            .AddCheck<QueueHealthCheck>("queues", HealthStatus.Degraded)
+            .AddCheck<QueueAges>("delivery", HealthStatus.Degraded);
         KeepTracesOfDeadLetters();
     }
 }

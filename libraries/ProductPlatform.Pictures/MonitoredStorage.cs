@@ -1,5 +1,6 @@
 using Amazon.Runtime;
 using Microsoft.Extensions.Logging;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Pictures;
 
@@ -14,6 +15,7 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
     private readonly IPictureStorage _storage;
     private readonly string _place;
     private readonly ILogger _logger;
+    private readonly LastingFailure _failure = new(TimeProvider.System);
     private volatile bool _hasFailedWrite;
 
     public MonitoredStorage(IOptions<PictureOptions> options, ILogger<MonitoredStorage> logger)
@@ -88,6 +90,8 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
         {
             // A network folder and the SDK's search for credentials can block without observing the token.
             await Task.Run(() => operation(token), token).WaitAsync(token);
+            if (_failure.End())
+                Log.Recovered(_logger, _place);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -98,14 +102,18 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
                 AmazonServiceException { ErrorCode: { } code } => $"{code}: {exception.Message}",
                 _ => exception.GetBaseException().Message,
             };
-            Log.Failed(_logger, _place, action, cause);
+            var level = _failure.Add($"{action} {cause}");
+            Log.Failed(_logger, level, _place, action, cause);
             throw new PictureStorageException($"The picture {_place} failed to {action}: {cause}");
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The picture {Place} failed to {Action}: {Cause}")]
-        internal static partial void Failed(ILogger logger, string place, string action, string cause);
+        [LoggerMessage("The picture {Place} failed to {Action}: {Cause}")]
+        internal static partial void Failed(ILogger logger, LogLevel level, string place, string action, string cause);
+
+        [LoggerMessage(LogLevel.Information, "The picture {Place} has answered again.")]
+        internal static partial void Recovered(ILogger logger, string place);
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Diagnostics;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Web;
 
@@ -14,18 +15,29 @@ public static partial class ExceptionResponses
         this IApplicationBuilder app,
         RequestDelegate handler,
         Func<Exception, bool> isUnavailable
-    ) => app.UseExceptionHandler(CreateOptions(isUnavailable, context => IgnoreClientDisconnectAsync(context, handler)));
+    ) =>
+        app.UseExceptionHandler(
+            CreateOptions(isUnavailable, showsReference: false, context => IgnoreClientDisconnectAsync(context, handler))
+        );
 
     /// <summary>Responds to an exception with the page at <paramref name="path"/>. The status code is set before.</summary>
-    public static IApplicationBuilder UseExceptionPage(this IApplicationBuilder app, string path, Func<Exception, bool> isUnavailable) =>
-        app.UseExceptionHandler(CreateOptions(isUnavailable, path: path)).Use(IgnoreClientDisconnectAsync);
+    /// <param name="showsReference">Whether the page shows the trace ID. Each failure is then logged, and not only some of those with the same reason.</param>
+    public static IApplicationBuilder UseExceptionPage(
+        this IApplicationBuilder app,
+        string path,
+        Func<Exception, bool> isUnavailable,
+        bool showsReference = false
+    ) => app.UseExceptionHandler(CreateOptions(isUnavailable, showsReference, path: path)).Use(IgnoreClientDisconnectAsync);
 
     private static ExceptionHandlerOptions CreateOptions(
         Func<Exception, bool> isUnavailable,
+        bool showsReference,
         RequestDelegate? handler = null,
         string? path = null
-    ) =>
-        new()
+    )
+    {
+        var failures = showsReference ? null : new LastingFailure(TimeProvider.System);
+        return new()
         {
             ExceptionHandler = handler,
             ExceptionHandlingPath = path,
@@ -40,8 +52,22 @@ public static partial class ExceptionResponses
             // If a client disconnects while it sends a request, the framework may report an invalid request.
             SuppressDiagnosticsCallback = context =>
                 context.Exception is BadHttpRequestException or ConnectionResetException or ConnectionAbortedException
-                || isUnavailable(context.Exception),
+                || !NeedsStackTrace(context.HttpContext, context.Exception),
         };
+
+        // The framework logs the stack trace. An unavailable dependency gets one line instead.
+        bool NeedsStackTrace(HttpContext context, Exception exception)
+        {
+            var reason = exception.GetBaseException().Message;
+            var level = failures?.Add(reason) ?? LogLevel.Warning;
+            if (!isUnavailable(exception))
+                return level == LogLevel.Warning;
+
+            var logger = context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(ExceptionResponses));
+            Log.Unavailable(logger, level, context.Request.Method, reason);
+            return false;
+        }
+    }
 
     /// <summary>Ignores clients that disconnect while an error response is written. The framework does so only before.</summary>
     private static async Task IgnoreClientDisconnectAsync(HttpContext context, RequestDelegate next)
@@ -50,15 +76,10 @@ public static partial class ExceptionResponses
         {
             if (
                 context.Response.StatusCode == StatusCodes.Status503ServiceUnavailable
-                && context.Features.Get<IExceptionHandlerFeature>()?.Error is { } unavailable
+                && context.Features.Get<IExceptionHandlerFeature>() is not null
             )
             {
                 context.Response.Headers.RetryAfter = RetryAfter;
-                Log.Unavailable(
-                    context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(ExceptionResponses)),
-                    context.Request.Method,
-                    unavailable.GetBaseException().Message
-                );
             }
 
             await next(context);
@@ -73,7 +94,7 @@ public static partial class ExceptionResponses
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The response to a {Method} request is 503: {Reason}")]
-        internal static partial void Unavailable(ILogger logger, string method, string reason);
+        [LoggerMessage("The response to a {Method} request is 503: {Reason}")]
+        internal static partial void Unavailable(ILogger logger, LogLevel level, string method, string reason);
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Web;
 
@@ -16,6 +17,7 @@ public static class ServiceStatusEndpoints
             .WithTags(Tag)
             .WithSummary("Check readiness")
             .Produces<Readiness>()
+            .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable)
             .Produces<string>(StatusCodes.Status400BadRequest, "text/html");
         app.MapGetAndHead(healthPath, (HttpContext context, HealthCheckService checks) => CheckAsync(context, checks, service))
             .WithName("getHealth")
@@ -28,6 +30,9 @@ public static class ServiceStatusEndpoints
 
     private static async Task<IResult> GetReadinessAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
+        if (!await services.GetRequiredService<FirstRead>().HasSucceededAsync(cancellationToken))
+            return new CompactJsonResult<Readiness>(new("starting"), StatusCodes.Status503ServiceUnavailable);
+
         foreach (var condition in services.GetServices<ReadyCondition>())
             await condition(cancellationToken);
         return new CompactJsonResult<Readiness>(new("ok"));

@@ -8,6 +8,7 @@ using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.ServiceDefaults;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Workers;
 
@@ -32,6 +33,8 @@ internal sealed partial class QueueReport(
     ILogger<QueueReport> logger
 ) : BackgroundService
 {
+    private readonly LastingFailure _failure = new(time);
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (options.Value.Interval is not { } interval)
@@ -55,14 +58,15 @@ internal sealed partial class QueueReport(
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // Catch everything, because a report must not stop the worker. A missing line raises the alarm, which 0 would not.
-            Log.Unknown(logger, queue, exception.Message);
+            var level = _failure.Add(queue);
+            Log.Unknown(logger, level, queue, exception.Message);
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The length of the queue {Queue} is unknown: {Reason}")]
-        internal static partial void Unknown(ILogger logger, string queue, string reason);
+        [LoggerMessage("The length of the queue {Queue} is unknown: {Reason}")]
+        internal static partial void Unknown(ILogger logger, LogLevel level, string queue, string reason);
     }
 }
 

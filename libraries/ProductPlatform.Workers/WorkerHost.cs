@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -8,6 +9,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.ServiceDefaults.Management;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Workers;
 
@@ -62,6 +64,7 @@ public static class WorkerHost
         builder.AddQueueReport(TWorker.Queue);
         var app = builder.Build();
         TWorker.Map(app);
+        app.MapMethods("/ready", [HttpMethods.Get, HttpMethods.Head], GetReadinessAsync);
         app.MapDefaultEndpoints();
         return app;
     }
@@ -129,6 +132,11 @@ public static class WorkerHost
                 $"The connection string '{name}' is missing. Set ConnectionStrings__{name}, for example to "
                     + "'Server=db.example;Database=main;User ID=reader;Password=…'."
             );
+
+    private static async Task<IResult> GetReadinessAsync(FirstRead firstRead, CancellationToken cancellationToken) =>
+        await firstRead.HasSucceededAsync(cancellationToken)
+            ? TypedResults.Ok(new { status = "ok" })
+            : TypedResults.Json(new { status = "starting" }, statusCode: StatusCodes.Status503ServiceUnavailable);
 
     private static Command CreateSettingsCheck<TWorker>()
         where TWorker : IWorker

@@ -21,7 +21,7 @@ internal static class DashboardAccess
         builder.Services.AddScoped<CodePrompt>();
         builder.Services.AddScoped<AccessWarnings>();
         builder.AddPasswordLinks();
-        builder.Services.AddSingleton<SignInMetrics>();
+        builder.Services.AddActivatedSingleton<SignInMetrics>();
         builder.Services.AddSingleton<DeviceCookie>();
         var authentication = builder
             .Services.AddAuthentication(schemes => schemes.DefaultChallengeScheme = schemes.DefaultForbidScheme = Scheme)

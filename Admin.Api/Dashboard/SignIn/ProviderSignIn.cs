@@ -71,7 +71,7 @@ internal sealed partial class ProviderSignIn(
         var claims = string.Join(", ", context.Principal!.Claims.Select(claim => claim.Type).Distinct().Order(StringComparer.Ordinal));
         Log.Refused(logger, identity.Subject, refusal.Value, claims);
         ProviderPrompt.Require(http);
-        metrics.Refused($"provider: {refusal}");
+        metrics.Refused(refusal.Value);
         await audit.WriteAsync(
             AuditKind.SignInRefused,
             identity.Label,

@@ -4,11 +4,16 @@ using System.Text.Json.Serialization;
 using Polly.CircuitBreaker;
 using Polly.RateLimiting;
 using Polly.Timeout;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Main.Api.PythonPair.Users;
 
 /// <summary>Requests the users of likes from Admin. If a request fails, it logs the reason and returns no users.</summary>
-internal sealed partial class AdminUsers(HttpClient http, ILogger<AdminUsers> logger)
+internal sealed partial class AdminUsers(
+    HttpClient http,
+    [FromKeyedServices(nameof(AdminUsers))] LastingFailure failure,
+    ILogger<AdminUsers> logger
+)
 {
     private const int MaxParallelRequests = 32;
 
@@ -22,15 +27,17 @@ internal sealed partial class AdminUsers(HttpClient http, ILogger<AdminUsers> lo
         try
         {
             if (count > 1 && await PickManyAsync(count, cancellationToken) is { } users)
-                return users;
+                return Received(users);
 
             var requests = Enumerable.Range(0, Math.Min(needed, MaxParallelRequests)).Select(_ => PickOneAsync(cancellationToken));
-            return [.. (await Task.WhenAll(requests)).OfType<int>()];
+            return Received([.. (await Task.WhenAll(requests)).OfType<int>()]);
         }
         catch (Exception exception) when (IsUnavailable(exception))
         {
             // Log no stack trace, because every like fails here while Admin is unavailable.
-            Log.RequestFailed(logger, exception.GetType().Name, exception.Message);
+            var fault = exception.GetType().Name;
+            var level = failure.Add(fault);
+            Log.RequestFailed(logger, level, fault, exception.Message);
             return [];
         }
     }
@@ -51,6 +58,13 @@ internal sealed partial class AdminUsers(HttpClient http, ILogger<AdminUsers> lo
     private static bool IsUnavailable(Exception exception) =>
         exception is HttpRequestException or TimeoutRejectedException or BrokenCircuitException or RateLimiterRejectedException;
 
+    private IReadOnlyList<int> Received(IReadOnlyList<int> users)
+    {
+        if (users.Count > 0 && failure.End())
+            Log.Recovered(logger);
+        return users;
+    }
+
     private async Task<IReadOnlyList<int>?> PickManyAsync(int count, CancellationToken cancellationToken)
     {
         using var response = await http.GetAsync(new Uri($"/internal/users?count={count}", UriKind.Relative), cancellationToken);
@@ -62,12 +76,13 @@ internal sealed partial class AdminUsers(HttpClient http, ILogger<AdminUsers> lo
         using var response = await http.GetAsync(new Uri("/api/user", UriKind.Relative), cancellationToken);
         if (response.StatusCode != HttpStatusCode.OK)
         {
-            Log.Refused(logger, (int)response.StatusCode);
+            var level = failure.Add($"{response.StatusCode}");
+            Log.Refused(logger, level, (int)response.StatusCode);
             return null;
         }
 
         var id = ReadId(await response.Content.ReadAsByteArrayAsync(cancellationToken));
-        if (id is null)
+        if (id is null && failure.Add("unexpected") == LogLevel.Warning)
             Log.UnexpectedResponse(logger);
         return id;
     }
@@ -98,13 +113,16 @@ internal sealed partial class AdminUsers(HttpClient http, ILogger<AdminUsers> lo
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The request for a random user failed: Admin returned status {Status}.")]
-        internal static partial void Refused(ILogger logger, int status);
+        [LoggerMessage("The request for a random user failed: Admin returned status {Status}.")]
+        internal static partial void Refused(ILogger logger, LogLevel level, int status);
 
         [LoggerMessage(LogLevel.Warning, "Admin returned an unexpected response to the request for a random user.")]
         internal static partial void UnexpectedResponse(ILogger logger);
 
-        [LoggerMessage(LogLevel.Warning, "The request for a random user failed: {Fault}: {Message}")]
-        internal static partial void RequestFailed(ILogger logger, string fault, string message);
+        [LoggerMessage("The request for a random user failed: {Fault}: {Message}")]
+        internal static partial void RequestFailed(ILogger logger, LogLevel level, string fault, string message);
+
+        [LoggerMessage(LogLevel.Information, "Admin returns random users again.")]
+        internal static partial void Recovered(ILogger logger);
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Http.Resilience;
 using ProductPlatform.ServiceDefaults.InternalApi;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Main.Api.PythonPair.Users;
 
@@ -10,6 +11,7 @@ internal static partial class AdminUsersExtensions
     internal static void AddAdminUsers(this WebApplicationBuilder builder)
     {
         builder.AddSettings<AdminUsersOptions>(AdminUsersOptions.SectionName);
+        builder.Services.AddKeyedSingleton<LastingFailure>(nameof(AdminUsers));
         var client = builder.Services.AddHttpClient<AdminUsers>(
             (services, http) =>
             {

@@ -11,7 +11,7 @@ spec:
         - name: process
           image: productplatform/admin-worker
           env: [{ name: services__main-worker__http__0, value: "http://main-worker:8080" }]
-          readinessProbe: { httpGet: { path: /alive, port: http } }
+          readinessProbe: { httpGet: { path: "/alive?afterFirstRead", port: http } }
       volumes: [{ name: secrets, secret: { secretName: admin } }]
 ---
 apiVersion: v1

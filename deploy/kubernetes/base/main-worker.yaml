@@ -12,7 +12,7 @@ spec:
       containers:
         - name: process
           image: productplatform/main-worker
-          readinessProbe: { httpGet: { path: /alive, port: http } }
+          readinessProbe: { httpGet: { path: "/alive?afterFirstRead", port: http } }
       volumes: [{ name: secrets, secret: { secretName: main } }]
 ---
 apiVersion: v1

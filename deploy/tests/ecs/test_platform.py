@@ -135,7 +135,7 @@ class PlatformTest(StackTest):
             self.assertEqual("/app/rds-ca.pem", settings["SQL_SSL_CA"])
             self.assertEqual({"main": "https://shop.example", "admin": "https://admin.example"}[side], settings["Proxy__PublicAddress"])
             self.assertTrue(secrets["RABBIT_MQ_URL"].endswith(f":{side}-rabbit-mq-url::"))
-            self.assertEqual(["CMD", "dotnet", program, "probe", "/alive"], container["healthCheck"]["command"])
+            self.assertEqual(["CMD", "dotnet", program, "probe", "/alive?afterFirstRead"], container["healthCheck"]["command"])
 
     def test_each_host_has_its_own_api(self):
         balancing = self.client("elbv2")

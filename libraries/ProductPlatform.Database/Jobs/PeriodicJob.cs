@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Threading.Channels;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Database.Jobs;
 
@@ -19,12 +20,11 @@ public abstract partial class PeriodicJob(IServiceProvider services, string name
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(15);
 
     private readonly TimeProvider _time = services.GetRequiredService<TimeProvider>();
+    private readonly LastingFailure _failure = new(services.GetRequiredService<TimeProvider>());
     private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(1);
 
     /// <summary>When the first run after the last success was due, in UTC ticks.</summary>
     private long _dueTicks = long.MaxValue;
-
-    private string? _loggedFailure;
 
     /// <summary>Ends the pause before the next run.</summary>
     public void Wake() => _wakes.Writer.TryWrite(true);
@@ -58,7 +58,8 @@ public abstract partial class PeriodicJob(IServiceProvider services, string name
             {
                 var items = await RunOnceAsync(stoppingToken);
                 Trace(started, items, failure: null);
-                _loggedFailure = null;
+                if (_failure.End())
+                    Log.Recovered(logger, name);
                 pause = Schedule(GetPause(items));
             }
             catch (Exception exception)
@@ -86,16 +87,15 @@ public abstract partial class PeriodicJob(IServiceProvider services, string name
         return !stoppingToken.IsCancellationRequested;
     }
 
-    /// <summary>The health check reports a database that is unavailable. Any other failure is logged once, until it changes or ends.</summary>
+    /// <summary>The health check reports a database that is unavailable.</summary>
     private void Report(ILogger logger, DateTimeOffset started, Exception failure)
     {
         if (DatabaseFailure.IsUnavailable(failure) || failure.GetBaseException() is ConfigurationException)
         {
             Log.Waiting(logger, name, failure.GetBaseException().Message);
         }
-        else if (_loggedFailure != failure.Message)
+        else if (_failure.Add(failure.Message) == LogLevel.Warning)
         {
-            _loggedFailure = failure.Message;
             Log.Failed(logger, name, failure);
             Trace(started, items: 0, failure);
         }
@@ -126,5 +126,8 @@ public abstract partial class PeriodicJob(IServiceProvider services, string name
 
         [LoggerMessage(LogLevel.Warning, "The job {Job} failed, and tries again.")]
         internal static partial void Failed(ILogger logger, string job, Exception failure);
+
+        [LoggerMessage(LogLevel.Information, "The job {Job} works again.")]
+        internal static partial void Recovered(ILogger logger, string job);
     }
 }

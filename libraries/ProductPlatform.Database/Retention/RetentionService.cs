@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using ProductPlatform.Database.Jobs;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Database.Retention;
 
@@ -22,7 +23,8 @@ public sealed class RetentionService<TContext>(IServiceProvider services, IMeter
 {
     private readonly Counter<long> _deleted = meters
         .Create("ProductPlatform.Retention")
-        .CreateCounter<long>("retention.deleted", "{row}", "Rows deleted because they were older than configured.");
+        .CreateCounter<long>("retention.deleted", "{row}", "Rows deleted because they were older than configured.")
+        .StartAtZero("table", services.GetServices<RetentionRule<TContext>>().Select(rule => rule.Table));
 
     protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {

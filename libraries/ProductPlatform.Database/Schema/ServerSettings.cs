@@ -31,29 +31,3 @@ internal static class ServerSettings
 
     private sealed record Setting([property: Column("Variable_name")] string Name, string Value);
 }
-
-/// <summary>Logs an unsupported setting of the database server when the process starts.</summary>
-internal sealed partial class ServerSettingsCheck<TContext>(IServiceScopeFactory scopes, ILogger<ServerSettingsCheck<TContext>> logger)
-    : BackgroundService
-    where TContext : DbContext
-{
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await using var scope = scopes.CreateAsyncScope();
-        try
-        {
-            if (await ServerSettings.FindProblemAsync(scope.ServiceProvider.GetRequiredService<TContext>(), stoppingToken) is { } problem)
-                Log.Found(logger, problem);
-        }
-        catch (Exception exception) when (DatabaseFailure.IsUnusable(exception) || stoppingToken.IsCancellationRequested)
-        {
-            // The health check reports the failure.
-        }
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(LogLevel.Critical, "{Problem}")]
-        internal static partial void Found(ILogger logger, string problem);
-    }
-}

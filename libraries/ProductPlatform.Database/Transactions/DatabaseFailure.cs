@@ -135,7 +135,7 @@ public static class DatabaseFailure
 
     private static bool IsNetworkError(Exception cause) => cause is SocketException or EndOfStreamException;
 
-    private static MySqlException? FindMySqlError(Exception exception) => GetCauses(exception).OfType<MySqlException>().FirstOrDefault();
+    internal static MySqlException? FindMySqlError(Exception exception) => GetCauses(exception).OfType<MySqlException>().FirstOrDefault();
 
     private static IEnumerable<Exception> GetCauses(Exception? exception)
     {

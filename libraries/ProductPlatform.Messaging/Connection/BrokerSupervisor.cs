@@ -32,6 +32,8 @@ internal sealed partial class BrokerSupervisor(
     /// <param name="queues">The queues that the work consumes or publishes to. Health is degraded while they have no consumer.</param>
     internal async Task RunAsync(BrokerRole role, IReadOnlyList<string> queues, Func<BrokerSession, Task> work, CancellationToken stopping)
     {
+        metrics.Start(role, queues);
+        consumers.Add(queues);
         var failures = 0;
         var health = status.AddConnection();
         while (!stopping.IsCancellationRequested)

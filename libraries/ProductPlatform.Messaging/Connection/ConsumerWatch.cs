@@ -12,6 +12,16 @@ internal sealed class ConsumerWatch(IOptions<MessagingOptions> options, TimeProv
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<string, long> _absentSince = new();
+    private readonly ConcurrentDictionary<string, long> _deadLetters = new();
+
+    /// <summary>Since when each queue has had messages and no consumer.</summary>
+    private readonly ConcurrentDictionary<string, long?> _abandonedSince = new();
+
+    /// <summary>The queues that this process consumes or publishes to.</summary>
+    internal IEnumerable<string> Queues => _abandonedSince.Keys;
+
+    /// <summary>The last known length of a worker's dead-letter queue.</summary>
+    internal IReadOnlyDictionary<string, long> DeadLetters => _deadLetters;
 
     internal IReadOnlyList<string> UnconsumedQueues =>
         [
@@ -20,6 +30,15 @@ internal sealed class ConsumerWatch(IOptions<MessagingOptions> options, TimeProv
                 .Select(queue => queue.Key)
                 .Order(),
         ];
+
+    internal void Add(IEnumerable<string> queues)
+    {
+        foreach (var queue in queues)
+            _abandonedSince[queue] = null;
+    }
+
+    internal TimeSpan? FindWaitWithoutConsumer(string queue) =>
+        _abandonedSince.GetValueOrDefault(queue) is { } since ? time.GetElapsedTime(since) : null;
 
     /// <summary>Runs the work of a session, and meanwhile asks the broker about the queues.</summary>
     internal async Task WatchDuringAsync(
@@ -49,24 +68,41 @@ internal sealed class ConsumerWatch(IOptions<MessagingOptions> options, TimeProv
                     _absentSince.TryRemove(queue, out _);
                 else
                     _absentSince.TryAdd(queue, time.GetTimestamp());
+
+                // While an operator reads dead letters, the broker doesn't count them.
+                if (
+                    role == BrokerRole.Consumer
+                    && Topology.IsShared(queue)
+                    && await AskAsync(Topology.DeadQueue(queue)) is { ConsumerCount: 0 } dead
+                )
+                    _deadLetters[dead.QueueName] = dead.MessageCount;
             }
         }
 
         async Task<bool> IsConsumedAsync(string queue)
         {
+            if (await AskAsync(queue) is not { } state)
+                return false;
+
+            var isAbandoned = state is { MessageCount: > 0, ConsumerCount: 0 };
+            _abandonedSince[queue] = isAbandoned ? _abandonedSince.GetValueOrDefault(queue) ?? time.GetTimestamp() : null;
+            var before = waiting.GetValueOrDefault(queue);
+            waiting[queue] = state.MessageCount;
+            return state.MessageCount > 0 ? state.MessageCount < before : state.ConsumerCount > 0 || role == BrokerRole.Publisher;
+        }
+
+        async Task<QueueDeclareOk?> AskAsync(string queue)
+        {
             try
             {
                 if (channel is not { IsOpen: true })
                     channel = await session.Connection.CreateChannelAsync();
-                var state = await channel.QueueDeclarePassiveAsync(queue);
-                var before = waiting.GetValueOrDefault(queue);
-                waiting[queue] = state.MessageCount;
-                return state.MessageCount > 0 ? state.MessageCount < before : state.ConsumerCount > 0 || role == BrokerRole.Publisher;
+                return await channel.QueueDeclarePassiveAsync(queue);
             }
             catch (Exception)
             {
                 // Catch everything: a queue that is missing or doesn't answer delivers nothing.
-                return false;
+                return null;
             }
         }
     }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Messaging.Connection;
 
@@ -16,6 +17,34 @@ internal sealed class MessagingMetrics
     private const long FirstTimestamp = 946_684_800;
 
     private const long Day = 24 * 60 * 60;
+
+    /// <summary>In seconds. Queries can rely on 0 and on the bounds from 5, which are OpenTelemetry's defaults.</summary>
+    private static readonly double[] LagBounds =
+    [
+        0,
+        0.01,
+        0.025,
+        0.05,
+        0.1,
+        0.25,
+        0.5,
+        1,
+        2.5,
+        5,
+        10,
+        25,
+        50,
+        75,
+        100,
+        250,
+        500,
+        750,
+        1000,
+        2500,
+        5000,
+        7500,
+        10000,
+    ];
 
     private readonly Counter<long> _published;
     private readonly Counter<long> _confirmed;
@@ -49,8 +78,25 @@ internal sealed class MessagingMetrics
         _lag = meter.CreateHistogram<double>(
             "messaging.lag",
             "s",
-            "Age of a message when its effect was committed, based on its timestamp."
+            "Age of a message when its effect was committed, based on its timestamp.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = LagBounds }
         );
+    }
+
+    /// <summary>Starts the counters of a publisher or a consumer at 0.</summary>
+    internal void Start(BrokerRole role, IReadOnlyList<string> queues)
+    {
+        _reconnects.StartAtZero("role", role.ToString().ToLowerInvariant());
+        if (role == BrokerRole.Publisher)
+        {
+            foreach (var counter in (Counter<long>[])[_published, _confirmed, _returned])
+                counter.StartAtZero("event", queues.Contains(Topology.MainQueue) ? EventNames.OfAdmin : EventNames.OfMain);
+        }
+        else
+        {
+            foreach (var counter in (Counter<long>[])[_consumed, _duplicates, _deadLettered, _retries])
+                counter.StartAtZero("queue", queues);
+        }
     }
 
     internal void CountPublished(string type) => _published.Add(1, EventTag(type));
@@ -66,10 +112,22 @@ internal sealed class MessagingMetrics
         _batchSize.Record(applied + duplicates, QueueTag(queue));
     }
 
-    internal void RecordLag(string queue, long timestamp, DateTimeOffset now)
+    internal void RecordLag(string queue, IReadOnlyBasicProperties message, DateTimeOffset now)
     {
-        if (GetLag(timestamp, now) is { } lag)
+        if (GetLag(message, now) is { } lag)
             _lag.Record(lag.TotalSeconds, QueueTag(queue));
+    }
+
+    /// <summary>A timestamp has whole seconds. The platform's message IDs have the milliseconds, so they are used where both agree.</summary>
+    internal static TimeSpan? GetLag(IReadOnlyBasicProperties message, DateTimeOffset now)
+    {
+        var created = Guid.TryParse(message.MessageId, out var id) ? MessageIds.GetTime(id) : null;
+        return
+            created is { } time
+            && time <= now.UtcDateTime
+            && new DateTimeOffset(time).ToUnixTimeSeconds() - message.Timestamp.UnixTime is 0 or 1
+            ? now.UtcDateTime - time
+            : GetLag(message.Timestamp.UnixTime, now);
     }
 
     /// <param name="timestamp">The producer's timestamp. The protocol defines seconds since 1970, but some producers send milliseconds,
@@ -91,5 +149,5 @@ internal sealed class MessagingMetrics
 
     private static KeyValuePair<string, object?> EventTag(string type) => new("event", type);
 
-    private static KeyValuePair<string, object?> QueueTag(string queue) => new("queue", queue);
+    internal static KeyValuePair<string, object?> QueueTag(string queue) => new("queue", queue);
 }

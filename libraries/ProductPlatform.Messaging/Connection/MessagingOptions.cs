@@ -93,6 +93,10 @@ public sealed class MessagingOptions : IValidatableObject
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan NoConsumerLimit { get; set; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>The health check reports Degraded while a worker holds a message, or one waits without a worker, for longer than this.</summary>
+    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    public TimeSpan QueueAgeLimit { get; set; } = TimeSpan.FromSeconds(30);
+
     /// <summary>How often a message can fail while the database works, before it is moved to the dead-letter queue.</summary>
     [Range(1, 100)]
     public int MaxAttempts { get; set; } = 5;

@@ -13,6 +13,7 @@ internal sealed class BatchConsumer<TContext, TEvent>(
     BatchTransaction<TContext, TEvent> transaction,
     IOptions<MessagingOptions> options,
     MessagingMetrics metrics,
+    QueueAges ages,
     TimeProvider time,
     ILogger<BatchConsumer<TContext, TEvent>> logger
 ) : BackgroundService
@@ -59,6 +60,7 @@ internal sealed class BatchConsumer<TContext, TEvent>(
     {
         await using var channel = await session.Connection.CreateChannelAsync(cancellationToken: session.Stopping);
         using var deliveries = new DeliveryQueue(channel, options.Value, time);
+        ages.Watch(queue, deliveries);
         await using var outcomes = new OutcomePublisher(queue, session, deliveries, options.Value, metrics, time, logger);
         await channel.BasicQosAsync(0, (ushort)options.Value.Prefetch, global: false, session.Stopping);
         var consumerTag = await deliveries.ConsumeAsync(queue, session.Stopping);
@@ -125,6 +127,6 @@ internal sealed class BatchConsumer<TContext, TEvent>(
         outcomes.Report(batch.Duplicates, ReplayOutcome.Duplicate);
         metrics.RecordBatch(queue, batch.Applied.Count, batch.Duplicates.Count);
         foreach (var delivery in committed)
-            metrics.RecordLag(queue, delivery.Properties.Timestamp.UnixTime, time.GetUtcNow());
+            metrics.RecordLag(queue, delivery.Properties, time.GetUtcNow());
     }
 }

@@ -1,3 +1,5 @@
+using ProductPlatform.ServiceDefaults.Monitoring;
+
 namespace ProductPlatform.Messaging.Receiving;
 
 /// <summary>The result of one attempt to apply a batch.</summary>
@@ -36,6 +38,9 @@ internal sealed partial class BatchProcessor<TContext, TEvent>(
 
     /// <summary>The lock timeout for postponed messages. It is shorter, so that they do not delay the others.</summary>
     private static readonly TimeSpan PostponedLockWait = TimeSpan.FromSeconds(1);
+
+    private readonly LastingFailure _waits = new(time);
+    private readonly LastingFailure _failures = new(time);
 
     /// <summary>
     /// The number of committed messages. If it increases while a message fails, the message is the cause and not the database.
@@ -83,10 +88,15 @@ internal sealed partial class BatchProcessor<TContext, TEvent>(
             result.Committed = await transaction.CommitAsync(ready, lockWait, cancellationToken);
             _committed += result.Committed.Applied.Count + result.Committed.Duplicates.Count;
             Postpone(result.Committed.Undecided, result);
+            if (postponed.Count == 0 && _waits.End())
+                Log.Continued(logger, queue);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // Catch everything: a failing message must not stop the consumer.
+            var cause = DatabaseCause.Describe(exception);
+            trace.Fail(cause);
+            ready.ForEach(delivery => delivery.WaitReason = cause);
             var waited = await DatabaseAvailability.WaitAsync<TContext>(scopes, time, logger, waiting);
             if (ready is [var single])
                 HandleFailure(single, exception, waited, result);
@@ -120,7 +130,7 @@ internal sealed partial class BatchProcessor<TContext, TEvent>(
             result.Parts.AddRange(products);
         // All messages of a product need the same lock, so the others would time out too.
         else if (DatabaseFailure.GetKind(failure) == FailureKind.Transient && !waited)
-            Postpone(batch, result);
+            WaitForDatabase(batch, failure, result);
         else
             result.Parts.AddRange(batch.Select(delivery => new List<Delivery> { delivery }));
     }
@@ -139,23 +149,36 @@ internal sealed partial class BatchProcessor<TContext, TEvent>(
         delivery.CommittedBefore = _committed;
         if (!isCausedByMessage)
         {
-            Log.WaitingForDatabase(logger, queue, delivery.PrintableId, failure.GetBaseException().Message);
-            Postpone([delivery], result);
+            WaitForDatabase([delivery], failure, result);
             return;
         }
 
         delivery.Failures++;
         delivery.FirstFailure ??= time.GetUtcNow();
-        Log.MessageFailed(logger, queue, delivery.PrintableId, delivery.Failures, failure);
+        var level = _failures.Add($"{delivery.Id}");
+        Log.MessageFailed(logger, level, queue, delivery.PrintableId, delivery.Failures, failure);
         if (delivery.Failures >= options.Value.MaxAttempts)
         {
-            delivery.DeadReason = $"failed {delivery.Failures} times, at last with {failure.GetType().Name}";
+            var cause = DatabaseFailure.IsDatabaseError(failure) ? $": {DatabaseCause.Describe(failure)}" : "";
+            delivery.DeadReason = $"failed {delivery.Failures} times, at last with {failure.GetType().Name}{cause}";
             result.Dead.Add(delivery);
             return;
         }
 
         metrics.CountRetry(queue);
         Postpone([delivery], result);
+    }
+
+    /// <summary>Postpones messages of one product without counting a failure against them.</summary>
+    private void WaitForDatabase(List<Delivery> deliveries, Exception failure, BatchResult result)
+    {
+        var product = deliveries[0].Event!.ProductId;
+        var cause = DatabaseCause.Describe(failure);
+        var level = _waits.Add($"{product} {cause}");
+        var problem = UntrustedText.Printable(failure.GetBaseException().Message);
+        Log.WaitingForDatabase(logger, level, queue, deliveries[0].PrintableId, product, cause, problem);
+        deliveries.ForEach(_ => metrics.CountRetry(queue));
+        Postpone(deliveries, result);
     }
 
     private void Postpone(List<Delivery> deliveries, BatchResult result)
@@ -167,13 +190,31 @@ internal sealed partial class BatchProcessor<TContext, TEvent>(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Count} messages of '{Queue}' could not be applied together. Applying them in smaller groups.")]
+        [LoggerMessage(LogLevel.Debug, "{Count} messages of '{Queue}' could not be applied together. Applying them in smaller groups.")]
         internal static partial void BatchFailed(ILogger logger, string queue, int count, Exception failure);
 
-        [LoggerMessage(LogLevel.Warning, "Attempt {Attempt} to process message {MessageId} of '{Queue}' failed.")]
-        internal static partial void MessageFailed(ILogger logger, string queue, string? messageId, int attempt, Exception failure);
+        [LoggerMessage("Attempt {Attempt} to process message {MessageId} of '{Queue}' failed.")]
+        internal static partial void MessageFailed(
+            ILogger logger,
+            LogLevel level,
+            string queue,
+            string? messageId,
+            int attempt,
+            Exception failure
+        );
 
-        [LoggerMessage(LogLevel.Warning, "Message {MessageId} of '{Queue}' is waiting for the database: {Problem}")]
-        internal static partial void WaitingForDatabase(ILogger logger, string queue, string? messageId, string problem);
+        [LoggerMessage("Message {MessageId} of '{Queue}' for product {Product} is waiting for the database: {Cause}. {Problem}")]
+        internal static partial void WaitingForDatabase(
+            ILogger logger,
+            LogLevel level,
+            string queue,
+            string? messageId,
+            int product,
+            string cause,
+            string problem
+        );
+
+        [LoggerMessage(LogLevel.Information, "No message of '{Queue}' waits for the database anymore.")]
+        internal static partial void Continued(ILogger logger, string queue);
     }
 }

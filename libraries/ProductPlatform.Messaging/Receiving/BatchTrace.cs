@@ -11,7 +11,7 @@ internal sealed class BatchTrace : IDisposable
     private readonly List<Activity> _spans = [];
 
     /// <summary>Starts the spans and makes the first one current.</summary>
-    internal BatchTrace(string queue, IReadOnlyList<Delivery> deliveries)
+    internal BatchTrace(string queue, IReadOnlyList<Delivery> deliveries, string operation = "process")
     {
         foreach (var delivery in deliveries)
         {
@@ -19,7 +19,7 @@ internal sealed class BatchTrace : IDisposable
             Activity.Current = null;
             var links = _spans.Take(1).Select(first => new ActivityLink(first.Context));
             var parent = GetParent(delivery.Properties);
-            if (MessagingMetrics.Traces.StartActivity($"process {queue}", ActivityKind.Consumer, parent, links: links) is { } span)
+            if (MessagingMetrics.Traces.StartActivity($"{operation} {queue}", ActivityKind.Consumer, parent, links: links) is { } span)
             {
                 span.SetTag("messaging.system", "rabbitmq")
                     .SetTag("messaging.destination.name", queue)
@@ -31,6 +31,8 @@ internal sealed class BatchTrace : IDisposable
         Activity.Current = _spans.FirstOrDefault();
         Activity.Current?.SetTag("messaging.batch.message_count", deliveries.Count);
     }
+
+    internal void Fail(string reason) => _spans.ForEach(span => span.SetStatus(ActivityStatusCode.Error, reason));
 
     public void Dispose() => _spans.ForEach(span => span.Dispose());
 

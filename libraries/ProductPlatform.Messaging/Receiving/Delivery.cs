@@ -31,6 +31,12 @@ internal sealed class Delivery(BasicDeliverEventArgs message, ReadOnlyMemory<byt
     /// <summary>Whether the broker may have delivered this message before.</summary>
     internal bool IsRedelivered { get; } = message.Redelivered;
 
+    /// <summary>The timestamp at which the consumer received it.</summary>
+    internal long ReceivedAt { get; set; }
+
+    /// <summary>Why the last attempt has failed, for health checks.</summary>
+    internal string? WaitReason { get; set; }
+
     internal IIncomingEvent? Event { get; set; }
 
     /// <summary>How often the processing of this message failed.</summary>

@@ -17,6 +17,7 @@ internal sealed class DeliveryQueue(IChannel channel, MessagingOptions options, 
     private readonly Acknowledgements _acknowledgements = new();
     private readonly SemaphoreSlim _acknowledging = new(1);
     private readonly LargeMessages _large = new();
+    private readonly HashSet<Delivery> _unacknowledged = [];
     private bool _lastWasPostponed;
     private long? _lastTakenAt;
 
@@ -38,7 +39,12 @@ internal sealed class DeliveryQueue(IChannel channel, MessagingOptions options, 
         {
             _acknowledgements.Add(message.DeliveryTag);
             if (_large.TryCopy(message) is { } delivery)
+            {
+                delivery.ReceivedAt = time.GetTimestamp();
+                lock (_unacknowledged)
+                    _unacknowledged.Add(delivery);
                 _arrived.Writer.TryWrite(delivery);
+            }
 
             return Task.CompletedTask;
         };
@@ -49,9 +55,19 @@ internal sealed class DeliveryQueue(IChannel channel, MessagingOptions options, 
         Task EndAsync() => _arrived.Writer.TryComplete() ? _ended.CancelAsync() : Task.CompletedTask;
     }
 
+    /// <summary>Returns the first message that isn't acknowledged yet. This method is thread-safe.</summary>
+    internal Delivery? FindOldest()
+    {
+        lock (_unacknowledged)
+            return channel.IsOpen ? _unacknowledged.MinBy(delivery => delivery.Tag) : null;
+    }
+
     /// <summary>Acknowledges messages. This method is thread-safe.</summary>
     internal async Task AcknowledgeAsync(IReadOnlyCollection<Delivery> done, CancellationToken cancellationToken)
     {
+        lock (_unacknowledged)
+            _unacknowledged.ExceptWith(done);
+
         await _acknowledging.WaitAsync(cancellationToken);
         try
         {

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Messaging.Receiving;
 
@@ -17,6 +18,7 @@ internal sealed partial class OutcomePublisher(
 
     private readonly Channel<(Delivery Delivery, ReplayOutcome Outcome)> _waiting = Channel.CreateUnbounded<(Delivery, ReplayOutcome)>();
     private readonly CancellationTokenSource _ending = new();
+    private readonly LastingFailure _failure = new(time);
     private DeadLetterChannel? _channel;
     private Task? _publishing;
 
@@ -79,19 +81,34 @@ internal sealed partial class OutcomePublisher(
             await deliveries.AcknowledgeAsync(stored, _ending.Token);
             foreach (var delivery in stored)
             {
-                metrics.CountDeadLetter(queue);
-                Log.DeadLettered(logger, queue, delivery.PrintableId, UntrustedText.Printable(delivery.DeadReason));
+                RecordDeadLetter(delivery);
                 await ReportAsync(delivery, ReplayOutcome.Failed);
             }
 
             if (problem is null)
+            {
+                _failure.End();
                 continue;
+            }
 
-            Log.NotStored(logger, dead.Count - stored.Count, queue, BrokerFailure.GetReason(problem));
+            var reason = BrokerFailure.GetReason(problem);
+            var level = _failure.Add(reason);
+            Log.NotStored(logger, level, dead.Count - stored.Count, queue, reason);
+            dead.ForEach(delivery => delivery.WaitReason = "the dead-letter queue doesn't take it");
             await CloseChannelAsync();
             await Task.Delay(RetryDelay, time, _ending.Token);
             Add(dead.Except(stored), ReplayOutcome.Failed);
         }
+    }
+
+    /// <summary>Adds a failed span and a log entry to the trace of the message, with the reason in its header.</summary>
+    private void RecordDeadLetter(Delivery delivery)
+    {
+        var reason = UntrustedText.Printable(delivery.DeadReason);
+        using var trace = new BatchTrace(queue, [delivery], operation: "dead-letter");
+        trace.Fail(reason);
+        metrics.CountDeadLetter(queue);
+        Log.DeadLettered(logger, queue, delivery.PrintableId, reason);
     }
 
     /// <summary>
@@ -167,10 +184,9 @@ internal sealed partial class OutcomePublisher(
         internal static partial void DeadLettered(ILogger logger, string queue, string? messageId, string? reason);
 
         [LoggerMessage(
-            LogLevel.Warning,
             "{Count} dead letters of '{Queue}' could not be stored in the dead-letter queue and stay unacknowledged. Retrying: {Problem}"
         )]
-        internal static partial void NotStored(ILogger logger, int count, string queue, string problem);
+        internal static partial void NotStored(ILogger logger, LogLevel level, int count, string queue, string problem);
 
         [LoggerMessage(
             LogLevel.Warning,

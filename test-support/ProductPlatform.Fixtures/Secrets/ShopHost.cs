@@ -8,7 +8,6 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
 using MySqlConnector;
 using ProductPlatform.Database;
-using ProductPlatform.Database.Schema;
 
 namespace ProductPlatform.Fixtures.Secrets;
 
@@ -52,7 +51,7 @@ internal sealed class ShopHost : IAsyncDisposable
         builder.Services.AddSingleton<IInterceptor>(probe);
         builder.AddDatabase<ShopContext>("shopdb", DefaultSecret);
         // The host itself must not connect, because most addresses in these tests belong to no server.
-        builder.Services.Remove(builder.Services.Single(service => service.ImplementationType == typeof(ServerSettingsCheck<ShopContext>)));
+        builder.Services.Remove(builder.Services.Single(service => service.ImplementationType == typeof(FirstReader<ShopContext>)));
         var host = builder.Build();
         await host.StartAsync();
         return new ShopHost(host, log.Collector, probe);

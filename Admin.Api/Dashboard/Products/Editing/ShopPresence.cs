@@ -1,4 +1,5 @@
 using Polly;
+using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.ServiceDefaults.InternalApi;
 
 namespace Admin.Api.Dashboard.Products.Editing;
@@ -45,6 +46,15 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
         return isOutdated ? new ShopPresence(ShopState.Pending) : known;
     }
 
+    /// <summary>Returns the messages that Main can't apply; none if Main.Worker doesn't say.</summary>
+    internal async Task<List<StuckMessage>> FindStuckAsync(CancellationToken cancellationToken) =>
+        http.BaseAddress is null ? [] : await TryGetAsync<StuckMessage>("internal/queues/stuck", cancellationToken) ?? [];
+
+    private async Task<MainProduct?> FindCopyAsync(Product product, CancellationToken cancellationToken) =>
+        await TryGetAsync<MainProduct>($"internal/products?limit=1&after={product.Id - 1}", cancellationToken) is { } rows
+            ? rows.Find(copy => copy.Id == product.Id) ?? MainProduct.Unknown(product.Id)
+            : null;
+
     private async Task<ProductRevision?> FindHidingAsync(int id, CancellationToken cancellationToken)
     {
         var history = db.ProductHistory.AsNoTracking().Where(entry => entry.ProductId == id);
@@ -56,15 +66,13 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
     }
 
     /// <summary>Returns null if Main.Worker doesn't respond in time, because the page must not depend on it.</summary>
-    private async Task<MainProduct?> FindCopyAsync(Product product, CancellationToken cancellationToken)
+    private async Task<List<T>?> TryGetAsync<T>(string path, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(Timeout);
         try
         {
-            var path = $"internal/products?limit=1&after={product.Id - 1}";
-            var rows = await http.GetFromJsonAsync<List<MainProduct>>(path, timeout.Token);
-            return rows is [var copy] && copy.Id == product.Id ? copy : MainProduct.Unknown(product.Id);
+            return await http.GetFromJsonAsync<List<T>>(path, timeout.Token);
         }
         catch (Exception exception)
             when (exception is HttpRequestException or ExecutionRejectedException or JsonException
