@@ -20,6 +20,7 @@ x-environment: &environment
   HTTP_PORTS: "8080"
   # Metrics are on a port that is not published.
   Management__Port: "9090"
+  Monitoring__Environment: ${MONITORING_ENVIRONMENT:-production}
   # The connection strings are files, so don't read AWS Secrets Manager.
   SECRET_NAME: ""
   # messaging/policies.json defines the policy.
@@ -199,7 +200,7 @@ services:
     image: docker.io/prom/alertmanager:v0.34.0
     restart: unless-stopped
     networks: [platform, public]
-    environment: { ALERTS_URL: "${ALERTS_URL:-}" }
+    environment: { ALERTS_URL: "${ALERTS_URL:-}", WATCHDOG_URL: "${WATCHDOG_URL:-}" }
     entrypoint: [sh, /etc/alertmanager/start]
     volumes:
       - alertmanager-data:/alertmanager

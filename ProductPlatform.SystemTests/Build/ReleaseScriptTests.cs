@@ -7,7 +7,7 @@ namespace ProductPlatform.SystemTests.Build;
 /// <summary>Tests which checks <c>./test release</c> and <c>.ci/run</c> start, and what they report. The checks only record their calls.</summary>
 public sealed class ReleaseScriptTests : IAsyncLifetime
 {
-    private const int Parts = 14;
+    private const int Parts = 15;
 
     // FAIL and STOP name the call that fails, and the one during which the run is killed.
     private const string Recorder = """

@@ -59,6 +59,7 @@ public sealed class TestScriptTests : IDisposable
     [InlineData("./test", "install browser", "eng/everyday-tests.slnf", false)]
     [InlineData("./test all", "install tests", Solution, true)]
     [InlineData("./test long", "install tests", "ProductPlatform.SystemTests", false)]
+    [InlineData("./test drill", "install tests", "ProductPlatform.SystemTests", false)]
     [InlineData("./test chaos", "install tests", "ProductPlatform.SystemTests", false)]
     [InlineData("./test --filter LikeTests", "install tests", Solution, false)]
     [InlineData("./test --filter='OfUnitTests|LikeTests'", "install tests", Solution, false)]

@@ -28,10 +28,7 @@ public sealed class AgreementTests
 
         Assert.Equal(Deployments.Manifest.Select(process => process.Name).Order(), targets.Order());
         var rules = await File.ReadAllTextAsync(Path.Combine(Deployments.Folder, "observability", "prometheus", "rules", "platform.yml"));
-        Assert.All(
-            Deployments.Manifest,
-            process => Assert.Contains($"absent(up{{job=\"{process.Name}\"}})", rules, StringComparison.Ordinal)
-        );
+        Assert.All(Deployments.Manifest, process => Assert.Contains($"\"process\", \"{process.Name}\"", rules, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     [
         "job:http_errors:ratio5m",
         "messaging_returned_total",
-        "messaging_retries_total",
+        "platform:outage:info",
         "retention_deleted_total",
     ];
 
@@ -25,6 +25,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
         "or",
         "unless",
         "bool",
+        "offset",
         "by",
         "without",
         "on",
@@ -49,7 +50,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     public async Task Rules_and_dashboards_use_only_existing_metrics()
     {
         var rules = (await RulesAsync()).Select(rule => rule.GetProperty("query").GetString()!);
-        var asked = rules.Concat(await PanelsAsync()).SelectMany(Metrics).Except(RareMetrics).ToHashSet();
+        var asked = rules.Concat(Panels.ReadQueries("production")).SelectMany(Metrics).Except(RareMetrics).ToHashSet();
         Assert.Contains("messaging_outbox_oldest_age_seconds", asked);
 
         await Eventually.GetAsync(async () => asked.Except(await NamesAsync()).ToList(), missing => missing.Count == 0);
@@ -67,7 +68,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     public async Task A_dead_letter_triggers_its_alert()
     {
         var alert = await Eventually.GetAsync(
-            () => fleet.QueryAsync("""ALERTS{alertname="PlatformDeadLetters", queue="main.dead"}"""),
+            () => fleet.Prometheus.QueryAsync("""ALERTS{alertname="PlatformDeadLetters", queue="main.dead"}"""),
             alerts => alerts.GetArrayLength() == 1
         );
 
@@ -80,7 +81,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
         var rule = (await RulesAsync()).Single(rule => rule.GetProperty("name").GetString() == "PlatformMetricsMissing");
 
         var missing = await Eventually.GetAsync(
-            () => fleet.QueryAsync(rule.GetProperty("query").GetString()!),
+            () => fleet.Prometheus.QueryAsync(rule.GetProperty("query").GetString()!),
             samples => samples.GetArrayLength() == 0
         );
 
@@ -92,7 +93,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     [InlineData("""certificate_not_after_seconds{job="admin-api", setting="DataProtection:CertificateFile"} - time() > 29 * 86400""")]
     public async Task The_metrics_of_the_alerts_exist(string expression)
     {
-        var found = await Eventually.GetAsync(() => fleet.QueryAsync(expression), samples => samples.GetArrayLength() == 1);
+        var found = await Eventually.GetAsync(() => fleet.Prometheus.QueryAsync(expression), samples => samples.GetArrayLength() == 1);
 
         Assert.Equal(1, found.GetArrayLength());
     }
@@ -120,9 +121,9 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     private async Task<List<string>> EmptyPanelsAsync()
     {
         var empty = new List<string>();
-        foreach (var query in (await PanelsAsync()).Where(query => !Metrics(query).Intersect(RareMetrics).Any()))
+        foreach (var query in Panels.ReadQueries("production").Where(query => !Metrics(query).Intersect(RareMetrics).Any()))
         {
-            if ((await fleet.QueryAsync(query)).GetArrayLength() == 0)
+            if ((await fleet.Prometheus.QueryAsync(query)).GetArrayLength() == 0)
                 empty.Add(query);
         }
 
@@ -131,33 +132,14 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
 
     private async Task<List<JsonElement>> RulesAsync() =>
         [
-            .. (await fleet.RequestAsync("/api/v1/rules"))
+            .. (await fleet.Prometheus.RequestAsync("/api/v1/rules"))
                 .GetProperty("groups")
                 .EnumerateArray()
                 .SelectMany(group => group.GetProperty("rules").EnumerateArray()),
         ];
 
     private async Task<List<string>> NamesAsync() =>
-        [.. (await fleet.RequestAsync("/api/v1/label/__name__/values")).EnumerateArray().Select(name => name.GetString()!)];
-
-    private static async Task<List<string>> PanelsAsync()
-    {
-        var queries = new List<string>();
-        foreach (var file in Directory.GetFiles(Path.Combine(WatchedFleet.Folder, "grafana", "dashboards")))
-        {
-            using var dashboard = JsonDocument.Parse(await File.ReadAllBytesAsync(file));
-            queries.AddRange(
-                dashboard
-                    .RootElement.GetProperty("panels")
-                    .EnumerateArray()
-                    .SelectMany(panel => panel.GetProperty("targets").EnumerateArray())
-                    .Select(target => target.GetProperty("expr").GetString()!)
-            );
-        }
-
-        Assert.NotEmpty(queries);
-        return queries;
-    }
+        [.. (await fleet.Prometheus.RequestAsync("/api/v1/label/__name__/values")).EnumerateArray().Select(name => name.GetString()!)];
 
     /// <summary>
     /// Returns the metrics of an expression: the names that remain without labels, groupings, strings, durations and functions.
@@ -165,7 +147,7 @@ public sealed partial class QueryTests(WatchedFleet fleet) : IClassFixture<Watch
     private static IEnumerable<string> Metrics(string expression) =>
         Name().Matches(NotNames().Replace(expression, " ")).Select(name => name.Value).Except(Keywords);
 
-    [GeneratedRegex(@"\{[^}]*\}|""[^""]*""|\[[^\]]*\]|\b(by|without|on|ignoring)\s*\([^)]*\)")]
+    [GeneratedRegex(@"\{[^}]*\}|""[^""]*""|\[[^\]]*\]|\b(by|without|on|ignoring|group_left)\s*\([^)]*\)")]
     private static partial Regex NotNames();
 
     [GeneratedRegex(@"(?<![\w:.])[a-zA-Z_:][\w:]*\b(?!\s*\()")]

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.SystemTests.Observability.Drill;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Observability;
@@ -8,20 +9,19 @@ namespace ProductPlatform.SystemTests.Observability;
 /// <summary>Tests the files of deploy/observability without a running platform.</summary>
 public sealed partial class RuleTests
 {
-    private static readonly string Rules = Path.Combine(WatchedFleet.Folder, "prometheus", "rules", "platform.yml");
+    private static readonly string Manual = Path.Combine(Repository.Root, "docs", "deploy", "monitoring.md");
 
     [Fact]
     public Task Prometheus_accepts_the_configuration() =>
         PromtoolAsync("check", "config", Path.Combine(WatchedFleet.Folder, "prometheus", "prometheus.yml"));
 
     [Fact]
-    public Task Each_alert_is_triggered_only_when_expected() =>
-        PromtoolAsync("test", "rules", Path.Combine(WatchedFleet.Folder, "prometheus", "tests", "platform.yml"));
+    public Task Each_alert_is_triggered_only_when_expected() => PromtoolAsync(["test", "rules", .. ListFiles("tests")]);
 
     [Fact]
     public async Task Each_alert_has_a_test()
     {
-        var tests = await File.ReadAllTextAsync(Path.Combine(WatchedFleet.Folder, "prometheus", "tests", "platform.yml"));
+        var tests = await ReadFilesAsync("tests");
 
         Assert.All(await AlertsAsync(), alert => Assert.Matches($@"alertname: {alert.Name}\s+exp_alerts:\s+- exp_labels", tests));
     }
@@ -29,7 +29,7 @@ public sealed partial class RuleTests
     [Fact]
     public async Task Each_alert_links_to_its_section_in_the_documentation()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "deploy", "monitoring.md"));
+        var page = await File.ReadAllTextAsync(Manual);
         var alerts = await AlertsAsync();
 
         Assert.All(alerts, alert => Assert.Equal($"docs/deploy/monitoring.md#{alert.Name.ToLowerInvariant()}", alert.Runbook));
@@ -37,13 +37,31 @@ public sealed partial class RuleTests
     }
 
     [Fact]
-    public async Task The_dashboards_match_the_output_of_their_generator()
+    public async Task Each_runbook_has_its_three_parts_and_the_words_of_its_incidents()
+    {
+        var sections = (await File.ReadAllTextAsync(Manual)).Split("\n### ");
+
+        foreach (var (name, _) in await AlertsAsync())
+        {
+            var runbook = sections.Single(section => section.StartsWith($"{name}\n", StringComparison.Ordinal));
+            var words = Incidents.All.Where(incident => incident.Alert == name).Select(incident => incident.Words);
+            string[] expected = ["**Impact:**", "**Diagnosis:**", "**Remedy:**", .. words];
+            Assert.All(expected, text => Assert.Contains(text, runbook, StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
+    public void Each_panel_shows_only_the_selected_environment() =>
+        Assert.All(Panels.ReadQueries("staging"), query => Assert.Contains("environment=\"staging\"", query, StringComparison.Ordinal));
+
+    [Fact]
+    public async Task The_rules_and_dashboards_match_the_output_of_their_generator()
     {
         var written = Directory.CreateTempSubdirectory("productplatform-dashboards-").FullName;
         try
         {
             await Cli.Wrap("dotnet")
-                .WithArguments(["run", Path.Combine(WatchedFleet.Folder, "dashboards.cs"), written])
+                .WithArguments(["run", Path.Combine(WatchedFleet.Folder, "generate.cs"), written])
                 .WithWorkingDirectory(Repository.Root)
                 // Collect coverage only for the test process.
                 .WithEnvironmentVariables(
@@ -51,7 +69,14 @@ public sealed partial class RuleTests
                 )
                 .ExecuteBufferedAsync();
 
-            Assert.Equal(await ReadAsync(written), await ReadAsync(Path.Combine(WatchedFleet.Folder, "grafana", "dashboards")));
+            var files = Directory.GetFiles(written, "*", SearchOption.AllDirectories);
+            Assert.NotEmpty(files);
+            foreach (var file in files)
+            {
+                var committed = Path.Combine(Repository.Root, "deploy", Path.GetRelativePath(written, file));
+                var isCurrent = await File.ReadAllTextAsync(file) == await File.ReadAllTextAsync(committed);
+                Assert.True(isCurrent, $"{committed} is out of date. Run: dotnet run deploy/observability/generate.cs");
+            }
         }
         finally
         {
@@ -59,19 +84,16 @@ public sealed partial class RuleTests
         }
     }
 
-    private static async Task<IReadOnlyDictionary<string, string>> ReadAsync(string folder)
-    {
-        var texts = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var file in Directory.GetFiles(folder))
-            texts[Path.GetFileName(file)] = await File.ReadAllTextAsync(file);
-        Assert.NotEmpty(texts);
-        return texts;
-    }
+    private static IEnumerable<string> ListFiles(string folder) =>
+        Directory.GetFiles(Path.Combine(WatchedFleet.Folder, "prometheus", folder)).Order(StringComparer.Ordinal);
+
+    private static async Task<string> ReadFilesAsync(string folder) =>
+        string.Concat(await Task.WhenAll(ListFiles(folder).Select(file => File.ReadAllTextAsync(file))));
 
     private static async Task<IReadOnlyList<(string Name, string Runbook)>> AlertsAsync()
     {
         var alerts = Alert()
-            .Matches(await File.ReadAllTextAsync(Rules))
+            .Matches(await ReadFilesAsync("rules"))
             .Select(alert => (alert.Groups[1].Value, alert.Groups[2].Value))
             .ToList();
         Assert.NotEmpty(alerts);

@@ -1,10 +1,6 @@
 using System.Globalization;
-using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Aspire.Hosting;
 using CliWrap;
 using MySqlConnector;
@@ -19,7 +15,7 @@ namespace ProductPlatform.SystemTests.Observability;
 /// Runs the four services in Production with a separate metrics port, MySQL with its exporter, RabbitMQ with its plugin, and Prometheus
 /// with the configuration of deploy/observability. Only addresses and intervals differ.
 /// </summary>
-public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
+public sealed class WatchedFleet : IAsyncLifetime
 {
     private static readonly string[] Projects = ["Admin.Api", "Admin.Worker", "Main.Api", "Main.Worker"];
 
@@ -32,8 +28,6 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
     {
         "admin-api",
         "admin-worker",
-        // Not started: the tests read the alerts from Prometheus.
-        "alertmanager",
         "main-api",
         "main-worker",
         "messaging",
@@ -45,8 +39,7 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
 
     internal static string Folder => Path.Combine(Repository.Root, "deploy", "observability");
 
-    /// <summary>A client for Prometheus.</summary>
-    internal HttpClient Prometheus { get; } = new() { BaseAddress = new Uri($"http://127.0.0.1:{LoopbackPort.Find()}") };
+    internal PrometheusServer Prometheus { get; private set; } = null!;
 
     /// <summary>The URLs of the shop and of Admin.</summary>
     internal (string Shop, string Admin) Addresses => (_services["main-api"].Url, _services["admin-api"].Url);
@@ -71,13 +64,16 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
         _scenario = await Scenario.CreateAsync(_servers);
         await StartServicesAsync();
         StartExporter();
-        await StartPrometheusAsync();
+        Prometheus = new PrometheusServer(_ports, text => text.Replace("interval: 15s", "interval: 3s", StringComparison.Ordinal));
+        await Prometheus.WaitForTargetsAsync();
         await UseAsync();
     }
 
     public async Task DisposeAsync()
     {
         await Task.WhenAll(_services.Values.Select(service => service.DisposeAsync().AsTask()));
+        if (Prometheus is not null)
+            await Prometheus.DisposeAsync();
         foreach (var program in _programs)
             await program.DisposeAsync();
         if (_scenario is not null)
@@ -86,21 +82,6 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
             await _servers.DisposeAsync();
         Directory.Delete(_directory, recursive: true);
     }
-
-    public void Dispose() => Prometheus.Dispose();
-
-    /// <summary>Returns the data of a response of the Prometheus API.</summary>
-    internal async Task<JsonElement> RequestAsync(string path)
-    {
-        using var response = await Prometheus.GetAsync(path);
-        var answer = await response.Content.ReadFromJsonAsync<JsonElement>();
-        Assert.True(answer.GetProperty("status").GetString() == "success", $"{path}: {answer}");
-        return answer.GetProperty("data");
-    }
-
-    /// <summary>Returns the result of a query.</summary>
-    internal async Task<JsonElement> QueryAsync(string expression) =>
-        (await RequestAsync($"/api/v1/query?query={Uri.EscapeDataString(expression)}")).GetProperty("result");
 
     private async Task StartServicesAsync()
     {
@@ -153,45 +134,7 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
         );
     }
 
-    private async Task StartPrometheusAsync()
-    {
-        var written = await File.ReadAllTextAsync(Path.Combine(Folder, "prometheus", "prometheus.yml"));
-        var changed = Discovery()
-            .Replace(written, found => $"static_configs: [{{ targets: [\"127.0.0.1:{_ports[found.Groups[1].Value]}\"] }}]");
-        changed = changed.Replace("interval: 15s", "interval: 1s", StringComparison.Ordinal);
-        var file = Path.Combine(_directory, "prometheus.yml");
-        await File.WriteAllTextAsync(file, changed);
-        Directory.CreateSymbolicLink(Path.Combine(_directory, "rules"), Path.Combine(Folder, "prometheus", "rules"));
-        Start(
-            Cli.Wrap("prometheus")
-                .WithArguments([
-                    $"--config.file={file}",
-                    $"--storage.tsdb.path={_directory}/data",
-                    $"--web.listen-address={Prometheus.BaseAddress!.Authority}",
-                    "--log.level=error",
-                ])
-        );
-        await Eventually.IsTrueAsync(AreAllTargetsUpAsync, "Prometheus reads all targets", TimeSpan.FromMinutes(2));
-    }
-
     private void Start(Command program) => _programs.Add(new ChildProcess(program));
-
-    private async Task<bool> AreAllTargetsUpAsync()
-    {
-        try
-        {
-            var up = await QueryAsync("up == 1");
-            return up.GetArrayLength()
-                == Discovery()
-                    .Matches(await File.ReadAllTextAsync(Path.Combine(Folder, "prometheus", "prometheus.yml")))
-                    .Count(found => found.Groups[1].Value != "alertmanager");
-        }
-        catch (Exception exception) when (exception is HttpRequestException or SocketException or JsonException)
-        {
-            // A process has not started yet.
-            return false;
-        }
-    }
 
     /// <summary>Creates data for all metrics: products, likes, a rejected sign-in, a dead letter and a lost connection.</summary>
     private async Task UseAsync()
@@ -216,13 +159,9 @@ public sealed partial class WatchedFleet : IAsyncLifetime, IDisposable
             "a like is stored"
         );
         await Eventually.IsTrueAsync(
-            async () => (await QueryAsync("messaging_dead_lettered_total")).GetArrayLength() > 0,
+            () => Prometheus.HasAsync("messaging_dead_lettered_total > 0"),
             "the invalid message is a dead letter"
         );
         await _servers.RabbitMqCtlAsync("close_all_connections", "--global", "to be started again");
     }
-
-    /// <summary>Matches the targets in the configuration.</summary>
-    [GeneratedRegex(@"dns_sd_configs: \[\{ names: \[([a-z-]+)\], type: A, port: \d+ \}\]")]
-    private static partial Regex Discovery();
 }

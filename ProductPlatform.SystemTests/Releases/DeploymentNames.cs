@@ -36,7 +36,8 @@ internal static partial class DeploymentNames
         select $"kubernetes {document["kind"]} {name}";
 
     private static IEnumerable<string> ReadAlerts() =>
-        from file in Deployments.Yaml(Path.Combine(Deployments.Folder, "observability", "prometheus", "rules", "platform.yml"))
+        from path in Directory.GetFiles(Path.Combine(Deployments.Folder, "observability", "prometheus", "rules"))
+        from file in Deployments.Yaml(path)
         from ruleGroup in file["groups"]!.AsArray()
         from rule in ruleGroup!["rules"]!.AsArray()
         select $"rule {rule!["alert"] ?? rule["record"]}";

@@ -9,7 +9,7 @@ namespace: productplatform
 configMapGenerator:
   - name: platform
     behavior: merge
-    literals: ["Storefront__Address=https://shop.staging.example", "ASPNETCORE_ENVIRONMENT=Staging"]
+    literals: ["Storefront__Address=https://shop.staging.example", "ASPNETCORE_ENVIRONMENT=Staging", "Monitoring__Environment=staging"]
 patches:
   - target: { kind: Gateway }
     patch: |
@@ -20,6 +20,14 @@ patches:
   - target: { kind: HTTPRoute, name: admin-api }
     patch: |
       - { op: replace, path: /spec/hostnames, value: [admin.staging.example] }
+  # The broker, and a process that has never started, can't report their environment.
+  - target: { kind: PodMonitor, name: platform }
+    patch: |
+      - { op: add, path: /spec/podMetricsEndpoints/0/relabelings, value: [{ targetLabel: environment, replacement: staging }] }
+  - target: { kind: PodMonitor, name: rabbitmq }
+    patch: |
+      - { op: add, path: /spec/podMetricsEndpoints/0/relabelings/-, value: { targetLabel: environment, replacement: staging } }
+      - { op: add, path: /spec/podMetricsEndpoints/1/relabelings/-, value: { targetLabel: environment, replacement: staging } }
   # One replica of each process is enough to test a release.
   - target: { kind: Deployment, name: main-worker }
     patch: |
