@@ -1,3 +1,5 @@
+using ProductPlatform.ServiceDefaults.Monitoring;
+
 namespace ProductPlatform.Messaging.Publishing;
 
 /// <summary>
@@ -35,6 +37,7 @@ internal sealed partial class OutboxRelay<TContext>(
     private static readonly TimeSpan AloneInterval = TimeSpan.FromSeconds(3);
 
     private readonly RefusedEvents _refused = new(time, logger);
+    private readonly LastingFailure _failure = new(time);
 
     /// <summary>
     /// The time after which another relay takes over if the active one executes no statement. An idle relay executes one with every poll.
@@ -80,7 +83,9 @@ internal sealed partial class OutboxRelay<TContext>(
             catch (Exception exception) when (DatabaseFailure.IsUnusable(exception) && !ending.IsCancellationRequested)
             {
                 // Keep the session with the broker and retry the database.
-                Log.DatabaseUnavailable(logger, exception.GetType().Name);
+                var cause = DatabaseCause.Describe(exception);
+                var level = _failure.Add(cause);
+                Log.DatabaseUnavailable(logger, level, cause);
                 await Task.Delay(DatabaseRetryDelay, time, ending.Token);
             }
         }
@@ -95,6 +100,9 @@ internal sealed partial class OutboxRelay<TContext>(
                 continue;
 
             var due = await outbox.ReadDueAsync(options.Value.RelayBatchSize, _refused.GetPausedExchanges(), ending);
+            if (_failure.End())
+                Log.DatabaseAvailable(logger);
+
             if (due.Count == 0)
             {
                 await outbox.EnsurePrimaryAsync(ending);
@@ -157,7 +165,10 @@ internal sealed partial class OutboxRelay<TContext>(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The outbox cannot be read ({Failure}). Retrying.")]
-        internal static partial void DatabaseUnavailable(ILogger logger, string failure);
+        [LoggerMessage("No events are published until the database works: {Cause}.")]
+        internal static partial void DatabaseUnavailable(ILogger logger, LogLevel level, string cause);
+
+        [LoggerMessage(LogLevel.Information, "The database works again, and events are published.")]
+        internal static partial void DatabaseAvailable(ILogger logger);
     }
 }
