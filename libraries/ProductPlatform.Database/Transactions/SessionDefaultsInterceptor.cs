@@ -1,3 +1,4 @@
+using System.Data;
 using System.Diagnostics;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
@@ -25,6 +26,10 @@ internal sealed class SessionDefaultsInterceptor : DbConnectionInterceptor
         CancellationToken cancellationToken = default
     )
     {
+        // Another interceptor can suppress the opening.
+        if (connection.State != ConnectionState.Open)
+            return;
+
         try
         {
             await PrepareAsync((MySqlConnection)connection, cancellationToken);
