@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Incidents;
+namespace ProductPlatform.SystemTests.Observability;
 
 public sealed class ErrorReferenceTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {

@@ -1,7 +1,7 @@
 using MySqlConnector;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Incidents;
+namespace ProductPlatform.SystemTests.Observability;
 
 /// <summary>Starts each process with a wrong password, as a rollout with a wrong secret does.</summary>
 public sealed class ReadinessTests

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Incidents;
+namespace ProductPlatform.SystemTests.Observability;
 
 /// <summary>Tests what an engineer learns about a message that a worker can't apply.</summary>
 public sealed class FailingMessageTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>, IAsyncLifetime
