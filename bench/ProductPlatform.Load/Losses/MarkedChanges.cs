@@ -37,12 +37,14 @@ internal sealed class MarkedChanges(Scenario scenario, Fleet fleet) : IDisposabl
         _liked = await CreateAsync("To like");
         _unliked = await CreateAsync("To unlike");
         foreach (var id in (int[])[_edited, _deleted, _liked, _unliked])
+        {
             await Eventually.IsTrueAsync(
                 async () => await FindShopTitleAsync(id) is not null,
                 "Main has a new product",
                 DeliveryTimeout,
                 Pause
             );
+        }
 
         await PostToShopAsync($"/products/{_unliked}/like");
         await Eventually.IsTrueAsync(() => IsLikedInAdminAsync(_unliked), "Admin has counted a like", DeliveryTimeout, Pause);
