@@ -74,6 +74,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         await StepAsync("rollback", Released, () => cluster.ScriptAsync(Current, "rollback"));
         await StepAsync("second install", Current, () => cluster.ScriptAsync(Current, "install", Email));
         await StepAsync("broken version", Current, RollBackBrokenAsync);
+        await StepAsync("wrong secret", Current, RollOutWrongSecretAsync);
 
         async Task UpgradeAsync()
         {
@@ -86,6 +87,41 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
             Check("deploy names the Pods that aren't ready", (await cluster.DeployBrokenAsync()).Contains("0/1", StringComparison.Ordinal));
             await cluster.ScriptAsync(Current, "rollback");
         }
+    }
+
+    /// <summary>The variables take precedence over the connection strings in the secrets.</summary>
+    private async Task RollOutWrongSecretAsync()
+    {
+        const string processes = "pods --selector app.kubernetes.io/part-of --field-selector status.phase=Running";
+        var old = await cluster.ListAsync(processes, ".metadata.name");
+        await cluster.KubectlAsync(
+            "set",
+            "env",
+            "deployments",
+            "--all",
+            "SQL_HOST=mysql",
+            "SQL_USER=main",
+            "SQL_PASSWORD=wrong",
+            "SQL_DATABASE=maindb"
+        );
+        var added = await Eventually.GetAsync(
+            async () => (await cluster.ListAsync(processes, ".metadata.name")).Except(old).ToList(),
+            pods => pods.Count == Services.Length,
+            TimeSpan.FromMinutes(5)
+        );
+        foreach (var pod in added)
+        {
+            await Eventually.IsTrueAsync(
+                async () => (await cluster.ListAsync($"events --field-selector involvedObject.name={pod}", ".message")).Contains("503"),
+                $"the readiness probe of {pod} gets 503",
+                TimeSpan.FromMinutes(5),
+                pause: TimeSpan.FromSeconds(2)
+            );
+        }
+
+        await cluster.KubectlAsync("set", "env", "deployments", "--all", "SQL_HOST-", "SQL_USER-", "SQL_PASSWORD-", "SQL_DATABASE-");
+        await cluster.WaitForPodsAsync();
+        Check("a wrong secret replaces no Pod", old.SequenceEqual(await cluster.ListAsync(processes, ".metadata.name")));
     }
 
     private async Task DisturbAsync()
