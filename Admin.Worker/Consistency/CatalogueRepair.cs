@@ -87,9 +87,10 @@ internal sealed class CatalogueRepair(
         if (ids.Contains(SubjectKind.Renames))
             events.Add(OutgoingEvents.CategoriesRenamed(shop, now));
         foreach (var id in ids[SubjectKind.Page])
-            events.AddRange(
-                OutgoingEvents.PageChanged(shop, await db.Pages.AsNoTracking().SingleAsync(page => page.Id == id, cancellationToken), now)
-            );
+        {
+            var page = await db.Pages.AsNoTracking().SingleAsync(row => row.Id == id, cancellationToken);
+            events.AddRange(OutgoingEvents.PageChanged(shop, page, now));
+        }
 
         return events.ConvertAll(message => new RepeatedEvent(message.Type, message.Version, message.Body));
     }

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace ProductPlatform.Catalogue;
 
 /// <summary>The versions of the shop's settings, renamed categories and text pages in one of the two databases.</summary>

@@ -121,7 +121,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
 
         await cluster.KubectlAsync("set", "env", "deployments", "--all", "SQL_HOST-", "SQL_USER-", "SQL_PASSWORD-", "SQL_DATABASE-");
         await cluster.WaitForPodsAsync();
-        Check("a wrong secret replaces no Pod", old.SequenceEqual(await cluster.ListAsync(processes, ".metadata.name")));
+        Check("a wrong secret replaces no Pod", (await cluster.ListAsync(processes, ".metadata.name")).SequenceEqual(old));
     }
 
     private async Task DisturbAsync()

@@ -75,7 +75,9 @@ internal sealed class ConsumerWatch(IOptions<MessagingOptions> options, TimeProv
                     && Topology.IsShared(queue)
                     && await AskAsync(Topology.DeadQueue(queue)) is { ConsumerCount: 0 } dead
                 )
+                {
                     _deadLetters[dead.QueueName] = dead.MessageCount;
+                }
             }
         }
 
