@@ -2,6 +2,7 @@ using MailKit;
 using MailKit.Net.Smtp;
 using MimeKit;
 using ProductPlatform.Mail;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Admin.Api.Mail;
 
@@ -11,6 +12,7 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
+    private readonly LastingFailure _outage = new(time);
     private volatile MailFailure? _serverFailure;
 
     internal bool IsConfigured => options.Value.IsConfigured();
@@ -79,7 +81,11 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
                 ? new TimeoutException($"No response within {Timeout.Seconds} seconds. Check Smtp:Host, Smtp:Port and Smtp:TlsMode.")
                 : exception;
             var failure = MailFailure.From(cause, isReady || client.IsConnected, recipient);
-            Log.Failed(logger, options.Value.Host!, options.Value.Port, failure.Fault, SmtpReplies.Describe(cause.GetBaseException()));
+
+            // The regular check has no recipient. Each failed mail is logged.
+            var level = string.IsNullOrEmpty(recipient) ? _outage.Add($"{failure.Fault}") : LogLevel.Warning;
+            var reply = SmtpReplies.Describe(cause.GetBaseException());
+            Log.Failed(logger, level, options.Value.Host!, options.Value.Port, failure.Fault, reply);
             return failure with { AffectsAllMails = !isReady };
         }
 
@@ -99,7 +105,7 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The mail server {Host}:{Port} failed ({Fault}): {Message}")]
-        internal static partial void Failed(ILogger logger, string host, int port, MailFault fault, string message);
+        [LoggerMessage("The mail server {Host}:{Port} failed ({Fault}): {Message}")]
+        internal static partial void Failed(ILogger logger, LogLevel level, string host, int port, MailFault fault, string message);
     }
 }

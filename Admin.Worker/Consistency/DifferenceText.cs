@@ -26,21 +26,23 @@ internal static class DifferenceText
             return cause switch
             {
                 DifferenceCause.MainIsAhead =>
-                    $"Main has changes of {subjects} that Admin lacks, as after a restore of Admin. To replace Main's catalogue with Admin's, run '{correction}'.",
-                DifferenceCause.Undecided =>
-                    $"Admin can't tell whether it has counted {subjects}. To set the counts to Main's likes, run '{correction}'.",
+                    $"Main has changes of {subjects} that Admin lacks: Admin was restored, or another producer uses the same IDs. "
+                        + $"To overwrite them, and delete all products that only Main has, run '{correction}'.",
+                DifferenceCause.Undecided => $"Admin can't tell whether it has counted {subjects}. "
+                    + $"To set all counts to Main's likes, without those of other producers, run '{correction}'.",
                 DifferenceCause.Refused =>
                     $"{receiver} can't apply the events for {subjects}. Look for a locked row in its database, and for the reason in '{letters}'.",
                 _ when mayRepair => $"{receiver} lacks events for {subjects}. A later round delivers them.",
-                _ => $"{receiver} lacks events for {subjects}. Set Consistency:Repair to true, or run '{correction}'.",
+                _ => $"{receiver} lacks events for {subjects}. Set Consistency:Repair to true, "
+                    + $"or run '{correction}', which also removes the data of other producers.",
             };
         }
     }
 
-    /// <summary>Returns a text such as "products 1, 2 and the settings".</summary>
+    /// <summary>Returns a text such as "products 1, 2; the settings".</summary>
     internal static string Name(IEnumerable<Subject> subjects) =>
         string.Join(
-            " and ",
+            "; ",
             subjects
                 .GroupBy(subject => subject.Kind, subject => subject.Id)
                 .OrderBy(ids => ids.Key)

@@ -153,11 +153,16 @@ internal sealed class MainClient(HttpClient http)
                 exception
             );
         }
+        catch (HttpRequestException exception) when (exception.StatusCode >= HttpStatusCode.InternalServerError)
+        {
+            const string reason = "Main.Worker answers with an error. Its log has the cause.";
+            throw new MainUnavailableException(reason, reason, exception);
+        }
         catch (Exception exception) when (exception is HttpRequestException or ExecutionRejectedException or JsonException)
         {
             throw new MainUnavailableException(
                 $"Main.Worker did not respond at {http.BaseAddress} ({exception.Message}). Start it, or set its address with --main-url.",
-                "Main.Worker fails or doesn't answer. Check its health, and that Admin.Worker can reach it.",
+                "Main.Worker doesn't answer. Check its health, and that Admin.Worker can reach it.",
                 exception
             );
         }

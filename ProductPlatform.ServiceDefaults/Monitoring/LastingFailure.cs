@@ -43,6 +43,10 @@ public sealed class LastingFailure(TimeProvider time)
 
         lock (_lock)
         {
+            // The next failure wouldn't be logged, so the log would end with a success that may not last.
+            if (_warnings == MaxWarnings && _intervalStart is { } start && time.GetElapsedTime(start) < Interval)
+                return false;
+
             var wasOpen = _isOpen;
             _isOpen = false;
             _reasons.Clear();

@@ -68,7 +68,9 @@ public sealed class SessionDefaultsTests
                 "character_set_results = 'latin1'",
             ])
         )
+        {
             await ExecuteAsync((MySqlConnection)admin.Database.GetDbConnection(), $"SET GLOBAL {setting}");
+        }
 
         await scenario.StartAdminWorkerAsync();
         await scenario.StartMainWorkerAsync();

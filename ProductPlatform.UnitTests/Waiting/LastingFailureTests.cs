@@ -30,6 +30,19 @@ public sealed class LastingFailureTests
     }
 
     [Fact]
+    public void A_failure_that_keeps_returning_is_not_reported_as_ended_before_a_silence()
+    {
+        var failure = new LastingFailure(new FakeTimeProvider());
+        var hasEnded = false;
+        for (var attempt = 0; attempt < 100; attempt++)
+        {
+            var level = failure.Add("refused");
+            Assert.False(hasEnded && level != LogLevel.Warning);
+            hasEnded = failure.End();
+        }
+    }
+
+    [Fact]
     public void The_end_is_reported_once_and_the_next_failure_is_new()
     {
         var failure = new LastingFailure(new FakeTimeProvider());

@@ -5,14 +5,16 @@ namespace ProductPlatform.Database;
 /// <summary>
 /// Checks that the database commits writes. The descriptions contain no address, user or error text, because health responses are public.
 /// </summary>
-internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes) : IHealthCheck
+internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes, TimeProvider time) : IHealthCheck
     where TContext : DbContext
 {
     private static readonly TimeSpan MaxCommitTime = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan TableInterval = TimeSpan.FromSeconds(20);
 
     private readonly Lock _lock = new();
     private Task<string?>? _commit;
+    private long? _tablesWorkedAt;
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
@@ -44,16 +46,21 @@ internal sealed class DatabaseHealthCheck<TContext>(IServiceScopeFactory scopes)
         lock (_lock)
         {
             if (_commit is not { IsCompleted: false })
-            {
-                _commit = TryAsync(async db =>
-                {
-                    await db.ProbeWriteAsync(CancellationToken.None);
-                    return null;
-                });
-            }
+                _commit = TryAsync(ProbeAsync);
 
             return _commit;
         }
+    }
+
+    private async Task<string?> ProbeAsync(TContext db)
+    {
+        await db.ProbeWriteAsync(CancellationToken.None);
+        if (_tablesWorkedAt is { } last && time.GetElapsedTime(last) < TableInterval)
+            return null;
+
+        var problem = await TableProbe.FindProblemAsync(db);
+        _tablesWorkedAt = problem is null ? time.GetTimestamp() : null;
+        return problem;
     }
 
     private async Task<string?> TryAsync(Func<TContext, Task<string?>> probe)

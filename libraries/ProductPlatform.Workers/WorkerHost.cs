@@ -63,6 +63,7 @@ public static class WorkerHost
         TWorker.AddWork(builder);
         builder.AddQueueReport(TWorker.Queue);
         var app = builder.Build();
+        app.UseMiddleware<DatabaseErrorMiddleware>();
         TWorker.Map(app);
         app.MapMethods("/ready", [HttpMethods.Get, HttpMethods.Head], GetReadinessAsync);
         app.MapDefaultEndpoints();

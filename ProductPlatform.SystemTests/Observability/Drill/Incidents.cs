@@ -23,6 +23,7 @@ internal static class Incidents
         new("database-killed", "PlatformDatabaseFailing", "Main.Api", "error 1042", KillDatabaseAsync),
         new("password-changed", "PlatformDatabaseFailing", "Admin.Api", "error 1045", ChangePasswordAsync),
         new("secret-mistyped", "PlatformDatabaseFailing", "Main.Api", "no credentials", MistypeSecretAsync) { Restarts = true },
+        new("table-missing", "PlatformDatabaseFailing", "Main.Api", "error 1146", RenameTableAsync),
         new("product-locked", "PlatformMessageStuck", "Main.Worker", "error 1205", LockProductAsync),
         new("dead-letter", "PlatformDeadLetters", "Main.Worker", "is in the dead-letter queue", SendMalformedAsync),
         new("change-refused", "PlatformDeadLetters", "Main.Worker", "error 1644", RefuseChangesAsync),
@@ -82,6 +83,12 @@ internal static class Incidents
         return () => platform.RestartAsync("Main.Api");
     }
 
+    private static async Task<Func<Task>> RenameTableAsync(DrillPlatform platform)
+    {
+        await platform.ExecuteAsync("RENAME TABLE protection_keys TO away");
+        return () => platform.ExecuteAsync("RENAME TABLE away TO protection_keys");
+    }
+
     private static async Task<Func<Task>> LockProductAsync(DrillPlatform platform)
     {
         var held = await HeldLock.TakeAsync(platform.Data.MainDatabase, "UPDATE product SET title = title");
@@ -98,7 +105,7 @@ internal static class Incidents
 
     private static async Task<Func<Task>> RefuseChangesAsync(DrillPlatform platform)
     {
-        await platform.ExecuteAsync("CREATE TRIGGER frozen BEFORE UPDATE ON product FOR EACH ROW SIGNAL SQLSTATE '45000'");
+        await platform.ExecuteAsync("CREATE TRIGGER frozen BEFORE UPDATE ON product FOR EACH ROW SIGNAL SQLSTATE '23000'");
         await platform.ChangePriceAsync();
         return async () =>
         {

@@ -22,6 +22,9 @@ internal sealed partial class OutboxRelay<TContext>(
 ) : BackgroundService
     where TContext : DbContext
 {
+    private const int MaxQuickRepeats = 5;
+
+    private static readonly TimeSpan SlowRepeatDelay = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan DatabaseRetryDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>How often the active relay pings the database while it waits for confirms.</summary>
@@ -38,6 +41,9 @@ internal sealed partial class OutboxRelay<TContext>(
 
     private readonly RefusedEvents _refused = new(time, logger);
     private readonly LastingFailure _failure = new(time);
+
+    /// <summary>The batches in a row that were published and stayed in the outbox. Each further attempt sends their events again.</summary>
+    private int _unsettledBatches;
 
     /// <summary>
     /// The time after which another relay takes over if the active one executes no statement. An idle relay executes one with every poll.
@@ -86,7 +92,7 @@ internal sealed partial class OutboxRelay<TContext>(
                 var cause = DatabaseCause.Describe(exception);
                 var level = _failure.Add(cause);
                 Log.DatabaseUnavailable(logger, level, cause);
-                await Task.Delay(DatabaseRetryDelay, time, ending.Token);
+                await Task.Delay(_unsettledBatches < MaxQuickRepeats ? DatabaseRetryDelay : SlowRepeatDelay, time, ending.Token);
             }
         }
     }
@@ -100,12 +106,10 @@ internal sealed partial class OutboxRelay<TContext>(
                 continue;
 
             var due = await outbox.ReadDueAsync(options.Value.RelayBatchSize, _refused.GetPausedExchanges(), ending);
-            if (_failure.End())
-                Log.DatabaseAvailable(logger);
-
             if (due.Count == 0)
             {
                 await outbox.EnsurePrimaryAsync(ending);
+                RecordSuccess();
                 interval = await WaitForEventsAsync(outbox, interval, ending);
                 continue;
             }
@@ -116,7 +120,9 @@ internal sealed partial class OutboxRelay<TContext>(
             while (await Task.WhenAny(publishing, Task.Delay(PingInterval, time, CancellationToken.None)) != publishing)
                 await outbox.PingAsync();
 
+            _unsettledBatches++;
             await SettleAsync(outbox, router, due, await publishing, session);
+            RecordSuccess();
             if (router.Problem is { } problem)
             {
                 var reason = BrokerFailure.GetReason(problem);
@@ -126,6 +132,13 @@ internal sealed partial class OutboxRelay<TContext>(
             if (due.Count < options.Value.RelayBatchSize)
                 await Task.Delay(BatchPause, time, ending);
         }
+    }
+
+    private void RecordSuccess()
+    {
+        _unsettledBatches = 0;
+        if (_failure.End())
+            Log.DatabaseAvailable(logger);
     }
 
     /// <summary>Polls less and less often, and returns the interval that it has reached.</summary>
@@ -165,7 +178,7 @@ internal sealed partial class OutboxRelay<TContext>(
 
     private static partial class Log
     {
-        [LoggerMessage("No events are published until the database works: {Cause}.")]
+        [LoggerMessage("Events stay in the outbox until the database works: {Cause}.")]
         internal static partial void DatabaseUnavailable(ILogger logger, LogLevel level, string cause);
 
         [LoggerMessage(LogLevel.Information, "The database works again, and events are published.")]

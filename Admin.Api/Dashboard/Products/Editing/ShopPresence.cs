@@ -42,7 +42,7 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
             return known with { IsUnchecked = true };
 
         var isOutdated =
-            copy.Deleted != product.IsHidden || (!product.IsHidden && AnnouncedProduct.From(product).Compare(copy) == CopyState.Behind);
+            copy.Deleted != product.IsHidden || (!product.IsHidden && AnnouncedProduct.From(product).Compare(copy) != CopyState.Current);
         return isOutdated ? new ShopPresence(ShopState.Pending) : known;
     }
 
