@@ -23,14 +23,20 @@ public enum DifferenceCause
     /// <summary>The event is lost, and no repair was tried.</summary>
     Lost,
 
-    /// <summary>The repair has failed, as it does for a dead letter or a locked row.</summary>
+    /// <summary>The repair has failed, as it does for a dead letter.</summary>
     Refused,
+
+    /// <summary>The repair has waited for a lock in vain.</summary>
+    Locked,
 
     /// <summary>Main has a change that Admin lacks.</summary>
     MainIsAhead,
 
     /// <summary>Admin can't prove that it hasn't counted a like.</summary>
     Undecided,
+
+    /// <summary>Admin has counted likes that Main has lost in a restore.</summary>
+    LostInMain,
 }
 
 /// <summary>What the last round of the comparison has left. The next round compares it again.</summary>

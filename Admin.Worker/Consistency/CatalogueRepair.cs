@@ -53,10 +53,10 @@ internal sealed class CatalogueRepair(
 
         if (await main.TryApplyAsync(await CreateEventsAsync(batch, cancellationToken), cancellationToken) is { } refusal)
         {
-            round.CountRefusal(refusal);
+            round.CountRefusal();
             if (batch is [var single])
             {
-                round.Keep(single.Subject, DifferenceCause.Refused, single.Version);
+                round.KeepRefused(single.Subject, refusal, single.Version);
                 return;
             }
 

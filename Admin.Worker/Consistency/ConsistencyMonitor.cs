@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Admin.Data.Consistency;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace Admin.Worker.Consistency;
 
@@ -15,6 +16,7 @@ internal sealed partial class ConsistencyMonitor
     private readonly DateTime _started;
     private readonly Counter<long> _rounds;
     private readonly Counter<long> _repaired;
+    private readonly LastingFailure _refusals;
     private volatile ConsistencyState? _state;
     private (string? Problem, DateTime At) _logged;
 
@@ -23,6 +25,7 @@ internal sealed partial class ConsistencyMonitor
         _time = time;
         _logger = logger;
         _started = Now;
+        _refusals = new LastingFailure(time);
         var meter = meters.Create("ProductPlatform.Consistency");
         _rounds = meter.CreateCounter<long>("consistency.rounds", "{round}", "Finished comparisons of Admin and Main, by scope.");
         _repaired = meter.CreateCounter<long>("consistency.repaired", "{event}", "Lost events that were delivered, by kind.");
@@ -59,8 +62,14 @@ internal sealed partial class ConsistencyMonitor
             _repaired.Add(events, GetTag(subject.Kind));
         if (round.Repaired.Count > 0)
             Log.Repaired(_logger, round.Repaired.Values.Sum(), DifferenceText.Name(round.Repaired.Keys));
-        if (round.LastRefusal is { } reason)
-            Log.Refused(_logger, UntrustedText.Printable(reason));
+        if (round.Repaired.Count > 0 && round.IsAfterRestore)
+            Log.Restored(_logger);
+
+        foreach (var subjects in round.Refusals.GroupBy(refusal => refusal.Value, refusal => refusal.Key))
+        {
+            if (_refusals.Add(subjects.Key) == LogLevel.Warning)
+                Log.Refused(_logger, DifferenceText.Name(subjects), UntrustedText.Printable(subjects.Key));
+        }
     }
 
     internal void Update(ConsistencyState? state) => _state = state ?? _state;
@@ -90,8 +99,14 @@ internal sealed partial class ConsistencyMonitor
         [LoggerMessage(LogLevel.Warning, "Repaired lost events: {Count}, for {Subjects}. See docs/server/consistency.md#find-the-cause.")]
         internal static partial void Repaired(ILogger logger, int count, string subjects);
 
-        [LoggerMessage(LogLevel.Warning, "A missing event could not be applied: {Reason}")]
-        internal static partial void Refused(ILogger logger, string reason);
+        [LoggerMessage(
+            LogLevel.Warning,
+            "Main's database lacks rows that it had at the previous comparison, as after a restore or a failover."
+        )]
+        internal static partial void Restored(ILogger logger);
+
+        [LoggerMessage(LogLevel.Warning, "The missing events for {Subjects} could not be applied: {Reason}")]
+        internal static partial void Refused(ILogger logger, string subjects, string reason);
 
         [LoggerMessage(LogLevel.Warning, "The comparison needs attention: {Problem}")]
         internal static partial void Problem(ILogger logger, string problem);

@@ -30,8 +30,12 @@ internal static class DifferenceText
                         + $"To overwrite them, and delete all products that only Main has, run '{correction}'.",
                 DifferenceCause.Undecided => $"Admin can't tell whether it has counted {subjects}. "
                     + $"To set all counts to Main's likes, without those of other producers, run '{correction}'.",
-                DifferenceCause.Refused =>
-                    $"{receiver} can't apply the events for {subjects}. Look for a locked row in its database, and for the reason in '{letters}'.",
+                DifferenceCause.Refused => $"{receiver} can't apply the events for {subjects}. The log of Admin.Worker has the reason. "
+                    + $"Remove it, and replay any dead letters: '{letters}'.",
+                DifferenceCause.Locked =>
+                    $"{receiver} can't apply the events for {subjects}. End the transaction that holds a lock in its database.",
+                DifferenceCause.LostInMain => $"Main was restored, and lacks some of {subjects} that Admin has counted. "
+                    + $"To subtract them, and those of other producers, run '{correction}'.",
                 _ when mayRepair => $"{receiver} lacks events for {subjects}. A later round delivers them.",
                 _ => $"{receiver} lacks events for {subjects}. Set Consistency:Repair to true, "
                     + $"or run '{correction}', which also removes the data of other producers.",

@@ -24,6 +24,7 @@ internal sealed class LikeRepair(
             ? await comparison.CompareAllAsync(cancellationToken)
             : await comparison.CompareAsync([.. round.TakeOpenIds(SubjectKind.Like), .. restored], cancellationToken);
         round.Rows += counts.Sum(product => product.InMain);
+        counts.RemoveAll(product => TryKeepSurplus(round, product));
         await UpdateForeignLikesAsync(counts, cancellationToken);
 
         var recent = await comparison.FindMissingAfterAsync(after, cancellationToken);
@@ -47,6 +48,17 @@ internal sealed class LikeRepair(
 
     private static Subject GetSubject(ProductLikeCount product) => new(SubjectKind.Like, product.ProductId);
 
+    /// <summary>Reports likes that Main has lost. They would otherwise pass for foreign ones.</summary>
+    private static bool TryKeepSurplus(Round round, ProductLikeCount product)
+    {
+        var isSuspected = round.IsAfterRestore || round.FindKnown(GetSubject(product)) is { Cause: DifferenceCause.LostInMain };
+        if (!isSuspected || product.Drift <= product.Foreign || product.HasCounted(product.Missing))
+            return false;
+
+        round.Keep(GetSubject(product), DifferenceCause.LostInMain);
+        return true;
+    }
+
     private async Task RepairAsync(Round round, ProductLikeCount product, List<MainLike> lost, CancellationToken cancellationToken)
     {
         var subject = GetSubject(product);
@@ -54,7 +66,7 @@ internal sealed class LikeRepair(
 
         // This leaves out a like that was lost together with its removal, and events that are older than the inbox.
         var differing = product.Missing.FindAll(like => ids.Contains(like.LastEvent.MessageId));
-        if (product.HasCounted(differing))
+        if (TryKeepSurplus(round, product) || product.HasCounted(differing))
             return;
 
         var certain = product.HasNotCounted(differing) ? lost.FindAll(like => corrector.WouldBeInInbox(like, product)) : [];
@@ -73,8 +85,8 @@ internal sealed class LikeRepair(
         catch (Exception exception) when (DatabaseFailure.MayAffectOnlySomeRows(exception))
         {
             db.ChangeTracker.Clear();
-            round.CountRefusal(exception.GetBaseException().Message);
-            round.Keep(subject, DifferenceCause.Refused);
+            round.CountRefusal();
+            round.KeepRefused(subject, RepairRefusal.From(exception));
         }
     }
 

@@ -1,4 +1,5 @@
 using Admin.Data.Consistency;
+using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Worker.Consistency;
 
@@ -10,8 +11,6 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Limits the time that a round spends on locked rows and dead letters. The next round continues with the others.</summary>
     private const int MaxRefusals = 50;
 
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
-
     private readonly Dictionary<Subject, Difference> _open = open.ToDictionary(difference => difference.Subject);
     private readonly Dictionary<Subject, Difference> _kept = [];
     private readonly Dictionary<Subject, int> _repaired = [];
@@ -20,10 +19,14 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Whether the round compares everything instead of the changes.</summary>
     internal bool IsComplete { get; set; }
 
+    /// <summary>Whether Main lacks rows that it had after the previous round.</summary>
+    internal bool IsAfterRestore { get; set; }
+
     /// <summary>The number of products and likes that were compared as a whole.</summary>
     internal long Rows { get; set; }
 
-    internal string? LastRefusal { get; private set; }
+    /// <summary>The reason for each subject whose repair has failed.</summary>
+    internal Dictionary<Subject, string> Refusals { get; } = [];
 
     /// <summary>The number of delivered events of each subject.</summary>
     internal IReadOnlyDictionary<Subject, int> Repaired => _repaired;
@@ -33,7 +36,7 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     {
         var waits = _open
             .Values.Where(open => open.Kind == kind)
-            .ToLookup(open => open.Cause == DifferenceCause.Undecided && open.RetryAt > started);
+            .ToLookup(open => open.Cause is DifferenceCause.Undecided or DifferenceCause.LostInMain && open.RetryAt > started);
         foreach (var difference in waits[true])
             _kept[difference.Subject] = difference;
 
@@ -49,7 +52,11 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Returns whether a lost event may be delivered now. Otherwise, it is kept as a difference.</summary>
     internal bool TryBeginRepair(Subject subject, long version = 0)
     {
-        if (FindKnown(subject) is { Cause: DifferenceCause.Refused } known && known.RetryAt > started && known.Version == version)
+        if (
+            FindKnown(subject) is { Cause: DifferenceCause.Refused or DifferenceCause.Locked } known
+            && known.RetryAt > started
+            && known.Version == version
+        )
         {
             _kept[subject] = known;
             return false;
@@ -75,8 +82,7 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
 
         // The pause is as long as the difference is old, so it doubles with each attempt.
         var since = FindKnown(subject)?.Since ?? started;
-        var pause = started - since < MaxRetryDelay ? started - since : MaxRetryDelay;
-        DateTime? retryAt = cause is DifferenceCause.Refused or DifferenceCause.Undecided ? started + pause : null;
+        DateTime? retryAt = GetMaxPause(cause) is { } limit ? started + (started - since < limit ? started - since : limit) : null;
         _kept[subject] = new Difference(subject.Kind, subject.Id, cause, version, since, retryAt) { Id = previous?.Id ?? 0 };
     }
 
@@ -86,12 +92,23 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
             _repaired[subject] = events;
     }
 
-    internal void CountRefusal(string reason)
+    internal void CountRefusal() => _refusals++;
+
+    internal void KeepRefused(Subject subject, RepairRefusal refusal, long version = 0)
     {
-        _refusals++;
-        LastRefusal = reason;
+        Refusals[subject] = refusal.Reason;
+        Keep(subject, refusal.IsLock ? DifferenceCause.Locked : DifferenceCause.Refused, version);
     }
 
-    private Difference? FindKnown(Subject subject) =>
+    /// <summary>Returns the difference that the previous round has found, unless it was only a delay.</summary>
+    internal Difference? FindKnown(Subject subject) =>
         _open.GetValueOrDefault(subject) is { Cause: not DifferenceCause.InTransit } known ? known : null;
+
+    private static TimeSpan? GetMaxPause(DifferenceCause cause) =>
+        cause switch
+        {
+            DifferenceCause.Locked => TimeSpan.FromMinutes(1),
+            DifferenceCause.Refused or DifferenceCause.Undecided or DifferenceCause.LostInMain => TimeSpan.FromHours(1),
+            _ => null,
+        };
 }

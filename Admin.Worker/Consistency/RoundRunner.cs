@@ -37,6 +37,7 @@ internal sealed class RoundRunner(
             stored is not null && start.FollowsPrevious
                 ? stored
                 : new Progress(Feed: 0, start, LikeProgress.Start(start), DateTime.MinValue);
+        round.IsAfterRestore = stored is not null && !start.FollowsPrevious;
         round.IsComplete = Now >= progress.CompleteAt || Now - state.ComparedAt > options.Value.Interval + MaxGap;
 
         var feed = await FindEndOfFeedAsync(progress.Feed, cancellationToken);

@@ -85,12 +85,12 @@ internal sealed class MainClient(HttpClient http)
 
     /// <summary>Makes Main apply all of the events, or none.</summary>
     /// <returns>Null, or the reason why Main has refused them.</returns>
-    internal Task<string?> TryApplyAsync(List<RepeatedEvent> events, CancellationToken cancellationToken) =>
+    internal Task<RepairRefusal?> TryApplyAsync(List<RepeatedEvent> events, CancellationToken cancellationToken) =>
         ExplainFailureAsync(async () =>
         {
             using var response = await http.PostAsJsonAsync("internal/events", events, cancellationToken);
             if (response.StatusCode == HttpStatusCode.Conflict)
-                return await response.Content.ReadFromJsonAsync<string>(cancellationToken);
+                return await response.Content.ReadFromJsonAsync<RepairRefusal>(cancellationToken);
 
             response.EnsureSuccessStatusCode();
             return null;

@@ -45,7 +45,7 @@ internal static class RepairEndpoints
     }
 
     /// <summary>Applies all events or none, with the handlers of their queues. These ignore an outdated version.</summary>
-    private static async Task<Results<NoContent, Conflict<string>>> ApplyAsync(
+    private static async Task<Results<NoContent, Conflict<RepairRefusal>>> ApplyAsync(
         List<RepeatedEvent> events,
         MainDbContext db,
         IServiceProvider services,
@@ -74,7 +74,7 @@ internal static class RepairEndpoints
         catch (Exception exception)
             when (exception is InvalidMessageException or DbUpdateConcurrencyException || DatabaseFailure.MayAffectOnlySomeRows(exception))
         {
-            return TypedResults.Conflict(exception.GetBaseException().Message);
+            return TypedResults.Conflict(RepairRefusal.From(exception));
         }
 
         async Task HandleAsync<TEvent>(CancellationToken token)

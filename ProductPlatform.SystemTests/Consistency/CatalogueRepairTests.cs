@@ -115,10 +115,10 @@ public sealed class CatalogueRepairTests : IAsyncLifetime
             await _loss.CompareAsync();
             var log = _loss.Comparer.Services.GetFakeLogCollector();
             Assert.Contains("one_title", log.All(), StringComparison.Ordinal);
-            log.Clear();
+            await _loss.StartComparerAsync();
             await _loss.CompareAllAsync();
 
-            Assert.Empty(log.All());
+            Assert.DoesNotContain("one_title", _loss.Comparer.Services.GetFakeLogCollector().All(), StringComparison.Ordinal);
             Assert.Equal(["Mug", "Vase"], await _loss.ReadShopAsync());
             Assert.Equal(0u, await channel.CountAsync(Topology.DeadQueue(Topology.MainQueue)));
             Assert.Matches($@"product {refused}\..*Main\.Worker.* dead-letters list", await _loss.ReadProblemAsync());

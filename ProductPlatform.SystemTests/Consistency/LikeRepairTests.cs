@@ -122,6 +122,23 @@ public sealed class LikeRepairTests : IAsyncLifetime
         await AssertCountAsync(locked, 1);
     }
 
+    [Fact]
+    public async Task Likes_that_Main_has_lost_in_a_restore_are_reported_also_beside_a_lost_event()
+    {
+        var product = await _loss.AddProductAsync("Mug");
+        await _loss.LikeAsync(product);
+        await _loss.DeliverAsync();
+        await _loss.CompareAsync();
+        await _loss.Platform.MainSqlAsync($"DELETE FROM product_user");
+        await _loss.LikeAsync(product);
+        await _loss.LikeAsync(product);
+        await _loss.LoseAsync();
+
+        await AssertCountAsync(product, 1);
+
+        Assert.Matches("Main was restored.*reconcile --repair", await _loss.ReadProblemAsync());
+    }
+
     private async Task AssertCountAsync(int product, int expected)
     {
         await _loss.CompareAsync();

@@ -29,6 +29,8 @@ public sealed class DrillTests(DrillFixture drill) : IClassFixture<DrillFixture>
         {
             if (incident.Alert is not null)
                 await WaitAsync(() => Task.FromResult(ListAlerts("FIRING").Contains(incident.Alert)), $"the chat gets {incident.Alert}");
+            else
+                await WaitAsync(() => HasHealedAsync(incident), "the event has missed its queue, and has arrived");
             await WaitAsync(() => IsCauseNamedAsync(incident), $"{incident.Project} says '{incident.Words}'");
         }
         finally
@@ -72,6 +74,17 @@ public sealed class DrillTests(DrillFixture drill) : IClassFixture<DrillFixture>
                 .Where(words => words[0] == $"{status}:")
                 .Select(words => words[1]),
         ];
+
+    /// <summary>Causes the incident again if it has left no trace. The services can renew the binding before the event is published.</summary>
+    private async Task<bool> HasHealedAsync(Incident incident)
+    {
+        await drill.Platform.WaitForPriceAsync();
+        if (await IsCauseNamedAsync(incident))
+            return true;
+
+        await incident.CauseAsync(drill.Platform);
+        return false;
+    }
 
     private async Task<bool> IsCauseNamedAsync(Incident incident)
     {

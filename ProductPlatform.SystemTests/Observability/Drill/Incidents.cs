@@ -17,7 +17,7 @@ internal static class Incidents
 {
     internal static readonly Incident[] All =
     [
-        new("binding-removed", null, "Admin.Api", "no queue is bound", RemoveBindingAsync),
+        new("binding-removed", null, "Admin.Api", "No queue is bound", RemoveBindingAsync),
         new("event-lost", null, "Admin.Worker", "Repaired lost events", LoseEventAsync),
         new("database-read-only", "PlatformDatabaseFailing", "Admin.Api", "error 1290", MakeReadOnlyAsync),
         new("database-killed", "PlatformDatabaseFailing", "Main.Api", "error 1042", KillDatabaseAsync),

@@ -12,3 +12,10 @@ public sealed record RepeatedEvent(string Type, long? Version, ReadOnlyMemory<by
         return TEvent.Read(Type, new IncomingMessage(properties, Body));
     }
 }
+
+/// <summary>Why a lost event can't be applied.</summary>
+public sealed record RepairRefusal(string Reason, bool IsLock)
+{
+    public static RepairRefusal From(Exception exception) =>
+        new($"{DatabaseCause.Describe(exception)}. {exception.GetBaseException().Message}", DatabaseFailure.IsLockTimeout(exception));
+}
