@@ -83,6 +83,8 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
                 product.Applied++;
             if (exists != isCounted)
                 product.Missing.Add(like);
+            if (!exists && !IsApplied(like.Creation) && !IsApplied(like.LastEvent))
+                product.HasUnseenRemoval = true;
         }
 
         bool IsApplied(MainEvent message) => IsOld(message) || applied.Contains(message.MessageId!.Value);

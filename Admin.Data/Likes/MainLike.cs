@@ -31,6 +31,12 @@ public sealed record ProductLikeCount(int ProductId, string Title, long Counted,
     /// <summary>The likes whose last event Admin has not applied, because the message is delayed or lost.</summary>
     public List<MainLike> Missing { get; } = [];
 
+    /// <summary>Whether the inbox has neither event of some removed like. A surplus can then be that like, whose row was deleted.</summary>
+    public bool HasUnseenRemoval { get; internal set; }
+
+    /// <summary>Whether the count is wrong in a way that no missing event and no other producer explains.</summary>
+    public bool IsDoubtful => !HasCounted(Missing) && (Drift < 0 || (Drift > Foreign && HasUnseenRemoval));
+
     /// <summary>The error of the count. Likes whose messages are delayed don't change it.</summary>
     public long Drift => Counted - Applied;
 

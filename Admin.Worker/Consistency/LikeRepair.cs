@@ -36,7 +36,7 @@ internal sealed class LikeRepair(
         {
             if (pendingLikes.Contains(product.ProductId))
                 round.Keep(GetSubject(product), DifferenceCause.InTransit);
-            else if (product.Drift < 0 && !lostLikes.Contains(product.ProductId))
+            else if (product.IsDoubtful && !lostLikes.Contains(product.ProductId))
                 round.Keep(GetSubject(product), DifferenceCause.Undecided);
         }
 
@@ -70,7 +70,7 @@ internal sealed class LikeRepair(
             return;
 
         var certain = product.HasNotCounted(differing) ? lost.FindAll(like => corrector.WouldBeInInbox(like, product)) : [];
-        if (product.Drift < 0 || differing.ExceptBy(certain.Select(like => like.Id), like => like.Id).Any())
+        if (product.IsDoubtful || differing.ExceptBy(certain.Select(like => like.Id), like => like.Id).Any())
             round.Keep(subject, DifferenceCause.Undecided);
         else if (differing.Count == 0 && !options.Value.Repair)
             return;
@@ -94,7 +94,7 @@ internal sealed class LikeRepair(
     private async Task UpdateForeignLikesAsync(List<ProductLikeCount> counts, CancellationToken cancellationToken)
     {
         var differences = counts
-            .Where(product => product.Missing.Count == 0)
+            .Where(product => product.Missing.Count == 0 && !product.HasUnseenRemoval)
             .Select(product => (product.ProductId, Likes: Math.Max(0, product.Drift) - product.Foreign))
             .Where(difference => difference.Likes != 0);
         foreach (var chunk in differences.Chunk(LikeCountCorrector.ChunkSize))

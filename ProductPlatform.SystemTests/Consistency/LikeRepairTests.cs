@@ -139,6 +139,21 @@ public sealed class LikeRepairTests : IAsyncLifetime
         Assert.Matches("Main was restored.*reconcile --repair", await _loss.ReadProblemAsync());
     }
 
+    [Fact]
+    public async Task A_lost_removal_of_a_like_that_the_inbox_has_lost_is_reported()
+    {
+        var product = await _loss.AddProductAsync("Mug");
+        var visitor = await _loss.LikeAsync(product);
+        await _loss.DeliverAsync();
+        await _loss.Platform.AdminSqlAsync($"DELETE FROM inbox");
+        await _loss.UnlikeAsync(product, visitor);
+        await _loss.LoseAsync();
+
+        await AssertCountAsync(product, 1);
+
+        Assert.Contains("reconcile --repair", await _loss.ReadProblemAsync(), StringComparison.Ordinal);
+    }
+
     private async Task AssertCountAsync(int product, int expected)
     {
         await _loss.CompareAsync();
