@@ -52,7 +52,7 @@ internal sealed partial class PageWarmUp(
         {
             // Catch everything: the first visitor's request reads the catalogue instead.
             if (!stoppingToken.IsCancellationRequested && !_ready.Task.IsCompleted)
-                Log.NotFinished(logger, exception.GetType().Name);
+                Log.NotFinished(logger, exception.GetBaseException().Message);
         }
     }
 

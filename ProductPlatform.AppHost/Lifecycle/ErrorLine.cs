@@ -64,6 +64,10 @@ internal static partial class ErrorLine
     private static partial Regex ErlangException();
 
     /// <summary>Matches the headings of RabbitMQ's reports, and the errors of its clients.</summary>
-    [GeneratedRegex(@"(crasher:|BOOT FAILED|=|>)$|Channel error|channel exception|AMQP connection", RegexOptions.None, TimeoutMilliseconds)]
+    [GeneratedRegex(
+        @"(crasher:|BOOT FAILED|=|>)$|Channel error|(channel|connection) exception|connection_forced|AMQP connection",
+        RegexOptions.None,
+        TimeoutMilliseconds
+    )]
     private static partial Regex OtherError();
 }

@@ -74,7 +74,10 @@ internal sealed partial class BrokerSupervisor(
     private string? Report(BrokerRole role, Exception failure, bool wasStable)
     {
         status.Refusal = (failure as BrokerUnavailableException)?.Message;
-        var reason = status.Refusal ?? BrokerFailure.GetReason(failure);
+
+        // The client reports a request without an answer as cancelled.
+        var isSilent = failure.GetBaseException() is OperationCanceledException;
+        var reason = status.Refusal ?? (isSilent ? "It doesn't answer in time." : BrokerFailure.GetReason(failure));
         var isStarting = BrokerFailure.IsConnectionRefused(failure) && time.GetElapsedTime(_started) < StartupGracePeriod;
         var warns = !isStarting && (Remember(role, reason) || wasStable);
         Log.SessionEnded(logger, warns ? LogLevel.Warning : LogLevel.Debug, role, reason);
