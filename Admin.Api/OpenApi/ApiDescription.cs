@@ -55,7 +55,7 @@ internal static class ApiDescription
             options.AddOperationTransformer(
                 async (operation, context, _) =>
                 {
-                    if (operation.Tags?.Any(tag => tag.Name == ServiceStatusEndpoints.Tag) == true)
+                    if (operation.Tags?.Any(tag => tag.Name == ApiDescriptionExtensions.StatusTag) == true)
                         return;
 
                     var problem = await context.ReferToAsync<HttpValidationProblemDetails>();

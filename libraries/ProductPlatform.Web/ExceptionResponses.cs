@@ -7,7 +7,7 @@ namespace ProductPlatform.Web;
 public static partial class ExceptionResponses
 {
     /// <summary>In seconds. A restart or a failover of the database takes at least this long.</summary>
-    private const string RetryAfter = "5";
+    internal const string RetryAfter = "5";
 
     /// <summary>Writes the response to an exception with <paramref name="handler"/>. The status code is set before.</summary>
     /// <param name="isUnavailable">Whether a dependency is temporarily unavailable. The response is then 503 with Retry-After.</param>

@@ -1,37 +1,44 @@
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.ServiceDefaults.Monitoring;
+using ProductPlatform.Web.OpenApi;
 
 namespace ProductPlatform.Web;
 
 /// <summary>Maps the endpoints for the readiness of a service and the state of its connections.</summary>
 public static class ServiceStatusEndpoints
 {
-    public const string Tag = "Status";
-
     public static void MapServiceStatus(this IEndpointRouteBuilder app, string healthPath, string service)
     {
         // The status is 400 for hosts that are not served (AllowedHosts).
         app.MapGetAndHead("/ready", GetReadinessAsync)
             .WithName("getReadiness")
-            .WithTags(Tag)
+            .WithTags(ApiDescriptionExtensions.StatusTag)
             .WithSummary("Check readiness")
             .Produces<Readiness>()
             .Produces<Readiness>(StatusCodes.Status503ServiceUnavailable)
+            .DescribeRetryAfter(StatusCodes.Status503ServiceUnavailable)
             .Produces<string>(StatusCodes.Status400BadRequest, "text/html");
         app.MapGetAndHead(healthPath, (HttpContext context, HealthCheckService checks) => CheckAsync(context, checks, service))
             .WithName("getHealth")
-            .WithTags(Tag)
+            .WithTags(ApiDescriptionExtensions.StatusTag)
             .WithSummary("Check health")
             .Produces<ServiceStatus>()
             .Produces<ServiceStatus>(StatusCodes.Status500InternalServerError)
             .Produces<string>(StatusCodes.Status400BadRequest, "text/html");
     }
 
-    private static async Task<IResult> GetReadinessAsync(IServiceProvider services, CancellationToken cancellationToken)
+    private static async Task<IResult> GetReadinessAsync(
+        HttpResponse response,
+        IServiceProvider services,
+        CancellationToken cancellationToken
+    )
     {
         if (!await services.GetRequiredService<FirstRead>().HasSucceededAsync(cancellationToken))
+        {
+            response.Headers.RetryAfter = ExceptionResponses.RetryAfter;
             return new CompactJsonResult<Readiness>(new("starting"), StatusCodes.Status503ServiceUnavailable);
+        }
 
         foreach (var condition in services.GetServices<ReadyCondition>())
             await condition(cancellationToken);

@@ -8,6 +8,8 @@ namespace ProductPlatform.Web.OpenApi;
 /// <summary>Configures the OpenAPI document. Each API calls <c>AddOpenApi</c> itself, which reads its XML comments.</summary>
 public static class ApiDescriptionExtensions
 {
+    public const string StatusTag = "Status";
+
     public static void Describe(this OpenApiOptions options, string title, string description, params (string Name, string About)[] tags)
     {
         options.AddDocumentTransformer(
@@ -21,9 +23,7 @@ public static class ApiDescriptionExtensions
                     Contact = new OpenApiContact { Name = "The ProductPlatform maintainers" },
                     License = new OpenApiLicense { Name = "MIT License", Identifier = "MIT" },
                 };
-                document.Tags = tags.Append(
-                        (Name: ServiceStatusEndpoints.Tag, About: "The readiness of the service and the state of its connections.")
-                    )
+                document.Tags = tags.Append((Name: StatusTag, About: "The readiness of the service and the state of its connections."))
                     .Select(tag => new OpenApiTag { Name = tag.Name, Description = tag.About })
                     .ToHashSet();
                 // The paths start with a slash.
