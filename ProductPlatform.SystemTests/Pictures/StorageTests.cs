@@ -2,6 +2,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.Pictures;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Pictures;
 
@@ -55,6 +56,12 @@ public sealed class StorageTests
         var storage = host.Services.GetRequiredService<IPictureStorage>();
         var content = new byte[100_000];
         Random.Shared.NextBytes(content);
+
+        // Beside other tests, the first request of the AWS SDK in this process can take longer than the storage's deadline.
+        await Eventually.GetAsync(
+            () => Record.ExceptionAsync(() => storage.OpenAsync(File, CancellationToken.None)),
+            failure => failure is null
+        );
 
         Assert.Null(await storage.OpenAsync(File, CancellationToken.None));
         await storage.DeleteAsync(File, CancellationToken.None);

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
+using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Tests.DjangoApi;
@@ -28,7 +29,7 @@ public sealed class HeaderTests(AdminApiFixture admin) : IClassFixture<AdminApiF
     {
         var servers = await ServerPair.SharedAsync();
         await using var app = MainApp.Start(
-            await servers.CreateDatabaseAsync(),
+            await Scenario.CreateMainDatabaseAsync(servers),
             await servers.CreateVirtualHostAsync(),
             new Uri("http://127.0.0.1:9")
         );

@@ -18,14 +18,15 @@ public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiF
     [Fact]
     public async Task With_both_servers_the_status_is_healthy()
     {
+        // The shared API has no worker, so the events of other tests degrade its health.
+        var servers = await ServerPair.SharedAsync();
+        await using var app = AdminApp.Start(await servers.CreateDatabaseAsync(Scenario.OpenAdmin), await servers.CreateVirtualHostAsync());
+        using var http = app.NewClient();
         var healthy = Answer.Json(
             HttpStatusCode.OK,
             """{"status":"healthy","database":"connected","messaging":"connected","service":"admin"}"""
         );
-        Assert.Equal(
-            healthy,
-            await Eventually.GetAsync(() => Answer.GetAsync(admin.Http, "GET", "/api/health"), answer => answer == healthy)
-        );
+        Assert.Equal(healthy, await Eventually.GetAsync(() => Answer.GetAsync(http, "GET", "/api/health"), answer => answer == healthy));
     }
 
     [Fact]

@@ -89,13 +89,21 @@ public sealed class ProtocolTests(MainApiFixture main) : IClassFixture<MainApiFi
     [Fact]
     public async Task With_both_servers_the_status_is_healthy()
     {
+        // The shared API has no worker, so the events of other tests degrade its health.
+        var servers = await ServerPair.SharedAsync();
+        await using var app = MainApp.Start(
+            await servers.CreateDatabaseAsync(Scenario.OpenMain),
+            await servers.CreateVirtualHostAsync(),
+            main.Admin.Address
+        );
+        using var http = app.NewClient();
         var healthy = Answer.Json(
             HttpStatusCode.OK,
             """{"status":"healthy","database":"connected","messaging":"connected","service":"main"}"""
         );
         Assert.Equal(
             healthy,
-            await Eventually.GetAsync(() => Answer.GetAsync(main.Http, "GET", "/flask/api/health"), answer => answer == healthy)
+            await Eventually.GetAsync(() => Answer.GetAsync(http, "GET", "/flask/api/health"), answer => answer == healthy)
         );
     }
 
