@@ -17,6 +17,8 @@ internal sealed class AccountModel(
     internal IReadOnlyList<UserSession> Open { get; private set; } = [];
     internal IReadOnlyList<IdentityUserLogin<int>> Logins { get; private set; } = [];
     internal int RecoveryCodes { get; private set; }
+    internal string LanguageCode { get; private set; } = "";
+    internal string ZoneId { get; private set; } = "";
 
     /// <summary>Returns what a user can do, in one sentence; null for a user without these permissions.</summary>
     internal static string? DescribeRights(ClaimsPrincipal user) =>
@@ -32,6 +34,9 @@ internal sealed class AccountModel(
         Open = await sessions.ListAsync(Account, cancellationToken);
         Logins = await logins.ListAsync(Account.Id, cancellationToken);
         RecoveryCodes = await users.CountRecoveryCodesAsync(Account);
+        LanguageCode = Preference.ChosenLanguage(Request)?.Code ?? "";
+        ZoneId = HttpContext.ChosenZone()?.Id ?? "";
+        FormMerge.Show(ViewData, ListSaved());
     }
 
     /// <summary>Ends one session of the user; without an ID, all sessions except this one.</summary>
@@ -77,6 +82,17 @@ internal sealed class AccountModel(
     [SafeToRepeat]
     public async Task<IActionResult> OnPostSettingsAsync(string? language, string? zone)
     {
+        var merge = FormMerge.From(this, ListSaved());
+        language = merge.GetText("language", language);
+        zone = merge.GetText("zone", zone);
+        if (merge.ReportConflicts())
+        {
+            await OnGetAsync(HttpContext.RequestAborted);
+            LanguageCode = language ?? "";
+            ZoneId = zone ?? "";
+            return Page();
+        }
+
         List<AuditText> changes = [];
         Store(Preference.LanguageCookie, AuditPhrase.Language, Language.Find(language)?.Code);
         Store(Preference.ChosenZoneCookie, AuditPhrase.TimeZone, Preference.FindZone(zone)?.Id);
@@ -96,5 +112,18 @@ internal sealed class AccountModel(
             Preference.Store(Response, cookie, value);
             changes.Add(AuditPhrase.Labeled.With(name, value is null ? AuditPhrase.BrowserDefault : value));
         }
+    }
+
+    private SavedField[] ListSaved()
+    {
+        var language = Preference.ChosenLanguage(Request);
+        return
+        [
+            SavedField.Line("language", T("Language"), language?.Code) with
+            {
+                Describe = code => language?.Name ?? code,
+            },
+            SavedField.Line("zone", T("Time zone"), HttpContext.ChosenZone()?.Id),
+        ];
     }
 }

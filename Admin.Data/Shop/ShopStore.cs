@@ -13,6 +13,23 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
     public async Task<ShopIdentity> ReadAsync(CancellationToken cancellationToken) =>
         (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
 
+    /// <summary>Reads the shop, and locks its settings and pages until the caller's transaction ends.</summary>
+    public Task<StoredShop> LockAsync(CancellationToken cancellationToken) =>
+        db.InTransactionAsync(token => StoredShop.LockAsync(db, token), cancellationToken);
+
+    /// <param name="locked">The result of <see cref="LockAsync"/>.</param>
+    /// <param name="addAuditEntry">Runs in the transaction, with the previous identity.</param>
+    public async Task SaveAsync(
+        StoredShop locked,
+        ShopIdentity identity,
+        Action<ShopIdentity> addAuditEntry,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await TrySaveAsync(identity, locked.Version, addAuditEntry, cancellationToken))
+            throw new InvalidOperationException("The shop was changed after it was locked. Lock and save it in one transaction.");
+    }
+
     /// <param name="seenVersion">The version that the user has edited.</param>
     /// <param name="addAuditEntry">Runs in the transaction, with the previous identity.</param>
     /// <returns>False if the stored version is another one. Nothing is changed then.</returns>

@@ -20,6 +20,19 @@ public sealed class ShopSettingTests
         Assert.Equal([ShopRules.CategoryOrder, ShopRules.PageOrder], ShopRules.All.Except(ShopSetting.All.Select(setting => setting.Rule)));
     }
 
+    [Theory]
+    [InlineData(100, null)]
+    [InlineData(101, "Note beneath prices is too long: 101 of 100 characters.")]
+    public void An_emoji_counts_as_one_character(int count, string? error)
+    {
+        ModelStateDictionary state = new();
+        var form = new FormCollection(new() { ["priceNote"] = string.Concat(Enumerable.Repeat("🫖", count)) });
+
+        new ShopForm(form, state).ApplyTo(ShopIdentity.Default);
+
+        Assert.Equal(error, state["priceNote"]!.Errors.SingleOrDefault()?.ErrorMessage);
+    }
+
     [Fact]
     public void What_the_form_accepts_is_valid_in_a_message_and_each_change_is_named()
     {

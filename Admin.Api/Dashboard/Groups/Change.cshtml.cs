@@ -14,16 +14,22 @@ internal sealed class ChangeModel(AdminDbContext db, AuditLog audit) : GroupPage
             return this.Missing("/Groups/Index", T("A role with ID {0} doesn't exist. Perhaps it was deleted.", id));
 
         Form = GroupForm.From(Group);
+        FormMerge.Show(ViewData, GroupForm.ListSaved(Group));
         return Page();
     }
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, CancellationToken cancellationToken)
     {
+        if (User.Can(Permissions.ChangeGroups))
+            await db.LockGroupAsync(id, cancellationToken);
         if (!await LoadAsync(db, id, cancellationToken))
             return this.Missing("/Groups/Index", T("A role with ID {0} doesn't exist. Perhaps it was deleted.", id));
+
+        var merge = FormMerge.From(this, GroupForm.ListSaved(Group));
+        Form.Merge(merge);
         if (!MayChange || !GroupForm.CanBeGrantedBy(User, Form.Permissions))
             return Forbid();
-        if (!await Form.CheckAsync(db, Group, ModelState, cancellationToken))
+        if (!await Form.CheckAsync(db, Group, ModelState, cancellationToken) || merge.ReportConflicts())
             return Page();
 
         var details = Form.ApplyTo(Group);

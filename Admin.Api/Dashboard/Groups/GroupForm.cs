@@ -13,6 +13,18 @@ internal sealed class GroupForm
     internal static GroupForm From(Group group) =>
         new() { Name = group.Name, Permissions = [.. group.Permissions.Select(grant => grant.Permission)] };
 
+    internal static SavedField[] ListSaved(Group group) =>
+        [
+            SavedField.Line("name", T("Name"), group.Name),
+            SavedField.Boxes("permission", T("Permissions"), group.Permissions.Select(grant => grant.Permission)),
+        ];
+
+    internal void Merge(FormMerge merge)
+    {
+        Name = merge.GetText("name", Name);
+        Permissions = merge.GetTicked("permission", Permissions);
+    }
+
     internal static bool CanBeGrantedBy(ClaimsPrincipal giver, IEnumerable<string> permissions) =>
         giver.Rights().Includes(new UserRights(false, permissions.ToHashSet(StringComparer.Ordinal)));
 

@@ -64,8 +64,8 @@ internal sealed class ShopForm(IFormCollection form, ModelStateDictionary state)
             return null;
 
         var label = T("Address {0}", index + 1);
-        state.CheckText(textField, T("Text {0}", index + 1), text, ShopIdentity.MaxLabelLength);
-        state.CheckText(addressField, label, address, ShopIdentity.MaxAddressLength);
+        state.CheckText(textField, T("Text {0}", index + 1), text, ShopIdentity.MaxLabelLength, countsCodePoints: true);
+        state.CheckText(addressField, label, address, ShopIdentity.MaxAddressLength, countsCodePoints: true);
         if (address != "" && !FooterLink.IsAddress(address))
         {
             var error = FieldErrors.FindMissingCountryCode(label, address);

@@ -8,8 +8,7 @@ namespace Admin.Api.Dashboard.Settings;
 /// <param name="shop">The settings that were read so far.</param>
 internal sealed class TypedSetting(TextSettingRule rule, string label, string typed, ShopIdentity shop, ModelStateDictionary state)
 {
-    internal string? ReadLine(bool isRequired = false) =>
-        isRequired ? state.CheckText(rule.Name, label, typed, rule.MaxLength) : CheckOptional(typed);
+    internal string? ReadLine(bool isRequired = false) => isRequired ? Check(typed) : CheckOptional(typed);
 
     internal string? ReadParagraphs()
     {
@@ -59,8 +58,9 @@ internal sealed class TypedSetting(TextSettingRule rule, string label, string ty
         return readable;
     }
 
-    private string? CheckOptional(string text) =>
-        string.IsNullOrWhiteSpace(text) ? null : state.CheckText(rule.Name, label, text, rule.MaxLength);
+    private string? CheckOptional(string text) => string.IsNullOrWhiteSpace(text) ? null : Check(text);
+
+    private string? Check(string text) => state.CheckText(rule.Name, label, text, rule.MaxLength, countsCodePoints: true);
 
     private string? Refuse(string error)
     {

@@ -14,17 +14,14 @@ internal sealed class CategoriesModel(AdminDbContext db, CategoryChoices categor
 
     internal bool HasOwnOrder => _shop.Identity.CategoryOrder.Count > 0;
 
-    public async Task OnGetAsync(CancellationToken cancellationToken)
-    {
-        _shop = await StoredShop.ReadAsync(db, cancellationToken);
-        Names = OwnOrder.Apply(await categories.GetAsync(), _shop.Identity.CategoryOrder.Select(Category.GetKey), Category.GetKey);
-    }
+    public async Task OnGetAsync(CancellationToken cancellationToken) =>
+        Load(await categories.GetAsync(), await StoredShop.ReadAsync(db, cancellationToken));
 
     /// <param name="id">The name of the category.</param>
     /// <param name="to">The new position, from 0.</param>
     public async Task<IActionResult> OnPostMoveAsync(string? id, int to, CancellationToken cancellationToken)
     {
-        await OnGetAsync(cancellationToken);
+        Load(await categories.GetAsync(), await store.LockAsync(cancellationToken));
         if (id is null || !Names.Contains(id))
             return this.Missing("/Shop/Categories", T("No product has this category."));
 
@@ -40,16 +37,21 @@ internal sealed class CategoriesModel(AdminDbContext db, CategoryChoices categor
 
     public async Task<IActionResult> OnPostResetAsync(CancellationToken cancellationToken)
     {
-        await OnGetAsync(cancellationToken);
+        Load(await categories.GetAsync(), await store.LockAsync(cancellationToken));
         var previous = AuditPhrase.Was.With(string.Join(", ", Names));
         await SaveAsync([], AuditText.FromList(AuditPhrase.CategoriesSorted, previous), cancellationToken);
         return RedirectToPage();
     }
 
+    private void Load(IEnumerable<string> names, StoredShop shop)
+    {
+        _shop = shop;
+        Names = OwnOrder.Apply(names, shop.Identity.CategoryOrder.Select(Category.GetKey), Category.GetKey);
+    }
+
     private async Task SaveAsync(List<string> order, AuditText details, CancellationToken cancellationToken)
     {
         void AddAuditEntry(ShopIdentity _) => audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, details);
-        if (!await store.TrySaveAsync(_shop.Identity with { CategoryOrder = order }, _shop.Version, AddAuditEntry, cancellationToken))
-            TempData.Add(Flash.Warn(T("The shop was changed at the same time. Try again.")));
+        await store.SaveAsync(_shop, _shop.Identity with { CategoryOrder = order }, AddAuditEntry, cancellationToken);
     }
 }

@@ -8,7 +8,7 @@ namespace Admin.Api.Dashboard.Shop;
 
 /// <summary>Asks only for the default link of the shop, as one of the first steps.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog audit) : PageModel
+internal sealed class ContactModel(ShopStore store, AuditLog audit) : PageModel
 {
     private const string MailScheme = "mailto:";
 
@@ -18,18 +18,28 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
     [BindProperty]
     public string? Address { get; set; }
 
-    public async Task OnGetAsync(CancellationToken cancellationToken) =>
-        Address = Shorten(SampleShop.WithoutSamples(await store.ReadAsync(cancellationToken)).DefaultLink ?? "");
+    public async Task OnGetAsync(CancellationToken cancellationToken)
+    {
+        var saved = GetSaved(await store.ReadAsync(cancellationToken));
+        Address = saved.Text;
+        FormMerge.Show(ViewData, [saved]);
+    }
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        var shop = await StoredShop.ReadAsync(db, cancellationToken);
-        var label = T("Email address, phone number or web address");
+        var shop = await store.LockAsync(cancellationToken);
+        var saved = GetSaved(shop.Identity);
+        var merge = FormMerge.From(this, [saved]);
+        var isMissing = string.IsNullOrWhiteSpace(Address) && saved.Text == "";
+        if (merge.IsUnchanged(saved.Name) && !isMissing)
+            return Finish();
+
         var link = ModelState.CheckText(
             "address",
-            label,
+            saved.Label,
             TypedLinks.Complete(Address ?? "", shop.Identity.Country),
-            ShopRules.DefaultLink.MaxLength
+            ShopRules.DefaultLink.MaxLength,
+            countsCodePoints: true
         );
         if (ModelState.IsValid && !ShopRules.DefaultLink.Allows(link))
         {
@@ -40,23 +50,23 @@ internal sealed class ContactModel(AdminDbContext db, ShopStore store, AuditLog 
             );
         }
 
-        if (!ModelState.IsValid)
+        if (!ModelState.IsValid || merge.ReportConflicts())
             return Page();
 
         var changed = ShopRules.DefaultLink.Write(shop.Identity, link);
-        if (
-            !await store.TrySaveAsync(
-                changed,
-                shop.Version,
-                previous => audit.AddSettingChanges(HttpContext, previous, changed),
-                cancellationToken
-            )
-        )
-        {
-            ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
-            return Page();
-        }
+        await store.SaveAsync(shop, changed, previous => audit.AddSettingChanges(HttpContext, previous, changed), cancellationToken);
+        return Finish();
+    }
 
+    private static SavedField GetSaved(ShopIdentity shop) =>
+        SavedField.Line(
+            "address",
+            T("Email address, phone number or web address"),
+            Shorten(SampleShop.WithoutSamples(shop).DefaultLink ?? "")
+        );
+
+    private RedirectToPageResult Finish()
+    {
         TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")));
         return RedirectToPage("/Index");
     }

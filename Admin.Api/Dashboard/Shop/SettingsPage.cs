@@ -19,23 +19,27 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         var stored = await StoredShop.ReadAsync(db, cancellationToken);
         Shop = stored.Identity;
         Version = stored.Version;
+        FormMerge.Show(ViewData, SavedSettings.List(Shop));
     }
 
-    /// <param name="version">The version that the user has seen. Without it, the fields apply to the current one.</param>
+    /// <param name="version">The version that a form without its shown values has seen. Without it, the fields apply to the current one.</param>
     /// <param name="next">The page that has asked for these settings.</param>
     public async Task<IActionResult> OnPostAsync([FromForm] long? version, [FromForm] string? next, CancellationToken cancellationToken)
     {
-        await OnGetAsync(cancellationToken);
-        Version = version ?? Version;
-        Shop = new ShopForm(Request.Form, ModelState).ApplyTo(Shop);
+        var sent = await StoreUploadsAsync();
+        var stored = await store.LockAsync(cancellationToken);
+        var merge = new FormMerge(sent, SavedSettings.List(stored.Identity), ViewData);
+        var changes = merge.GetChanges();
+        Version = merge.HasShownValues ? stored.Version : version ?? stored.Version;
+        Shop = new ShopForm(changes, ModelState).ApplyTo(stored.Identity);
         foreach (var fields in PictureFields.All)
-            Shop = fields.Rule.Write(Shop, await ReadPictureAsync(fields, fields.Rule.Read(Shop), cancellationToken));
-        if (!ModelState.IsValid)
+            Shop = fields.Rule.Write(Shop, await ReadPictureAsync(changes, fields, cancellationToken));
+        if (!ModelState.IsValid || merge.ReportConflicts())
             return Page();
 
         if (!await store.TrySaveAsync(Shop, Version, AddAuditEntries, cancellationToken))
         {
-            Version = (await StoredShop.ReadAsync(db, cancellationToken)).Version;
+            Version = stored.Version;
             ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
             return Page();
         }
@@ -44,16 +48,31 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
     }
 
-    internal async Task<RegionQuestion> ProposeRegionAsync() =>
-        (await RegionQuestion.ReadAsync(db, HttpContext) with { Shop = Shop }).WithProposal(Request);
-
-    private async Task<ShopPicture?> ReadPictureAsync(PictureFields fields, ShopPicture? stored, CancellationToken cancellationToken)
+    internal async Task<RegionQuestion> ProposeRegionAsync()
     {
-        if (await uploads.TakeShopPictureAsync(this, fields.File) is { } uploaded)
-            return uploaded;
-        if (ShopForm.IsTrue(Request.Form[fields.Remove].FirstOrDefault()))
-            return null;
-        if (Request.Form[fields.Rule.Name] is not [{ } name, ..] || name == stored?.Picture)
+        var question = await RegionQuestion.ReadAsync(db, HttpContext) with { Shop = Shop };
+        return HttpMethods.IsPost(Request.Method) ? question : question.WithProposal(Request);
+    }
+
+    /// <summary>Returns the form with the names of the chosen pictures. Converting a picture is slow, so it precedes the lock.</summary>
+    private async Task<FormCollection> StoreUploadsAsync()
+    {
+        var values = Request.Form.ToDictionary(StringComparer.OrdinalIgnoreCase);
+        foreach (var fields in PictureFields.All)
+        {
+            if (await uploads.TakeShopPictureAsync(this, fields.File) is { } uploaded)
+                values[fields.Rule.Name] = uploaded.Picture;
+            else if (ShopForm.IsTrue(Request.Form[fields.Remove].FirstOrDefault()))
+                values[fields.Rule.Name] = "";
+        }
+
+        return new FormCollection(values);
+    }
+
+    private async Task<ShopPicture?> ReadPictureAsync(FormCollection changes, PictureFields fields, CancellationToken cancellationToken)
+    {
+        var stored = fields.Rule.Read(Shop);
+        if (changes[fields.Rule.Name] is not [{ } name, ..] || name == stored?.Picture)
             return stored;
 
         var picture = await db.FindShopPictureAsync(name, cancellationToken);

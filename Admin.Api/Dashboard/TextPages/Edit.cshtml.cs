@@ -9,7 +9,14 @@ namespace Admin.Api.Dashboard.TextPages;
 /// <summary>Adds, previews, changes or deletes a text page.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploads uploads, AuditLog audit, TimeProvider time) : PageModel
+internal sealed class EditModel(
+    AdminDbContext db,
+    ShopStore shop,
+    PageStore store,
+    PictureUploads uploads,
+    AuditLog audit,
+    TimeProvider time
+) : PageModel
 {
     private const string List = "/TextPages/Index";
     private const int MaxListedPlaceholders = 10;
@@ -74,6 +81,7 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
             TempData.Add(Flash.Warn(T("This version of the page is no longer kept.")));
 
         Form = PageForm.From(page, Earlier?.ToContent() ?? page.Content!);
+        FormMerge.Show(ViewData, PageForm.ListSaved(page.Content!));
         return Page();
     }
 
@@ -84,12 +92,26 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
     )
     {
         Form = form;
-        if (then == "delete" && form.Id is not null)
-            return await DeleteAsync(cancellationToken);
+        var isDeletion = then == "delete" && form.Id is not null;
+        // Converting a picture is slow, so it precedes the lock.
+        var picture = isDeletion ? null : await TakePictureAsync(cancellationToken);
+        _shop = then is "preview" or "photo" ? await shop.ReadAsync(cancellationToken) : (await shop.LockAsync(cancellationToken)).Identity;
+        var saved = await FindAsync(form.Id, cancellationToken) is { } found && PageForm.HasShown(Request.Form, found) ? found : null;
+        var merge = FormMerge.From(this, saved is null ? [] : PageForm.ListSaved(saved.Content!));
+        if (saved is not null)
+            form.Merge(merge, saved);
+        if (isDeletion)
+            return await DeleteAsync(saved, merge, cancellationToken);
 
-        _shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
-        form.FooterOnly ??= (await FindAsync(form.Id, cancellationToken))?.IsFooterOnly;
-        await InsertPictureAsync(cancellationToken);
+        if (picture is not null)
+        {
+            form.Insert(picture);
+            // The field would otherwise show the submitted text.
+            ModelState.Remove("text");
+        }
+
+        if (form.Id is not null && saved is null)
+            return Refuse(PageOutcome.Conflict, saved);
         if (then == "photo" || form.Picture is not null)
             return Page();
 
@@ -99,50 +121,60 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
         if (!ModelState.IsValid || then == "preview")
             return Page();
 
-        Unfilled = then == "anyway" ? [] : [.. Placeholders.Find(content.Text).Take(MaxListedPlaceholders)];
+        if (merge.ReportConflicts())
+        {
+            Other = saved?.Content;
+            return Page();
+        }
+
+        Unfilled = then == "anyway" || merge.IsUnchanged("text") ? [] : [.. Placeholders.Find(content.Text).Take(MaxListedPlaceholders)];
         if (Unfilled.Count > 0)
             return Page();
 
         var outcome = await SaveAsync(content, cancellationToken);
         if (outcome != PageOutcome.Saved)
-            return await RefuseAsync(outcome, cancellationToken);
+            return Refuse(outcome, saved);
+
+        if (form.Id is null)
+            this.MarkAsAdded(content.Title, Url.Page(List)!);
 
         TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment."), undoUrl: await FindUndoAsync(cancellationToken)));
         return then == "stay" && form.Id is { } id ? RedirectToPage(new { id }) : RedirectToPage(List);
     }
 
-    private async Task InsertPictureAsync(CancellationToken cancellationToken)
+    private async Task<ShopPicture?> TakePictureAsync(CancellationToken cancellationToken)
     {
         var picture = Form.Picture is { } name
             ? await db.FindShopPictureAsync(name, cancellationToken)
             : await uploads.TakeShopPictureAsync(this, "file");
         if (picture is not null)
-        {
             await uploads.KeepAsync(PictureAddress.Find(picture), User.Name(), cancellationToken);
-            Form.Insert(picture);
-            // The field would otherwise show the submitted text.
-            ModelState.Remove("text");
-        }
         else if (Form.Picture is not null)
-        {
             ModelState.AddModelError("file", T("This picture no longer exists. Upload it again."));
-        }
+        return picture;
     }
 
-    private async Task<IActionResult> DeleteAsync(CancellationToken cancellationToken)
+    private async Task<IActionResult> DeleteAsync(StoredPage? saved, FormMerge merge, CancellationToken cancellationToken)
     {
-        if (await FindAsync(Form.Id, cancellationToken) is null)
+        if (saved is null)
             return this.Missing(List, T("This page no longer exists."));
+
+        if (merge.IsOutdated)
+        {
+            ModelState.AddModelError("", T("This page was changed after you opened it, so it wasn’t deleted."));
+            Other = merge.ReportConflicts() ? saved.Content : null;
+            return Page();
+        }
 
         var outcome = await SaveAsync(content: null, cancellationToken);
         if (outcome != PageOutcome.Saved)
-            return await RefuseAsync(outcome, cancellationToken);
+            return Refuse(outcome, saved);
 
         TempData.Add(Flash.Done(T("The page was deleted.")));
         return RedirectToPage(List);
     }
 
-    private async Task<PageResult> RefuseAsync(PageOutcome outcome, CancellationToken cancellationToken)
+    private PageResult Refuse(PageOutcome outcome, StoredPage? current)
     {
         if (outcome == PageOutcome.SlugInUse)
         {
@@ -152,7 +184,7 @@ internal sealed class EditModel(AdminDbContext db, PageStore store, PictureUploa
         {
             ModelState.AddModelError("", T("A shop can have up to {0} pages.", TextPage.MaxCount));
         }
-        else if (await FindAsync(Form.Id, cancellationToken) is { } current)
+        else if (current is not null)
         {
             Form.Version = current.Version;
             Other = current.Content;

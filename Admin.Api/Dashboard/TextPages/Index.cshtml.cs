@@ -26,27 +26,14 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
     /// <param name="to">The new position, from 0.</param>
     public async Task<IActionResult> OnPostMoveAsync(int id, int to, CancellationToken cancellationToken)
     {
-        var stored = await StoredShop.ReadAsync(db, cancellationToken);
+        var stored = await shop.LockAsync(cancellationToken);
         var pages = await StoredPage.ListAsync(db, stored.Identity, cancellationToken);
         if (pages.Find(page => page.Id == id) is not { } moved)
             return this.Missing("/TextPages/Index", T("This page no longer exists."));
 
         var order = OwnOrder.Move(pages.Select(page => page.Id), id, to);
         var details = Moving.Describe(moved.Title, pages.IndexOf(moved), order.IndexOf(id));
-        if (
-            !await shop.TrySaveAsync(
-                stored.Identity with
-                {
-                    PageOrder = order,
-                },
-                stored.Version,
-                _ => AddAuditEntry(details),
-                cancellationToken
-            )
-        )
-        {
-            TempData.Add(Flash.Warn(T("The shop was changed at the same time. Try again.")));
-        }
+        await shop.SaveAsync(stored, stored.Identity with { PageOrder = order }, _ => AddAuditEntry(details), cancellationToken);
         return Moving.Return(this, id, up: to < pages.IndexOf(moved));
     }
 

@@ -34,6 +34,34 @@ internal sealed class PageForm
             FooterOnly = content.IsFooterOnly,
         };
 
+    internal static SavedField[] ListSaved(TextPage page) =>
+        [
+            SavedField.Line("title", T("Title"), page.Title),
+            SavedField.Line("footerOnly", T("Link to this page"), page.IsFooterOnly ? SavedField.Ticked : SavedField.Unticked) with
+            {
+                Describe = _ => page.IsFooterOnly ? T("Only in the footer") : T("In the header and the footer"),
+            },
+            SavedField.Line("slug", T("Address in the shop"), page.Slug),
+            SavedField.Paragraphs("text", T("Text"), page.Text) with
+            {
+                Describe = _ => T("see below"),
+            },
+        ];
+
+    /// <summary>Whether the form has shown this page. A new page can take the ID of a deleted one, but not its former addresses.</summary>
+    internal static bool HasShown(IFormCollection form, StoredPage page) =>
+        form["slug" + FormMerge.Suffix] is not [{ } slug, ..] || slug == page.Slug || page.FormerSlugs.Contains(slug);
+
+    internal void Merge(FormMerge merge, StoredPage page)
+    {
+        Title = merge.GetText("title", Title);
+        Slug = merge.GetText("slug", Slug);
+        Text = merge.GetText("text", Text);
+        FooterOnly = merge.GetFlag("footerOnly", FooterOnly ?? page.IsFooterOnly);
+        if (merge.HasShownValues)
+            Version = page.Version;
+    }
+
     /// <summary>Adds the errors of the fields. The result is valid only if there are none.</summary>
     internal TextPage Check(ModelStateDictionary state, string language)
     {
@@ -60,7 +88,7 @@ internal sealed class PageForm
         text switch
         {
             "" => FieldErrors.Missing(T("Text")),
-            { Length: > TextPage.MaxTextLength } => FieldErrors.TooLong(T("Text"), text.Length, TextPage.MaxTextLength),
+            { Length: > TextPage.MaxTextLength } => FieldErrors.TooManyCodeUnits(T("Text"), text, TextPage.MaxTextLength),
             _ when text.Contains('\0') => FieldErrors.Unprintable(T("Text")),
             _ when !PageMessage.Fits(text) => T("This text is too large for one page. Move a part of it to another page."),
             _ => null,

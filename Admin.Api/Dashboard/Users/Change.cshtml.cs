@@ -49,17 +49,31 @@ internal sealed class ChangeModel(
             return this.Missing("/Users/Index", T("A user with ID {0} doesn't exist. Perhaps it was deleted.", id));
 
         (Form, Rights, Stamp) = (UserForm.From(Account), RightsForm.From(Account), Account.ConcurrencyStamp);
+        FormMerge.Show(ViewData, ListSaved());
         return Page();
     }
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, CancellationToken cancellationToken)
     {
+        if (User.Can(Permissions.ChangeUsers))
+            await db.LockUserAsync(id, cancellationToken);
         if (!await LoadAsync(id, cancellationToken))
             return this.Missing("/Users/Index", T("A user with ID {0} doesn't exist. Perhaps it was deleted.", id));
+        if (!MayChange)
+            return Forbid();
+
+        var merge = FormMerge.From(this, ListSaved());
+        Form.Merge(merge);
+        Rights.Merge(merge);
+        if (merge.HasShownValues)
+            Stamp = Account.ConcurrencyStamp;
+        // This precedes the role, so that the boxes still show the saved rights.
+        if (merge.ReportConflicts())
+            return Page();
 
         Rights.ApplyRole(Roles.Find(Account));
         var groups = Groups.Where(group => Rights.Groups.Contains(group.Id)).ToList();
-        if (!MayChange || !Rights.CanBeGrantedBy(User, groups))
+        if (!Rights.CanBeGrantedBy(User, groups))
             return Forbid();
         if (Rights.Permissions.Except(Permissions.All.Select(permission => permission.Name)).Any())
             ModelState.AddModelError("", T("One of the permissions does not exist."));
@@ -133,6 +147,8 @@ internal sealed class ChangeModel(
         TempData.Add(await logins.DisconnectAsync(HttpContext, id, issuer, subject));
         return RedirectToPage(new { id });
     }
+
+    private SavedField[] ListSaved() => [.. UserForm.ListSaved(Account), .. RightsForm.ListSaved(Account)];
 
     private async Task<IdentityResult> SaveAsync(int id, CancellationToken cancellationToken)
     {

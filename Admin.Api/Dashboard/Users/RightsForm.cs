@@ -46,6 +46,41 @@ internal sealed class RightsForm
             Permissions = [.. user.Permissions.Select(grant => grant.Permission)],
         };
 
+    internal static SavedField[] ListSaved(User user)
+    {
+        var roles = user.Groups.ToDictionary(group => $"{group.Id}", group => Roles.GetLabel(group));
+        var permissions = Access.Permissions.All.ToDictionary(permission => permission.Name, permission => T(permission.Label));
+        return
+        [
+            SavedField.Line("role", T("Role"), Roles.Find(user)) with
+            {
+                Overwrites = ["staff", "superuser", "group", "permission"],
+                Describe = id => roles.GetValueOrDefault(id, T("Custom, as chosen below")),
+            },
+            SavedField.Box("active", T("Active"), user.IsActive),
+            SavedField.Box("staff", T("Staff"), user.IsStaff),
+            SavedField.Box("superuser", T("Superuser"), user.IsSuperuser),
+            SavedField.Boxes("group", T("Roles"), roles.Keys) with
+            {
+                Describe = id => roles[id],
+            },
+            SavedField.Boxes("permission", T("Permissions"), user.Permissions.Select(grant => grant.Permission)) with
+            {
+                Describe = name => permissions.GetValueOrDefault(name, name),
+            },
+        ];
+    }
+
+    internal void Merge(FormMerge merge)
+    {
+        Role = merge.GetText("role", Role);
+        IsActive = merge.GetFlag("active", IsActive);
+        IsStaff = merge.GetFlag("staff", IsStaff);
+        IsSuperuser = merge.GetFlag("superuser", IsSuperuser);
+        Groups = [.. merge.GetTicked("group", Groups.ConvertAll(id => $"{id}")).Select(id => Numbers.ParsePositive(id)).OfType<int>()];
+        Permissions = merge.GetTicked("permission", Permissions);
+    }
+
     internal bool CanBeGrantedBy(ClaimsPrincipal giver, IReadOnlyCollection<Group> groups)
     {
         var granted = groups.SelectMany(group => group.Permissions).Select(grant => grant.Permission).Concat(Permissions);

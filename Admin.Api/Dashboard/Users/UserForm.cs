@@ -19,6 +19,20 @@ internal sealed class UserForm
             Email = user.Email,
         };
 
+    internal static SavedField[] ListSaved(User user) =>
+        [
+            SavedField.Line("username", T("User name"), user.UserName),
+            SavedField.Line("name", T("Name"), user.Name),
+            SavedField.Line("email", T("Email address"), user.Email),
+        ];
+
+    internal void Merge(FormMerge merge)
+    {
+        Username = merge.GetText("username", Username);
+        Name = merge.GetText("name", Name);
+        Email = merge.GetText("email", Email);
+    }
+
     /// <summary>Checks only changed values, because an imported user can have a name or address that is invalid for new ones.</summary>
     internal bool Check(ModelStateDictionary state, User? stored = null)
     {

@@ -51,20 +51,24 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
         await next();
     }
 
-    public void OnGet() => ShowsSecret = NewSecret.IsRepeated(this, Webhook);
+    public void OnGet()
+    {
+        ShowsSecret = NewSecret.IsRepeated(this, Webhook);
+        FormMerge.Show(ViewData, WebhookForm.ListSaved(Webhook));
+    }
 
     public async Task<IActionResult> OnPostAsync([FromForm(Name = "")] WebhookForm form, CancellationToken cancellationToken)
     {
         Form = form;
-        form.Redirects ??= Webhook.AcceptsRedirects;
-        if (!form.Check(ModelState))
+        var isSaved = false;
+        if (
+            await store.ChangeAsync(Id, async webhook => isSaved = await TryApplyAsync(webhook, cancellationToken), cancellationToken)
+            is null
+        )
+            return NotFound();
+        if (!isSaved)
             return Page();
 
-        Dropped = await store.CountDroppedAsync(Webhook, form.Events, cancellationToken);
-        if (Dropped > 0 && !form.Drop)
-            return Page();
-
-        await store.ChangeAsync(Id, webhook => SaveAsync(webhook, cancellationToken), cancellationToken);
         TempData.Add(Flash.Done(T("The webhook was changed.")));
         return RedirectToPage();
     }
@@ -150,8 +154,18 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
 
     public Task<IActionResult> OnPostRepeatAsync(string? message) => RequestAsync(Attempts.Find(attempt => attempt.MessageId == message));
 
-    private async Task SaveAsync(Webhook webhook, CancellationToken cancellationToken)
+    /// <summary>Applies the form to the locked endpoint, unless it has an error or needs a confirmation.</summary>
+    private async Task<bool> TryApplyAsync(Webhook webhook, CancellationToken cancellationToken)
     {
+        var merge = FormMerge.From(this, WebhookForm.ListSaved(webhook));
+        Form.Merge(merge, webhook);
+        if (!Form.Check(ModelState) || merge.ReportConflicts())
+            return false;
+
+        Dropped = await store.CountDroppedAsync(webhook, Form.Events, cancellationToken);
+        if (Dropped > 0 && !Form.Drop)
+            return false;
+
         webhook.Url = Form.Url!;
         webhook.AcceptsRedirects = Form.Redirects == true;
         await store.ChooseEventsAsync(webhook, Form.Events, cancellationToken);
@@ -159,6 +173,7 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
         audit.AddWebhook(HttpContext, AuditPhrase.WebhookChanged, webhook);
         if (Dropped > 0)
             audit.AddWebhook(HttpContext, AuditPhrase.WebhookDropped, webhook, Dropped);
+        return true;
     }
 
     private async Task<IActionResult> RequestAsync(WebhookAttempt? request)

@@ -17,6 +17,20 @@ internal sealed class WebhookForm
     /// <summary>Whether the user has agreed to drop the waiting events of the types that are no longer ticked.</summary>
     public bool Drop { get; set; }
 
+    internal static SavedField[] ListSaved(Webhook webhook) =>
+        [
+            SavedField.Line("url", T("Address of the receiver"), webhook.Url),
+            SavedField.Boxes("events", T("Events"), WebhookTypes.Optional.Where(webhook.Wants)),
+            SavedField.Box("redirects", T("Count a redirect as delivered"), webhook.AcceptsRedirects),
+        ];
+
+    internal void Merge(FormMerge merge, Webhook webhook)
+    {
+        Url = merge.GetText("url", Url);
+        Events = merge.GetTicked("events", Events);
+        Redirects = merge.GetFlag("redirects", Redirects ?? webhook.AcceptsRedirects);
+    }
+
     /// <summary>Adds the errors of the fields. Admin.Worker checks whether the host is public, each time that it connects.</summary>
     internal bool Check(ModelStateDictionary state)
     {

@@ -113,7 +113,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
 
         await tab.GoAsync("/admin/shop");
         await tab
-            .Page.Locator("#id_showsName, #id_defaultLink, #id_tileShape")
+            .Page.Locator("#id_showsName, #id_defaultLink, #id_tileShape, [name$=-was]")
             .EvaluateAllAsync<object>("all => all.forEach(one => one.remove())");
         await tab.Page.FillAsync("#id_name", "Ash");
         await tab.Button("Save").ClickAsync();
