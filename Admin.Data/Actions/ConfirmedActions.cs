@@ -53,7 +53,7 @@ public sealed class ConfirmedActions(AdminDbContext db, TimeProvider time)
                 {
                     // The effect can catch the error of a save, which must then leave nothing behind.
                     db.Database.AutoSavepointsEnabled = true;
-                    return await TryClaimAsync(key) ? await FinishAsync(key, await effect()) : await ReadAsync<T>(key);
+                    return await RunInCurrentTransactionAsync(key, effect);
                 },
                 CancellationToken.None,
                 Options
@@ -64,6 +64,14 @@ public sealed class ConfirmedActions(AdminDbContext db, TimeProvider time)
             await Task.Delay(PollInterval, time, cancellationToken);
         }
     }
+
+    /// <summary>Saves a further key for a running action. It waits for an earlier call only as long as for any lock.</summary>
+    public async Task<ActionOutcome<T>> RunInCurrentTransactionAsync<T>(ActionKey key, Func<Task<T?>> effect)
+        where T : class => await TryClaimAsync(key) ? await FinishAsync(key, await effect()) : await ReadAsync<T>(key);
+
+    /// <summary>Reads the result of an earlier call. An unused key counts as unfinished, because a running call isn't visible.</summary>
+    public async Task<ActionOutcome<T>> ReadAsync<T>(ActionKey key)
+        where T : class => ToOutcome<T>(key, await FindAsync(key));
 
     /// <summary>
     /// Commits the key before an effect that a transaction can't take back, such as a mail. If the effect throws or its process ends, the
@@ -122,9 +130,6 @@ public sealed class ConfirmedActions(AdminDbContext db, TimeProvider time)
 
         return new ActionOutcome<T>(ActionState.Ran, result);
     }
-
-    private async Task<ActionOutcome<T>> ReadAsync<T>(ActionKey key)
-        where T : class => ToOutcome<T>(key, await FindAsync(key));
 
     private Task<ConfirmedAction?> FindAsync(ActionKey key) =>
         db.Set<ConfirmedAction>().AsNoTracking().SingleOrDefaultAsync(action => action.Id == key.Id);

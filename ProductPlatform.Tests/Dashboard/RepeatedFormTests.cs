@@ -30,17 +30,73 @@ public sealed class RepeatedFormTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_repetition_adds_nothing_whichever_save_button_it_has_and_other_values_add_a_product()
+    public async Task A_repetition_adds_nothing_whichever_save_button_it_has_and_a_new_form_adds_a_product()
     {
         var form = await FillProductAsync("Vase");
 
         await form.FollowAsync(_owner);
         var repeated = await form.With(("then", "add")).FollowAsync(_owner);
-        await form.With(("title", "Jug")).FollowAsync(_owner);
         await (await FillProductAsync("Vase")).FollowAsync(_owner);
 
         Assert.Equal(["The product Vase was added.", Notice], PageForm.ReadTexts(repeated, ".flash p"));
-        Assert.Equal(["Vase", "Jug", "Vase"], await ListTitlesAsync());
+        Assert.Equal(["Vase", "Vase"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task A_saved_form_with_other_values_keeps_them_and_adds_them_only_as_new()
+    {
+        var form = await FillProductAsync("Vase");
+        await form.FollowAsync(_owner);
+
+        var page = await form.With(("title", "Jug")).FollowAsync(_owner);
+        var shown = PageForm.Find(page, form.Action, "")!;
+        await shown.FollowAsync(_owner);
+
+        Assert.Equal(["Already added: Vase"], PageForm.ReadTexts(page, ".draft p"));
+        Assert.Equal(["Vase"], await ListTitlesAsync());
+        var button = PageForm.Parse(page).QuerySelector(".draft button")!;
+        var asNew = shown.With((button.GetAttribute("name")!, button.GetAttribute("value")!));
+        await asNew.FollowAsync(_owner);
+        await asNew.With(("price", "20")).FollowAsync(_owner);
+        Assert.Equal(["Vase", "Jug"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task Simultaneous_versions_of_one_draft_add_one_product()
+    {
+        var form = await FillProductAsync("Vase");
+
+        var answers = await Task.WhenAll(Enumerable.Range(1, 4).Select(price => form.With(("price", $"{price}")).SendAsync(_owner)));
+
+        Assert.Equal([200, 200, 200, 302], answers.Select(answer => answer.Status).Order());
+        Assert.Equal(["Vase"], await ListTitlesAsync());
+    }
+
+    [Fact]
+    public async Task A_previewed_text_page_is_added_once()
+    {
+        var form = (await PageForm.OpenAsync(_owner, "/admin/pages/edit")).With(("title", "About"), ("text", "We make pots."));
+        var preview = await form.With(("then", "preview")).FollowAsync(_owner);
+        await PageForm.Find(preview, form.Action, "")!.FollowAsync(_owner);
+
+        var page = await form.With(("title", "About us")).FollowAsync(_owner);
+
+        Assert.Equal(["Already added: About"], PageForm.ReadTexts(page, ".draft p"));
+        Assert.Equal(1, await _dashboard.QueryAsync(db => db.Pages.CountAsync(stored => stored.Slug != null)));
+    }
+
+    [Fact]
+    public async Task The_repetition_of_a_partly_saved_form_does_not_save_an_undone_price_again()
+    {
+        await PreviewRiseAsync();
+        var ids = await _dashboard.QueryAsync(db => db.Products.Select(product => product.Id).OrderBy(id => id).ToListAsync());
+        var form = (await PageForm.OpenAsync(_owner, "/admin/products/edit")).With(($"price-{ids[0]}", "1"), ($"price-{ids[1]}", "much"));
+        await PageForm.FindUndo(await form.FollowAsync(_owner)).FollowAsync(_owner);
+
+        var page = await form.FollowAsync(_owner);
+
+        Assert.Contains(Notice, PageForm.ReadTexts(page, ".flash p"));
+        Assert.Equal([20m, 50m], await ListPricesAsync());
     }
 
     [Fact]

@@ -26,7 +26,10 @@ internal static class ActionId
     {
         var form = context.Request.HasFormContentType ? context.Request.Form : FormCollection.Empty;
         var token = context.RequestServices.GetRequiredService<IOptions<AntiforgeryOptions>>().Value.FormFieldName;
-        var fields = form.Where(field => field.Key != token && !(field.Key == "then" && SaveButtons.Contains(field.Value.ToString())))
+        string[] ignored = [token, Additions.IdField, Additions.RevisionField];
+        var fields = form.Where(field =>
+                !ignored.Contains(field.Key) && !(field.Key == "then" && SaveButtons.Contains(field.Value.ToString()))
+            )
             .OrderBy(field => field.Key, StringComparer.Ordinal)
             .SelectMany(field => field.Value.SelectMany(value => new[] { field.Key, value }));
         var files = form.Files.Select(file => $"{file.Name} {file.Length} {file.FileName}");
@@ -39,7 +42,7 @@ internal static class ActionId
         );
     }
 
-    private static string Create() => RandomNumberGenerator.GetHexString(32, lowercase: true);
+    internal static string Create() => RandomNumberGenerator.GetHexString(32, lowercase: true);
 
     /// <summary>Adds a new ID to each form that gets an antiforgery token.</summary>
     internal sealed class Generator(

@@ -17,7 +17,7 @@ internal sealed record FormResult(string Location, IReadOnlyList<Flash> Messages
 
     internal static string? TakeNote(PageModel page) => page.TempData[NoteKey] as string;
 
-    /// <summary>Returns null if the handler has only shown a page, such as a preview or a form with errors.</summary>
+    /// <summary>Returns null if the handler has saved nothing and shown a page, such as a preview or a form with errors.</summary>
     /// <param name="messages">The messages that the handler has added.</param>
     internal static FormResult? From(PageModel page, IActionResult? result, IReadOnlyList<Flash> messages)
     {
@@ -30,9 +30,10 @@ internal sealed record FormResult(string Location, IReadOnlyList<Flash> Messages
             LocalRedirectResult local => new(local.Url, messages) { KeepsMethod = local.PreserveMethod },
             RedirectResult any => new(any.Url, messages) { KeepsMethod = any.PreserveMethod },
             RedirectToPageResult next => new(GetAddress(page.Url, next), messages) { KeepsMethod = next.PreserveMethod },
-            _ when !messages.Any(message => message.Kind == Flash.Success) => null,
+            _ when !page.HasSaved() => null,
             JsonResult json => new("", messages) { Json = JsonSerializer.Serialize(json.Value, JsonSerializerOptions.Web) },
-            _ => new(request.PathBase + request.Path, messages),
+            // The form was saved only in part, and the browser's drafts have the rest.
+            _ => new(request.With(), [.. messages.Select(message => message with { KeepsDrafts = true })]),
         };
     }
 

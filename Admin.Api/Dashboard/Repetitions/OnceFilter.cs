@@ -46,7 +46,7 @@ internal sealed class OnceFilter : IAsyncPageFilter, IOrderedFilter
             IgnoreDisconnect(context);
             var outcome = handler.IsDefined(typeof(WithoutTransactionAttribute))
                 ? await actions.RunWithoutTransactionAsync(key, RunHandlerAsync, MaxDurationWithoutTransaction, aborted)
-                : await actions.RunAsync(key, RunHandlerAsync, MaxWait, aborted);
+                : await actions.RunAsync(key, () => Additions.RunOnceAsync(page, actions, RunHandlerAsync), MaxWait, aborted);
             if (outcome.State == ActionState.Ran)
                 return;
 

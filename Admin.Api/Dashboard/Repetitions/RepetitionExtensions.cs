@@ -8,6 +8,12 @@ internal sealed class FormInterruptedException() : Exception("The transaction of
 internal static class RepetitionExtensions
 {
     private const int MaxAttempts = 4;
+    private const string SavedKey = "form-saved";
+
+    /// <summary>Protects a handler that saves and then answers with a page or with JSON. A redirect is always protected.</summary>
+    internal static void MarkAsSaved(this PageModel page) => page.ViewData[SavedKey] = true;
+
+    internal static bool HasSaved(this PageModel page) => page.ViewData.ContainsKey(SavedKey);
 
     internal static IMvcBuilder RunFormsOnce(this IMvcBuilder pages)
     {

@@ -1,83 +1,102 @@
 // Compares the fields of one object with its draft. Only the fields that the user has changed are restored, so the others stay current.
+import { areEquivalent, fill, formatWas, keyOf, parseWas, read, readDefaults } from './field-values.js';
 
-/** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
-/** @typedef {Record<string, string | boolean>} Values */
+/** @typedef {import('./field-values.js').Field} Field */
+/** @typedef {import('./field-values.js').Values} Values */
 
 /**
  * @typedef {object} Work
- * @property {Values} base The saved values and their version when the user began.
+ * @property {Values} base The saved values, their "was" fields and their version when the user began.
  * @property {Values} changes
  */
 
-/** @type {(field: Field) => field is HTMLInputElement & { type: 'checkbox' | 'radio' }} */
-const isBox = field => field.type === 'checkbox' || field.type === 'radio';
-
-/** @type {(field: Field) => string} */
-const keyOf = field => (isBox(field) ? `${field.name}=${field.value}` : field.name);
+const wasSuffix = /-was(?=$|-\d+$)/;
 
 /** @type {(field: Field) => boolean} */
 const isTyped = field => !field.matches('[readonly], :disabled, [type=hidden], [type=password], [type=file], [type=submit], [type=button]');
 
 /**
- * The server detects a colleague's change with these hidden fields. No other hidden field is stored.
- * @type {(field: Field) => boolean}
+ * Drafts of version 1.3 have two check boxes for the availability of a product.
+ * @param {Work} work
+ * @returns {Work}
  */
-const isVersion = field => field.type === 'hidden' && /^version(-|$)|-was-/.test(field.name);
-
-/** @type {(fields: Field[]) => Values} */
-const read = fields => Object.fromEntries(fields.map(field => [keyOf(field), isBox(field) ? field.checked : field.value]));
-
-/**
- * Returns the values that the server has sent. The user can type before the scripts run.
- * @param {Field[]} fields
- */
-const readDefaults = fields => {
-  const copies = fields.map(field => /** @type {Field} */ (field.cloneNode(true)));
-  const form = document.createElement('form');
-  form.append(...copies);
-  form.reset();
-  return read(copies);
+const upgrade = ({ base, changes }) => {
+  if (!('soldOut=true' in base) || 'availability' in base) return { base, changes };
+  const [before, after] = [base, { ...base, ...changes }].map(values => {
+    if (values['soldOut=true']) return 'sold-out';
+    return values['reserved=true'] ? 'reserved' : 'available';
+  });
+  return { base: { ...base, availability: before }, changes: before === after ? changes : { ...changes, availability: after } };
 };
 
 export class DraftFields {
   /** @param {Element} container A form, or a row of it. */
   constructor(container) {
     const named = /** @type {Field[]} */ ([...container.querySelectorAll(':is(input, textarea, select)[name]')]);
+    const hidden = named.filter(field => field.type === 'hidden');
     this.typed = named.filter(isTyped);
-    this.versions = named.filter(isVersion);
-    this.loaded = readDefaults([...this.typed, ...this.versions]);
+    // The server detects a colleague's change with these hidden fields. No other hidden field is stored.
+    this.wasFields = hidden.filter(field => wasSuffix.test(field.name));
+    this.versions = hidden.filter(field => /^version(-|$)/.test(field.name));
+    this.all = [...this.typed, ...this.wasFields, ...this.versions];
+    this.loaded = readDefaults(this.all);
     this.base = { ...this.loaded };
+
+    /** The saved values that the page states. */
+    this.saved = read(this.wasFields);
+    for (const was of this.wasFields) {
+      for (const field of this.#findInputs(was)) this.saved[keyOf(field)] = parseWas(field, was.value);
+    }
+  }
+
+  get changed() {
+    const values = read(this.typed);
+    return this.typed.filter(field => values[keyOf(field)] !== this.base[keyOf(field)]);
+  }
+
+  get isChanged() {
+    return this.changed.length > 0;
   }
 
   /** @returns {Work} */
   get work() {
-    const changes = Object.entries(read(this.typed)).filter(([key, value]) => value !== this.base[key]);
-    return { base: { ...this.base }, changes: Object.fromEntries(changes) };
-  }
-
-  get isChanged() {
-    return Object.keys(this.work.changes).length > 0;
+    return { base: { ...this.base }, changes: read(this.changed) };
   }
 
   /**
-   * The response to a form shows what the user has sent, so only the draft knows what is saved.
-   * @param {Work} work
+   * The response to a form shows what the user has sent. For a field without a "was" field, only the draft knows the saved value.
+   * @param {Work} [work]
    */
-  continueFrom({ base }) {
-    this.base = { ...this.base, ...base };
+  continueFrom(work) {
+    this.base = { ...this.base, ...(work && upgrade(work).base), ...this.saved };
   }
 
   /**
-   * If one of the changed fields has another saved value by now, the form gets its earlier version, and the server reports a conflict.
+   * Restores the unsaved changes with the values that they replaced, so that the server reports a conflict if one of those has changed.
    * @param {Work} work
-   * @returns {boolean} Whether there is such a field.
+   * @returns {boolean} Whether there is such a conflict.
    */
-  restore({ base, changes }) {
-    const conflicts = Object.keys(changes).filter(key => key in this.loaded && ![base[key], changes[key]].includes(this.loaded[key]));
-    const earlier = conflicts.length > 0 ? [...conflicts, ...this.versions.map(keyOf)].filter(key => key in base) : [];
-    for (const key of earlier) this.base[key] = base[key];
-    this.fill({ ...Object.fromEntries(earlier.map(key => [key, base[key]])), ...changes });
-    return conflicts.length > 0;
+  restore(work) {
+    const { base, changes } = upgrade(work);
+    const unsaved = this.typed.filter(
+      field => keyOf(field) in changes && !areEquivalent(field, changes[keyOf(field)], this.loaded[keyOf(field)]),
+    );
+    const wasFields = this.#findWasFields(unsaved);
+    const inputs = [...unsaved, ...wasFields.flatMap(was => this.#findInputs(was))];
+    const compared = [...inputs, ...wasFields.filter(was => this.#findInputs(was).length === 0)];
+    const hasConflict = compared.some(field => {
+      const key = keyOf(field);
+      return key in base && ![this.loaded[key], this.saved[key]].some(value => areEquivalent(field, base[key], value));
+    });
+
+    const keys = [...inputs, ...wasFields, ...(hasConflict ? this.versions : [])].map(keyOf);
+    for (const key of keys) this.base[key] = base[key] ?? this.base[key];
+    // Most drafts of version 1.3 have no "was" fields.
+    for (const was of wasFields.filter(field => !(field.name in base) && this.#findInputs(field).length > 0)) {
+      this.base[was.name] = formatWas(this.#findInputs(was), this.base);
+    }
+    this.fill(Object.fromEntries(keys.map(key => [key, changes[key] ?? this.base[key]])));
+    return hasConflict;
   }
 
   reset() {
@@ -87,21 +106,22 @@ export class DraftFields {
 
   /** @param {Values} values */
   fill(values) {
-    const current = read([...this.typed, ...this.versions]);
-    const fields = [...this.typed, ...this.versions].filter(
-      field => keyOf(field) in values && values[keyOf(field)] !== current[keyOf(field)],
-    );
-    const assign = () => {
-      for (const field of fields) {
-        if (isBox(field)) field.checked = values[keyOf(field)] === true;
-        else field.value = String(values[keyOf(field)]);
-      }
-    };
-    assign();
-    // Other scripts show previews and lengths. One of them proposes a currency, which must not replace the restored one.
-    for (const field of fields.filter(other => other.type !== 'radio')) {
-      for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
-    }
-    assign();
+    fill(this.all, values);
+  }
+
+  /** @param {Field} was */
+  #findInputs(was) {
+    const name = was.name.replace(wasSuffix, '');
+    return this.typed.filter(field => field.name === name);
+  }
+
+  /**
+   * Fields with the same data-group count as one, such as the price and the former price.
+   * @param {Field[]} inputs
+   */
+  #findWasFields(inputs) {
+    const own = this.wasFields.filter(was => this.#findInputs(was).some(field => inputs.includes(field)));
+    const groups = own.map(was => was.dataset.group).filter(Boolean);
+    return this.wasFields.filter(was => own.includes(was) || groups.includes(was.dataset.group));
   }
 }

@@ -1,11 +1,29 @@
 // The messages about drafts.
 import { T } from './texts.js';
 
-/** @param {string} text */
-const createNote = text => {
+/** @type {(text: string, act: () => void) => HTMLButtonElement} */
+export const createButton = (text, act) => {
+  const button = Object.assign(document.createElement('button'), { type: 'button', className: 'link', textContent: text });
+  button.addEventListener('click', act);
+  return button;
+};
+
+/** @type {(text: string, href: string) => HTMLAnchorElement} */
+export const createLink = (text, href) => Object.assign(document.createElement('a'), { href, dir: 'auto', textContent: text });
+
+/**
+ * Replaces the text with which a note was created. Warnings that were appended stay.
+ * @type {(note: HTMLElement, ...parts: (string | Node)[]) => void}
+ */
+export const setText = (note, ...parts) => note.querySelector('span')?.replaceChildren(...parts);
+
+/** @type {(text: string, ...controls: HTMLElement[]) => HTMLElement} */
+export const createNote = (text, ...controls) => {
   const note = Object.assign(document.createElement('div'), { className: 'flash warning draft' });
   note.setAttribute('role', 'status');
-  note.append(Object.assign(document.createElement('p'), { textContent: text }));
+  const paragraph = document.createElement('p');
+  paragraph.append(Object.assign(document.createElement('span'), { textContent: text }));
+  note.append(paragraph, ...controls);
   return note;
 };
 
@@ -15,19 +33,27 @@ export const describeDraft = isUnconfirmed =>
     ? T('This is what you typed before. Saving it wasn’t confirmed, so check the list before you change it.')
     : T('This is what you typed before. It is not saved yet.');
 
-/**
- * @param {string} text
- * @param {() => void} discard
- */
-export const createDraftNote = (text, discard) => {
-  const note = createNote(text);
-  const button = Object.assign(document.createElement('button'), { type: 'button', className: 'link', textContent: T('Discard it') });
-  button.addEventListener('click', () => {
+/** @type {(text: string, undo: () => void) => HTMLElement} */
+export const createUndoNote = (text, undo) => {
+  const button = createButton(T('Undo'), () => {
     note.remove();
-    discard();
+    undo();
   });
-  note.append(button);
+  const note = createNote(text, button);
+  note.classList.replace('warning', 'notice');
   return note;
+};
+
+/**
+ * Shows a note with Undo, and gives it the focus, because the button that had the focus is gone.
+ * @param {(note: HTMLElement) => void} insert
+ * @param {string} text
+ * @param {() => void} undo
+ */
+export const offerUndo = (insert, text, undo) => {
+  const note = createUndoNote(text, undo);
+  insert(note);
+  note.querySelector('button')?.focus({ preventScroll: true });
 };
 
 /**

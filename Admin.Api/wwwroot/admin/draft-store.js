@@ -9,6 +9,9 @@ const sentKey = 'sent-drafts';
 
 const { user, cookiePath } = document.documentElement.dataset;
 
+/** The keys of this user's drafts begin with this text. */
+export const ownPrefix = `${prefix}[${JSON.stringify(cookiePath ?? null)},${JSON.stringify(user ?? null)},`;
+
 export const createId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 
 /** @type {string} */
@@ -19,10 +22,19 @@ const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 /**
  * @typedef {object} Attempt
- * @property {string} [actionId] Only for a form that adds something. The server ignores a repetition with the same ID.
+ * @property {string} [actionId] Only for a form that adds something. The server adds once for each ID.
  * @property {boolean} [isUnconfirmed] Whether the work was sent, and may have been saved.
  */
 
+/**
+ * @typedef {object} Origin
+ * @property {string} tab
+ * @property {number} at
+ * @property {string} [revision] Changes with the work.
+ * @property {boolean} [isPrivate] Whether another tab has continued or discarded the work, so that only this one restores it.
+ */
+
+/** @typedef {{ area: string, key: string, record: object }} DiscardedDraft */
 /** @typedef {{ area: string, key: string, at: number }} SentDraft */
 
 /** @type {SentDraft[]} */
@@ -44,11 +56,22 @@ for (const storage of [browserStorage, tabStorage]) {
 /** @param {(SentDraft | null)[]} drafts */
 export const markAsSent = drafts => tabStorage.write(sentKey, drafts.filter(Boolean));
 
+/** @param {DiscardedDraft[]} drafts */
+export const bringBack = drafts => {
+  tabStorage.write('tab', tab);
+  for (const { area, key, record } of drafts) {
+    (area === tabStorage.area ? tabStorage : browserStorage).write(key, { ...record, tab, at: Date.now() });
+  }
+};
+
+export const listOwnDrafts = () =>
+  [browserStorage, tabStorage].flatMap(storage => storage.keys().flatMap(key => (key.startsWith(ownPrefix) ? [{ storage, key }] : [])));
+
 /** @template Work */
 export class Draft {
   /**
    * What this page has last read or written.
-   * @type {(Attempt & { work: Work, tab: string, at: number }) | null}
+   * @type {(Attempt & Origin & { work: Work }) | null}
    */
   record = null;
 
@@ -60,12 +83,15 @@ export class Draft {
   /** @param {string} name Identifies the object. */
   constructor(name, storage = browserStorage) {
     this.storage = storage;
-    this.prefix = `${prefix}${JSON.stringify([cookiePath, user, name])}`;
+    this.prefix = `${ownPrefix}${JSON.stringify(name)}]`;
     this.key = this.prefix + createId();
     // Another tab has opened this draft, and has changed or discarded it. What the user has typed here is still on the page.
     addEventListener('storage', ({ key, newValue }) => {
       if (key !== this.key || newValue === null || !this.record || !this.#hasWritten) return;
-      if (isSame(JSON.parse(newValue).work, this.record.work)) return;
+      const { work, actionId } = JSON.parse(newValue);
+      if (isSame(work, this.record.work)) return;
+      // Two forms that add something can describe different objects, so both drafts stay available.
+      this.record = { ...this.record, isPrivate: !actionId };
       this.key = this.prefix + createId();
       this.isSafe = storage.write(this.key, this.record);
     });
@@ -87,7 +113,7 @@ export class Draft {
       .keys()
       .filter(key => key.startsWith(this.prefix))
       .map(key => ({ key, record: this.storage.read(key) }))
-      .filter(({ record }) => record?.work && (includesOtherTabs || record.tab === tab))
+      .filter(({ record }) => record?.work && (record.tab === tab || (includesOtherTabs && !record.isPrivate)))
       .sort(({ record: one }, { record: other }) => Number(other.tab === tab) - Number(one.tab === tab) || other.at - one.at);
     if (found) Object.assign(this, found);
     return this.record;
@@ -100,7 +126,8 @@ export class Draft {
   write(work, attempt = {}) {
     if (this.#isChangedElsewhere()) this.key = this.prefix + createId();
     if (this.record?.tab !== tab) tabStorage.write('tab', tab);
-    const record = { ...attempt, work, tab, at: Date.now() };
+    const revision = (this.has(work) && this.record?.revision) || createId();
+    const record = { ...attempt, work, revision, tab, at: Date.now() };
     this.isSafe = this.storage.write(this.key, record);
     if (this.isSafe) this.record = record;
     this.#hasWritten = true;
@@ -119,13 +146,18 @@ export class Draft {
     this.isSafe = true;
   }
 
-  /** Removes a draft that isn't saved. If the tab in which it was typed is still open, that tab keeps a copy. */
+  /**
+   * Removes a draft that isn't saved. If the tab in which it was typed is still open, that tab keeps a copy.
+   * @returns {DiscardedDraft[]} What bringBack needs.
+   */
   discard() {
+    const discarded = this.record ? [{ area: this.storage.area, key: this.prefix + createId(), record: this.record }] : [];
     if (this.record && !this.#isChangedElsewhere()) {
       this.storage.write(this.key, {});
       this.storage.remove(this.key);
     }
     this.remove();
+    return discarded;
   }
 
   #isChangedElsewhere() {

@@ -6,6 +6,14 @@ import { proposeProducts } from './photo-groups.js';
 import { T } from './texts.js';
 import { acceptDrops, chooseFile, createBody, mayBePhoto, say, upload } from './uploads.js';
 
+/**
+ * @typedef {object} Answer
+ * @property {string} [next] The next page, if the products are added.
+ * @property {import('./draft-additions.js').Addition} [added] What the draft has added before.
+ * @property {string[]} [missing] The pictures that no longer exist.
+ * @property {{ index: number, field: string, error: string }[]} [errors]
+ */
+
 class PhotoBatch {
   uploads = Promise.resolve();
   previews = Promise.resolve();
@@ -20,8 +28,12 @@ class PhotoBatch {
   /** @param {HTMLFormElement} form */
   constructor(form) {
     this.form = form;
-    this.grid = new PhotoGrid(form, () => this.update());
-    this.draft = new PhotoDraft(form);
+    this.grid = new PhotoGrid(
+      form,
+      () => this.update(),
+      cards => this.resume(cards),
+    );
+    this.draft = new PhotoDraft(form, () => this.clear());
     this.category = find(form, '[data-all-categories]', HTMLInputElement);
     this.suggestions = find(form, 'datalist', HTMLDataListElement);
     this.knownCategories = [...this.suggestions.options].map(option => option.value);
@@ -62,12 +74,32 @@ class PhotoBatch {
     this.update();
   }
 
+  /** Empties the page, and returns a function that fills it again. */
+  clear() {
+    const category = this.category.value;
+    const putBack = this.grid.takeOut(this.cards);
+    this.category.value = '';
+    this.update();
+    return () => {
+      this.category.value ||= category;
+      putBack();
+    };
+  }
+
+  /**
+   * Uploads the photos that were removed before their turn.
+   * @param {PhotoCard[]} cards
+   */
+  resume(cards) {
+    for (const card of cards) {
+      if (card.state === 'waiting' && card.file) this.enqueue(card, card.file);
+    }
+    this.update();
+    cards[0]?.box.focus({ preventScroll: true });
+  }
+
   restore() {
-    const work = this.draft.open(() => {
-      this.grid.remove(this.cards);
-      this.category.value = '';
-      this.update();
-    });
+    const work = this.draft.open();
     if (!work) return;
     this.category.value = work.category;
     for (const product of work.products) {
@@ -159,7 +191,8 @@ class PhotoBatch {
   enqueue(card, file) {
     this.previews = this.previews.then(() => card.preview()).then(() => this.grid.show());
     this.uploads = this.uploads.then(async () => {
-      if (!this.cards.includes(card)) return;
+      const isDue = this.cards.includes(card) && card.state === 'waiting';
+      if (!isDue) return;
       card.finish(await upload(this.form.dataset.photos ?? '', this.form, file, share => card.showProgress(share)));
       // The user reads why a photo has failed and then decides again.
       if (card.state === 'failed') this.choice = null;
@@ -201,10 +234,14 @@ class PhotoBatch {
     this.isSaving = true;
     const body = createBody(this.form);
     body.append('action-id', this.draft.actionId);
+    body.append('draft-id', this.draft.actionId);
     body.append(button.name, button.value);
     const wasUnconfirmed = this.draft.isUnconfirmed;
     this.draft.isUnconfirmed = true;
     this.keep();
+    // The texts of a failed photo aren't sent, so their draft must stay.
+    const isComplete = this.grid.products.every(product => !product.hasWork || products.includes(product));
+    if (isComplete) body.append('draft-revision', this.draft.draft.record?.revision ?? '');
     const sent = products.flatMap(product => product.cards);
     for (const { accepted, fields } of products) {
       const [first, ...others] = accepted.map(card => card.picture);
@@ -213,7 +250,7 @@ class PhotoBatch {
       // The placeholders are the proposed title and the category for all.
       for (const [name, field] of Object.entries(fields)) body.append(name, field.value || field.placeholder);
     }
-    /** @type {{ next?: string, errors?: { index: number, field: string, error: string }[], missing?: string[] }} */
+    /** @type {Answer} */
     const answer = await fetch(this.form.dataset.addPhotos ?? '', { method: 'POST', body, redirect: 'manual' })
       .then(response => response.json())
       .catch(() => ({}));
@@ -226,6 +263,9 @@ class PhotoBatch {
       this.keep();
       // More photos can have been dropped in the meantime.
       if (this.accepted.length === 0) location.assign(answer.next);
+    } else if (answer.added) {
+      say(this.status, []);
+      this.draft.showAdded(answer.added, button);
     } else if (answer.missing) {
       this.draft.isUnconfirmed = wasUnconfirmed;
       const error = T('This picture no longer exists. Upload it again.');
@@ -237,7 +277,7 @@ class PhotoBatch {
       const [{ index, field }] = answer.errors;
       (products[index].fields[field] ?? products[index].fields.title).focus();
     } else {
-      this.showError(T('Adding the products wasn’t confirmed. Check the list in another tab before you try again.'));
+      this.showError(T('Adding the products wasn’t confirmed. Try again. Nothing is added twice.'));
     }
     this.update();
   }

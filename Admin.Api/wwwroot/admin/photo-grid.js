@@ -1,5 +1,7 @@
 // The grid in which the user selects photos to join, separate, move and remove them.
+import { createUndoNote } from './draft-notes.js';
 import { find } from './photo-card.js';
+import { describeRemoval } from './photo-draft.js';
 import { suggestTitle } from './photo-groups.js';
 import { PhotoProduct } from './photo-product.js';
 import { T } from './texts.js';
@@ -34,9 +36,11 @@ export class PhotoGrid {
   /**
    * @param {HTMLFormElement} form
    * @param {() => void} changed
+   * @param {(cards: PhotoCard[]) => void} returned Gets the photos that Undo has put back.
    */
-  constructor(form, changed) {
+  constructor(form, changed, returned) {
     this.form = form;
+    this.returned = returned;
     this.maxPictures = Number(form.dataset.maxPictures);
     /** @type {Record<string, { applies: () => boolean, run: () => void }>} */
     this.tools = {
@@ -45,7 +49,7 @@ export class PhotoGrid {
       separate: { applies: () => this.findProducts(this.selected).some(product => product.cards.length > 1), run: () => this.separate() },
       earlier: { applies: () => this.findMovable() !== null, run: () => this.move(-1) },
       later: { applies: () => this.findMovable() !== null, run: () => this.move(1) },
-      remove: { applies: () => this.selected.length > 0, run: () => this.remove(this.selected) },
+      remove: { applies: () => this.selected.length > 0, run: () => this.removeSelected() },
     };
     for (const [name, tool] of Object.entries(this.tools)) {
       this.findButton(name).addEventListener('click', () => {
@@ -89,6 +93,36 @@ export class PhotoGrid {
     for (const product of this.products) product.remove(cards);
     this.products = this.products.filter(product => product.cards.length > 0);
     this.selected = [];
+  }
+
+  /**
+   * Removes photos, and returns a function that puts them back with their texts. Other changes in between stay.
+   * @param {PhotoCard[]} cards
+   */
+  takeOut(cards) {
+    const sources = this.findProducts(cards).map(product => ({
+      product,
+      place: this.products.indexOf(product),
+      photos: [...product.cards.entries()].filter(([, card]) => cards.includes(card)),
+      owners: [...product.owners].filter(([, card]) => cards.includes(card)),
+    }));
+    this.remove(cards);
+    return () => {
+      for (const { product, place, photos, owners } of sources) {
+        if (!this.products.includes(product)) this.products.splice(place, 0, product);
+        for (const [index, card] of photos) product.cards.splice(index, 0, card);
+        for (const [name, card] of owners) product.owners.set(name, card);
+      }
+      this.returned(cards);
+    };
+  }
+
+  /** Only the note of the latest removal is visible. After its Undo, the one before appears. */
+  removeSelected() {
+    const note = createUndoNote(describeRemoval(this.selected.length), this.takeOut(this.selected));
+    // The tools are hidden without photos.
+    if (this.cards.length === 0) this.form.prepend(note);
+    else find(this.form, '.photo-tools', HTMLElement).prepend(note);
   }
 
   /** @param {PhotoCard[]} cards */

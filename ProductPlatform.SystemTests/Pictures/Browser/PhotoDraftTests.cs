@@ -53,16 +53,25 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
     }
 
     [Fact]
-    public async Task The_list_leads_to_the_draft()
+    public async Task The_list_leads_to_the_draft_and_each_way_to_discard_it_has_Undo()
     {
         await using var tab = await OpenWithPhotosAsync(1);
         await tab.Field("Title IMG_1.png").FillAsync(_word);
+        var discard = tab.Button("Discard 1 photo and its texts");
         await tab.Link("Cancel").ClickAsync();
+        await Expect(tab.Heading).ToHaveTextAsync("Products");
+        await Expect(tab.Page.Locator(".draft p")).ToHaveTextAsync("1 photo was removed.");
+        await tab.Button("Undo").ClickAsync();
+        await discard.ClickAsync();
+        await tab.Button("Undo").ClickAsync();
+        await tab.GoAsync("/admin/products");
+        await discard.ClickAsync();
+        await tab.Button("Undo").ClickAsync();
 
         await tab.Link("Continue").ClickAsync();
 
         await Expect(tab.Field("Title IMG_1.png")).ToHaveValueAsync(_word);
-        await tab.Button("Discard it").ClickAsync();
+        await discard.ClickAsync();
         await tab.Page.ReloadAsync();
         await Expect(tab.Page.Locator(".photo-cards li, .draft")).ToHaveCountAsync(0);
     }
@@ -90,24 +99,49 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
     {
         await using var tab = await OpenWithPhotosAsync(1);
         await tab.Field("Title IMG_1.png").FillAsync(_word);
-        await tab.Page.RouteAsync(
-            "**/*handler=Add",
-            async route =>
-            {
-                await route.FetchAsync();
-                await route.AbortAsync();
-            },
-            new() { Times = 1 }
-        );
-        await tab.Button("Publish").ClickAsync();
-        await Expect(tab.Page.Locator("[data-photo-status]")).ToContainTextAsync("wasn’t confirmed");
-        await tab.Page.ReloadAsync();
-        await Expect(tab.Page.Locator(".draft")).ToContainTextAsync("Saving it wasn’t confirmed");
+        await LostAnswers.PressAsync(tab.Page, tab.Button("Publish"));
+        await tab.Field("Description IMG_1.png").FillAsync("A blue bowl");
 
         await tab.Button("Publish").ClickAsync();
 
-        await Expect(tab.Page.Locator(".flashes")).ToContainTextAsync("Nothing was done twice.");
+        await Expect(tab.Message).ToHaveTextAsync("Already added: 1 product. Your other changes aren’t saved.");
         Assert.Equal(1, await dashboard.CountAsync(_word));
+        await tab.Button("Add as new").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("1 product was added.");
+        Assert.Equal(2, await dashboard.CountAsync(_word));
+    }
+
+    [Fact]
+    public async Task The_list_does_not_offer_a_draft_that_was_added()
+    {
+        await using var tab = await OpenWithPhotosAsync(2);
+        await LostAnswers.PressAsync(tab.Page, tab.Button("Publish"));
+
+        await tab.GoAsync("/admin/products");
+
+        await Expect(tab.Page.Locator(".draft")).ToHaveTextAsync("Already added: 2 products");
+        await tab.GoAsync("/admin/products/photos");
+        await Expect(tab.Page.Locator(".photo-cards li, .draft")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task Removed_photos_return_with_their_texts_and_later_texts_stay()
+    {
+        await using var tab = await OpenWithPhotosAsync(3);
+        foreach (var file in (string[])["IMG_2.png", "IMG_1.png"])
+        {
+            await tab.Field($"Description {file}").FillAsync($"About {file}");
+            await SelectAsync(tab, file);
+            await tab.Button("Remove").ClickAsync();
+        }
+
+        await tab.Field("Description IMG_3.png").FillAsync("A tall vase");
+        await tab.AssertAccessibleAsync();
+        await tab.Button("Undo").ClickAsync();
+        await tab.Button("Undo").ClickAsync();
+
+        await tab.Page.ReloadAsync();
+        Assert.Equal(["About IMG_1.png", "About IMG_2.png", "A tall vase"], await ReadAsync(tab, "[data-description]"));
     }
 
     private static Task<string[]> ReadAsync(Tab tab, string selector) =>

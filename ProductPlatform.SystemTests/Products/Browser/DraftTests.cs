@@ -58,7 +58,7 @@ public sealed class DraftTests(AccountsFixture accounts) : IClassFixture<Account
 
         await Expect(tab.Message).ToContainTextAsync("Saving it wasn’t confirmed");
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync(_title);
-        await tab.Button("Discard it").ClickAsync();
+        await tab.Button("Discard 2 changes").ClickAsync();
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync("");
     }
 
@@ -74,6 +74,23 @@ public sealed class DraftTests(AccountsFixture accounts) : IClassFixture<Account
         await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync("");
         await Expect(tab.Message).ToHaveCountAsync(0);
         tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Signing_out_removes_the_drafts_after_a_question()
+    {
+        await using var tab = await accounts.OpenAsync(await accounts.Dashboard.AddUserAsync(null, "products.add", "products.view"));
+        await TypeAsync(tab);
+        await tab.Page.Locator(".top summary").ClickAsync();
+
+        // Playwright declines the question.
+        await tab.Button("Sign out").ClickAsync();
+        Assert.Contains(_title, await tab.Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
+        await tab.Page.EvaluateAsync("() => { window.confirm = () => true; }");
+        await tab.Button("Sign out").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync("You are signed out.");
+        Assert.DoesNotContain(_title, await tab.Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
     }
 
     /// <summary>Submits a form after the session has ended, signs in, and returns the tab with the form.</summary>

@@ -36,7 +36,11 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.Page.CloseAsync();
         var other = await OpenBesideAsync(tab, address);
         await Expect(other.Locator(field)).ToHaveValueAsync(_word);
-        await other.GetByText("Discard it").ClickAsync();
+        await other.GetByText("Discard 1 change").ClickAsync();
+        await other.Locator(".draft").GetByText("Undo").ClickAsync();
+        await other.ReloadAsync();
+        await Expect(other.Locator(field)).ToHaveValueAsync(_word);
+        await other.GetByText("Discard 1 change").ClickAsync();
         await Expect(other.Locator(field)).ToHaveValueAsync(saved);
         await other.ReloadAsync();
         await Expect(other.Locator(".draft")).ToHaveCountAsync(0);
@@ -98,7 +102,7 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.Link("Take theirs").ClickAsync();
 
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("Beaker");
-        await Expect(tab.Message).ToHaveCountAsync(0);
+        await Expect(tab.Message).ToHaveTextAsync("Your changes were discarded: Title, Description");
     }
 
     [Fact]
@@ -166,21 +170,21 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.GoAsync("/admin/products/add");
         await tab.Page.FillAsync("#id_title", _word);
         await tab.Page.FillAsync("[name=image]", "/pictures/lamp.svg");
-        // The server gets the form, and the browser gets neither the next page nor the cookie with its message.
-        await tab.Page.EvaluateAsync(
-            """
-            () => {
-                const form = document.querySelector('[data-draft]');
-                return fetch(form.action, { method: 'POST', body: new FormData(form) }).then(response => response.text());
-            }
-            """
-        );
-        await tab.Page.ReloadAsync();
+        await LostAnswers.PressAsync(tab.Page, tab.Button("Save"));
+        await tab.GoAsync("/admin/products/add");
+        await Expect(tab.Message).ToHaveTextAsync($"Already added: {_word}");
 
+        await tab.Page.FillAsync("#id_title", $"{_word} too");
         await tab.Button("Save").ClickAsync();
 
-        await Expect(tab.Page.Locator(".flashes")).ToContainTextAsync("Nothing was done twice.");
+        await Expect(tab.Page.Locator(".flash.error")).ToContainTextAsync("Nothing was added");
+        await tab.WaitForLoadAsync();
+        await tab.AssertAccessibleAsync();
         Assert.Equal(1, await dashboard.CountAsync(_word));
+        await tab.GoAsync("/admin/products/add");
+        await Expect(tab.Message).ToContainTextAsync("Your other changes aren’t saved.");
+        await tab.Button("Add as new").ClickAsync();
+        await Expect(tab.Message).ToHaveTextAsync($"The product {_word} too was added.");
         await tab.GoAsync("/admin/products/add");
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("");
     }

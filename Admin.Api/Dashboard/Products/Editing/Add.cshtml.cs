@@ -10,7 +10,7 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
 
-    /// <param name="from">The ID of a product whose content fills the form, except for its SKU, place, sale and reservation.</param>
+    /// <param name="from">The ID of a product whose content fills the form, except for its SKU, place, sale and availability.</param>
     public async Task OnGetAsync(int? from, CancellationToken cancellationToken)
     {
         if (
@@ -21,13 +21,7 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
             return;
         }
 
-        Form.Fill(
-            original with
-            {
-                Details = original.Details.EndSale() with { Sku = null },
-                Display = original.Display with { Featured = null, Reserved = false },
-            }
-        );
+        Form.Fill(original.Duplicate());
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>
@@ -55,6 +49,7 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
             return Page();
 
         var address = Url.Page("/Products/Editing/Change", new { id = product.Id })!;
+        this.MarkAsAdded(product.Title, address);
         TempData.Add(
             Flash.Done(T("The product {0} was added."), product.Title, address) with
             {

@@ -91,6 +91,11 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             return Forbid();
         }
 
+        if (Additions.FindEarlier(HttpContext) is { } added)
+        {
+            return new JsonResult(new { added });
+        }
+
         var galleries = picture.Select((main, index) => $"{main} {others.ElementAtOrDefault(index)}".TrimEnd().Split(' ')).ToList();
         if (picture.Count is 0 or > MaxPhotos || picture.Count != title.Count || !galleries.SelectMany(names => names).All(IsPictureName))
         {
@@ -203,7 +208,9 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             : Counted(drafts.Count, "{0} product was added.", "{0} products were added.");
         // Undoing the import deletes the products.
         var canUndo = User.Can(Permissions.ChangeProducts) && User.Can(Permissions.DeleteProducts);
-        TempData.Add(UndoChangeModel.CreateFlash(this, text, result.At, canUndo));
+        var flash = UndoChangeModel.CreateFlash(this, text, result.At, canUndo);
+        TempData.Add(flash);
+        this.MarkAsAdded(Counted(drafts.Count, "{0} product", "{0} products"), flash.Url!);
     }
 
     private ProductDraft Draft(string picture, string file) =>
