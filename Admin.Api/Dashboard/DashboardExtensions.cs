@@ -99,6 +99,7 @@ internal static class DashboardExtensions
     {
         app.MapRazorPages().WithStaticAssets();
         app.MapLiveLikes();
+        app.MapAdditions().RequireAuthorization(DashboardAccess.Staff);
     }
 
     private static bool IsTemporary(Exception exception) => exception is HashingBusyException || DatabaseFailure.IsUnavailable(exception);

@@ -15,14 +15,6 @@ internal abstract class ContentField : ProductField
     /// <summary>Returns <paramref name="target"/> with the value that this field has in <paramref name="source"/>.</summary>
     internal abstract ProductContent Copy(ProductContent source, ProductContent target);
 
-    /// <summary>Returns the fields whose values differ. Without an earlier content, these are the filled fields.</summary>
-    internal static IEnumerable<ContentField> FindChanged(ProductContent? before, ProductContent after) =>
-        Content.Where(field => field.Copy(before ?? ProductContent.Empty, after) != after);
-
-    /// <summary>Creates a patch that sets these fields and keeps all others.</summary>
-    internal static ProductPatch CreatePatch(IReadOnlyCollection<ContentField> fields, ProductContent values) =>
-        current => fields.Aggregate(current, (content, field) => field.Copy(values, content));
-
     internal override object Export(Product product) => Format(product.Content);
 
     /// <summary>Returns a required text as it is stored, and adds its errors.</summary>

@@ -11,6 +11,10 @@ internal static class FieldErrors
     internal static string TooLong(string label, int length, int limit) =>
         T("{0} is too long: {1} of {2} characters.", label, Numbers.Format(length), Numbers.Format(limit));
 
+    /// <summary>For a limit in UTF-16 code units.</summary>
+    internal static string TooManyCodeUnits(string label, string text, int limit) =>
+        TooLong(label, text.Length, limit) + (text.Any(char.IsSurrogate) ? " " + T("An emoji counts as two or more.") : "");
+
     internal static string Unprintable(string label) => T("{0} contains characters that cannot be saved.", label);
 
     internal static string NotLink(string label, string text) =>
@@ -30,13 +34,22 @@ internal static class FieldErrors
     private static string InField(string? text) => (text ?? "").ReplaceLineEndings("").Trim();
 
     /// <summary>Adds the error of a required text, and returns the text without surrounding white space.</summary>
-    internal static string? CheckText(this ModelStateDictionary state, string field, string label, string? value, int limit)
+    internal static string? CheckText(
+        this ModelStateDictionary state,
+        string field,
+        string label,
+        string? value,
+        int limit,
+        bool countsCodePoints = false
+    )
     {
         value = value?.Trim();
         if (string.IsNullOrEmpty(value))
             state.AddModelError(field, Missing(label));
-        else if (value.Length > limit)
-            state.AddModelError(field, TooLong(label, value.Length, limit));
+        else if (countsCodePoints && UnicodeText.Length(value) > limit)
+            state.AddModelError(field, TooLong(label, UnicodeText.Length(value), limit));
+        else if (!countsCodePoints && value.Length > limit)
+            state.AddModelError(field, TooManyCodeUnits(label, value, limit));
         else if (value.Any(char.IsControl))
             state.AddModelError(field, Unprintable(label));
         return value;

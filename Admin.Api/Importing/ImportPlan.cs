@@ -53,15 +53,13 @@ internal sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> 
         foreach (var line in Lines.Where(line => line.Outcome is RowOutcome.Added or RowOutcome.Changed))
         {
             var (before, after) = (line.Before?.Content, line.Draft.Content);
-            ContentField[] fields = [.. ContentField.FindChanged(before, after)];
             object?[] values =
             [
                 line.Number,
                 line.Draft.Id,
                 line.Draft.IsHidden,
                 before is null ? line.Draft.InitialLikes : null,
-                ContentField.CreatePatch(fields, before ?? ProductContent.Empty)(ProductContent.Empty),
-                ContentField.CreatePatch(fields, after)(ProductContent.Empty),
+                .. ProductValue.ReduceToChanges(before ?? ProductContent.Empty, after),
             ];
             hash.AppendData(JsonSerializer.SerializeToUtf8Bytes(values));
         }

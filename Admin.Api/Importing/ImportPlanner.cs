@@ -185,7 +185,7 @@ internal sealed class ImportPlanner
     /// </summary>
     private ProductDraft LimitToChanges(ProductDraft draft, Product stored)
     {
-        ContentField[] fields = [.. ContentField.FindChanged(stored.Content, draft.Content)];
+        ProductValue[] fields = [.. ProductValue.FindChanged(stored.Content, draft.Content)];
         var isHidden = draft.IsHidden == stored.IsHidden ? null : draft.IsHidden;
         if (fields.Length == 0 && isHidden is null)
             return draft with { KeepsProduct = true };
@@ -193,11 +193,11 @@ internal sealed class ImportPlanner
         return draft with
         {
             IsHidden = isHidden,
-            Patch = ContentField.CreatePatch(fields, draft.Content),
+            Patch = ProductValue.CreatePatch(fields, draft.Content),
             Condition = _table.Settings.HasPreview ? HasOldValues : null,
         };
 
         bool HasOldValues(Product current) =>
-            current.IsHidden != isHidden && !ContentField.FindChanged(stored.Content, current.Content).Intersect(fields).Any();
+            current.IsHidden != isHidden && !ProductValue.FindChanged(stored.Content, current.Content).Intersect(fields).Any();
     }
 }

@@ -39,7 +39,8 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         foreach (var field in ProductField.Content.Where(HasOneCell))
             content = ReadField(field, row, stored, content, notes);
 
-        content = ReadSale(row, stored, content, notes);
+        var pricing = ReadPrices(row, stored, notes);
+        content = pricing == content.Details.GetPricing() ? content : content.With(pricing);
         content = ReadGallery(row, stored, content, notes);
         content = _map.Stock is null ? content : ReadStock(row, content, notes);
         return new ProductDraft(stored?.Id, content, ReadLikes(row, stored is null, notes))
@@ -49,9 +50,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     }
 
     private bool HasOneCell(ContentField field) =>
-        _map.Find(field) is not null
-        && field is not (GalleryField or FormerPriceField)
-        && (field != ProductField.SoldOut || _map.Stock is null);
+        _map.Find(field) is not null && field is not (GalleryField or AmountField) && (field != ProductField.SoldOut || _map.Stock is null);
 
     private ProductContent ReadField(ContentField field, ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
@@ -94,21 +93,49 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         return isLeftOut ? content : parsed;
     }
 
-    private ProductContent ReadSale(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
+    private Pricing ReadPrices(ProductRow row, Product? stored, RowNotes notes)
+    {
+        var content = stored?.Content ?? ProductContent.Empty;
+        var current = content.Details.GetPricing();
+        if (_map.Find(ProductField.Price) is not null)
+            content = ReadField(ProductField.Price, row, stored, content, notes);
+
+        // A former price alone would be half of a change.
+        if (!row.Price.IsEmpty && ReadAlone(ProductField.Price, row).Price is null)
+            return current;
+
+        var read = ReadSale(row, stored, content, notes)?.Details;
+        var stated = read ?? content.Details;
+        if (!table.Settings.HasPreview || (_format.Kind == FormatKind.Export && read is not null))
+            return current.Store(stated.Price, stated.FormerPrice);
+
+        var pricing = read is null ? current.SetPrice(stated.Price) : current.SetBoth(stated.Price, stated.FormerPrice);
+        if (pricing.Former != stated.FormerPrice && current.IsReduced)
+            notes.Warnings.Add(T("The sale ends, because the price is no longer below the former price."));
+        else if (read is not null && pricing.Former != read.FormerPrice && (stored is null || pricing != current))
+            notes.Warnings.Add(T("The former price isn’t imported, because it isn’t higher than the price."));
+        return pricing;
+    }
+
+    /// <summary>Reads a cell without the stored value, which would replace an unreadable one.</summary>
+    private ProductDetails ReadAlone(AmountField field, ProductRow row) =>
+        ReadField(field, row, stored: null, ProductContent.Empty, new RowNotes()).Details;
+
+    /// <summary>Returns null if the row says nothing about a former price.</summary>
+    private ProductContent? ReadSale(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
         if (!row.FormerPrice.IsEmpty)
         {
             if (row.Discount is not null)
                 notes.Warnings.Add(T("The discount isn’t applied, because the row already has a former price."));
-            return ReadField(ProductField.FormerPrice, row, stored, content, notes);
+            content = ReadField(ProductField.FormerPrice, row, stored, content, notes);
+            return ReadAlone(ProductField.FormerPrice, row).FormerPrice is null ? null : content;
         }
 
         if (row.Discount is { } discount)
         {
-            // The content can have the stored price, from which the discount was already taken.
-            var regular = ReadField(ProductField.Price, row, stored: null, ProductContent.Empty, new RowNotes()).Details.Price;
-            if (regular is { } former && discount.Apply(former, table.Settings.Currency) is { } price)
-                return content with { Details = content.Details with { Price = price, FormerPrice = former } };
+            if (ReadAlone(ProductField.Price, row).Price is { } former && discount.Apply(former, table.Settings.Currency) is { } price)
+                return content.With(new Pricing(price, former));
 
             var cell = row.Cells[_format.Discounts.Column];
             notes.Warnings.Add(
@@ -122,7 +149,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
 
         // A sale that has ended in the other shop must not stay visible here.
         var hasEnded = _map.HasFormerPrices && (_format.EmptyCellsRemove || !row.Price.IsEmpty);
-        return hasEnded ? ProductField.FormerPrice.Copy(ProductContent.Empty, content) : content;
+        return hasEnded ? ProductField.FormerPrice.Copy(ProductContent.Empty, content) : null;
     }
 
     private ProductContent ReadStock(ProductRow row, ProductContent content, RowNotes notes)
@@ -133,6 +160,12 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
             notes.Warnings.Add(
                 T("{0}: “{1}” is not understood, so it changes nothing. Write yes or no.", heading, Excerpt.From(cell.Text))
             );
+        }
+
+        if (_format.Kind != FormatKind.Export || row.Stock.IsReserved is not null)
+        {
+            var isTicked = YesNo.Parse(_map.ReadText(row.Cells, ProductField.Reserved)) == true;
+            return content.With(row.Stock.Decide(content.Display.GetAvailability(), isTicked));
         }
 
         var isRemoved = _format.EmptyCellsRemove && _map.Find(ProductField.SoldOut) is not null && row.Stock.Unknown is null;

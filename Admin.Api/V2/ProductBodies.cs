@@ -29,7 +29,8 @@ public sealed class ProductRequest : ProductFields
             Link = null,
             Category = null,
         };
-        return ProductRules.Sku.Write(ApplyTo(current with { Details = cleared }), Sku ?? current.Details.Sku ?? sku);
+        var replaced = ApplyTo(current with { Details = cleared }, current.Details.GetPricing());
+        return ProductRules.Sku.Write(replaced, Sku ?? current.Details.Sku ?? sku);
     }
 }
 
@@ -162,7 +163,14 @@ public abstract class ProductFields
     internal bool? IsHidden { get; private init; }
 
     /// <summary>Returns the content with the supplied fields.</summary>
-    internal ProductContent ApplyTo(ProductContent current) => _changes.Aggregate(current, (content, change) => change(content));
+    internal ProductContent ApplyTo(ProductContent current) => ApplyTo(current, current.Details.GetPricing());
+
+    private protected ProductContent ApplyTo(ProductContent start, Pricing stored)
+    {
+        var changed = _changes.Aggregate(start, (content, change) => change(content));
+        var pricing = stored.Store(changed.Details.Price, changed.Details.FormerPrice);
+        return pricing == stored ? changed : changed.With(pricing);
+    }
 
     private protected string SupplyTitle(string? value) => Supply(value, (content, text) => content with { Title = text ?? "" }) ?? "";
 

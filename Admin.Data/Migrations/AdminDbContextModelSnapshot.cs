@@ -1001,9 +1001,24 @@ namespace Admin.Data.Migrations
                         .HasColumnType("decimal(15,4)")
                         .HasColumnName("price");
 
+                    b.Property<decimal?>("PriceBeforeSale")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("price_before_sale");
+
                     b.Property<bool>("Reserved")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("reserved");
+
+                    b.Property<decimal?>("SaleFormerPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("sale_former_price");
+
+                    b.Property<decimal?>("SalePrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("sale_price");
 
                     b.Property<string>("Sku")
                         .HasMaxLength(100)
@@ -1190,6 +1205,11 @@ namespace Admin.Data.Migrations
                         .HasColumnType("decimal(15,4)")
                         .HasColumnName("price");
 
+                    b.Property<decimal?>("PriceBeforeSale")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("price_before_sale");
+
                     b.Property<int>("ProductId")
                         .HasColumnType("int")
                         .HasColumnName("product_id");
@@ -1197,6 +1217,16 @@ namespace Admin.Data.Migrations
                     b.Property<bool>("Reserved")
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("reserved");
+
+                    b.Property<decimal?>("SaleFormerPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("sale_former_price");
+
+                    b.Property<decimal?>("SalePrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("sale_price");
 
                     b.Property<string>("Sku")
                         .HasMaxLength(100)

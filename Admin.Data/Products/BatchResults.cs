@@ -5,9 +5,8 @@ namespace Admin.Data.Products;
 /// <summary>The number of deleted products and the time that their histories record.</summary>
 public sealed record Deletion(int Count, DateTime At);
 
-/// <param name="Skipped">The number of products that have changed or were deleted since the caller read them.</param>
 /// <param name="At">The time that the histories of the changed products record.</param>
-public sealed record BatchChange(int Changed, int Skipped, DateTime At);
+public sealed record BatchChange(int Changed, DateTime At);
 
 /// <summary>A product that returns with the new name of its category, or without a SKU that another product has now.</summary>
 public sealed record RestoreDifference(int Id, ProductContent Deleted, ProductContent Restored)

@@ -40,6 +40,24 @@ public static class ChangedRevisions
         return rows.ConvertAll(row => new ChangedRevision(row.Entry, byId.GetValueOrDefault(row.PreviousId)));
     }
 
+    /// <summary>Returns the entry with the values that a product had in a version; null if the history lacks it.</summary>
+    public static async Task<ProductRevision?> FindVersionAsync(
+        this AdminDbContext db,
+        int id,
+        long version,
+        CancellationToken cancellationToken
+    )
+    {
+        // A resync makes versions without entries.
+        var found = await db
+            .ProductHistory.AsNoTracking()
+            .Where(entry => entry.ProductId == id && entry.Version <= version)
+            .OrderByDescending(entry => entry.Version)
+            .FirstOrDefaultAsync(cancellationToken);
+        await db.CompleteDetailsAsync(found is null ? [] : [found], cancellationToken);
+        return found;
+    }
+
     /// <summary>Completes untracked entries that a version with fewer fields has written.</summary>
     public static async Task CompleteDetailsAsync(
         this AdminDbContext db,

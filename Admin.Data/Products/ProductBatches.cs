@@ -8,25 +8,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
 {
     private DateTime Now => ProductJournal.GetNow(time);
 
-    /// <summary>Changes the products that still have the version of their edit.</summary>
-    public async Task<BatchChange> ChangeAsync(IReadOnlyCollection<ProductEdit> edits, string actor, CancellationToken cancellationToken)
-    {
-        var wanted = edits.ToDictionary(edit => edit.Id);
-        var (changed, at) = await ChangeEachAsync(wanted.Keys, actor, TryChange, cancellationToken);
-        return new BatchChange(changed, edits.Count - changed, at);
-
-        bool TryChange(ProductJournal journal, Product product)
-        {
-            var edit = wanted[product.Id];
-            if (product.Version != edit.Version)
-                return false;
-
-            journal.Update(product, edit.Content, edit.IsHidden);
-            return true;
-        }
-    }
-
-    /// <summary>Changes the existing products among <paramref name="ids"/> in any version, so none is skipped.</summary>
+    /// <summary>Changes the existing products among <paramref name="ids"/>.</summary>
     /// <param name="change">Gets the values of a locked product. If it returns the same values, the product gets no new version.</param>
     public async Task<BatchChange> ApplyAsync(
         IReadOnlyCollection<int> ids,
@@ -36,7 +18,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     )
     {
         var (changed, at) = await ChangeEachAsync(ids, actor, TryChange, cancellationToken);
-        return new BatchChange(changed, Skipped: 0, at);
+        return new BatchChange(changed, at);
 
         bool TryChange(ProductJournal journal, Product product)
         {

@@ -104,7 +104,8 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
             var product = products.GetValueOrDefault(change.Revision.ProductId);
             if (change.Revision.Kind == RevisionKind.Created)
             {
-                steps.Add(UndoStep.ForAdded(change, product));
+                var added = await renames.FollowAsync(change.Revision.Content, change.Revision.ChangedAt, cancellationToken);
+                steps.Add(UndoStep.ForAdded(change, product, added));
             }
             else if (product is null || change.Previous is not { } previous)
             {

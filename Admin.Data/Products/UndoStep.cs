@@ -13,22 +13,20 @@ public enum UndoAction
 /// <param name="Product">The product as it is now; null if it is deleted.</param>
 public sealed record UndoStep(ChangedRevision Change, Product? Product)
 {
-    /// <summary>The fields of a group return together. Otherwise, a picture that has changed places, or a regular price, could be lost.</summary>
-    private static readonly CopyField[][] Groups =
+    /// <summary>The parts of a group return together. Otherwise, a picture that has changed places could be lost.</summary>
+    private static readonly ProductPart[][] Groups =
     [
-        [(source, target) => target with { Title = source.Title }],
+        [new((source, target) => target with { Title = source.Title })],
         [
-            (source, target) => target with { Image = source.Image },
-            (source, target) => target with { Display = target.Display with { Gallery = source.Display.Gallery } },
+            new((source, target) => target with { Image = source.Image }),
+            new((source, target) => target with { Display = target.Display with { Gallery = source.Display.Gallery } }),
         ],
-        [.. DetailMembers.All.Where(member => member.Name is "price" or "formerPrice").Select(member => (CopyField)member.Copy)],
+        [ProductPart.Prices],
+        [ProductPart.Availability],
         .. DetailMembers
-            .All.Where(member => member.Name is not ("gallery" or "price" or "formerPrice"))
-            .Select(member => new CopyField[] { member.Copy }),
+            .All.Where(member => member.Name is not ("gallery" or "price" or "formerPrice" or "soldOut" or "reserved"))
+            .Select(member => new ProductPart[] { new(member.Copy) }),
     ];
-
-    /// <summary>Returns <paramref name="target"/> with the value that a field has in <paramref name="source"/>.</summary>
-    private delegate ProductContent CopyField(ProductContent source, ProductContent target);
 
     public UndoAction Action { get; private init; }
 
@@ -46,12 +44,15 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
     internal bool IsHidden { get; private init; }
 
     /// <summary>An added product is deleted if it has the values with which it was added. Later likes don't count.</summary>
-    internal static UndoStep ForAdded(ChangedRevision change, Product? product)
+    /// <param name="added">Those values, with the current name of their category.</param>
+    internal static UndoStep ForAdded(ChangedRevision change, Product? product, ProductContent added)
     {
         if (product is null)
             return new UndoStep(change, null);
 
-        var isUnchanged = product.Content == change.Revision.Content && product.IsHidden == change.Revision.Hidden;
+        var isUnchanged =
+            !Groups.SelectMany(group => group).Any(part => part.Differs(product.Content, added))
+            && product.IsHidden == change.Revision.Hidden;
         return new UndoStep(change, product) { Action = isUnchanged ? UndoAction.Delete : UndoAction.None, IsOvertaken = !isUnchanged };
     }
 
@@ -67,10 +68,10 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
         var isOvertaken = false;
         foreach (var group in Groups)
         {
-            var fields = Array.FindAll(group, field => !HaveSame(field, previous.Content, written.Content));
-            if (Array.TrueForAll(fields, field => HaveSame(field, product.Content, written.Content)))
-                content = fields.Aggregate(content, (target, field) => field(wanted, target));
-            else if (!Array.TrueForAll(fields, field => HaveSame(field, product.Content, wanted)))
+            var parts = Array.FindAll(group, part => part.Differs(previous.Content, written.Content));
+            if (!Array.Exists(parts, part => part.Differs(product.Content, written.Content)))
+                content = parts.Aggregate(content, (target, part) => part.Copy(wanted, target));
+            else if (Array.Exists(parts, part => part.Differs(product.Content, wanted)))
                 isOvertaken = true;
         }
 
@@ -89,6 +90,4 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
             SkuInUse = skuInUse,
         };
     }
-
-    private static bool HaveSame(CopyField field, ProductContent one, ProductContent other) => field(one, other) == other;
 }

@@ -21,4 +21,16 @@ public sealed record ProductContent(string Title, string Image)
 
     /// <summary>Returns the first picture and the gallery.</summary>
     public IEnumerable<string> GetPictures() => Display.Gallery.Prepend(Image);
+
+    public ProductContent With(Pricing pricing) => this with { Details = Details.With(pricing) };
+
+    public ProductContent With(Availability state) => this with { Display = Display.With(state) };
+
+    /// <summary>Returns the start of a new product, which is available, and has no SKU, place or sale.</summary>
+    public ProductContent Duplicate() =>
+        this with
+        {
+            Details = Details.With(Details.GetPricing().EndSale()) with { Sku = null },
+            Display = Display.With(Availability.Available) with { Featured = null },
+        };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ProductPlatform.Catalogue;
 
 /// <summary>
@@ -30,6 +32,10 @@ public sealed record ProductDetails
         init => field = value is { } price ? Prices.Normalize(price) : null;
     }
 
+    /// <summary>Only Admin has it, so it is in no message, export or hash.</summary>
+    [JsonIgnore]
+    public SaleRecord? Sale { get; init; }
+
     /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
     public string? Link { get; init; }
 
@@ -41,11 +47,15 @@ public sealed record ProductDetails
     /// <summary>Returns the former price; null unless it is higher than the price.</summary>
     public decimal? FindStruckPrice() => FormerPrice > Price ? FormerPrice : null;
 
-    /// <summary>Returns the details with a lower price. A product that is already reduced keeps its first price as the former one.</summary>
-    public ProductDetails Reduce(decimal price) => this with { Price = price, FormerPrice = FindStruckPrice() ?? Price };
+    public Pricing GetPricing() => new(Price, FormerPrice, Sale?.Price == Price && Sale?.Former == FormerPrice ? Sale?.Before : null);
 
-    /// <summary>Returns the details without a former price. If it is higher, it becomes the price again.</summary>
-    public ProductDetails EndSale() => this with { Price = FindStruckPrice() ?? Price, FormerPrice = null };
+    public ProductDetails With(Pricing pricing) =>
+        this with
+        {
+            Price = pricing.Price,
+            FormerPrice = pricing.Former,
+            Sale = pricing.BeforeSale is null ? null : new SaleRecord(pricing.BeforeSale, pricing.Price, pricing.Former),
+        };
 
     /// <summary>Whether a text is a web, email or phone address that a page can link safely.</summary>
     public static bool IsLink(string text) => IsWebLink(text) || IsContactLink(text);

@@ -24,11 +24,13 @@ public sealed record ProductDisplay
         : Availability.Available;
 
     public ProductDisplay With(Availability state) =>
-        this with
-        {
-            SoldOut = state == Availability.SoldOut,
-            Reserved = state == Availability.Reserved,
-        };
+        state == GetAvailability()
+            ? this
+            : this with
+            {
+                SoldOut = state == Availability.SoldOut,
+                Reserved = state == Availability.Reserved,
+            };
 }
 
 public enum Availability

@@ -66,13 +66,13 @@ internal sealed record Change(DateTime At, string Actor)
         if (Example is not { Revision: { Kind: RevisionKind.Updated } now, Previous: { } before })
             yield break;
 
-        foreach (var field in ContentField.FindChanged(before.Content, now.Content))
+        foreach (var value in ProductValue.FindChanged(before.Content, now.Content))
         {
-            yield return field switch
+            yield return value.Field switch
             {
                 ImageField when IsBatch => T("a new picture"),
                 GalleryField => T("other pictures"),
-                _ => T("{0}: {1} → {2}", field.Label, field.Format(before.Content), field.Format(now.Content)),
+                _ => T("{0}: {1} → {2}", value.Label, value.Format(before.Content), value.Format(now.Content)),
             };
         }
 

@@ -142,7 +142,7 @@ internal sealed class ChangeReader(AdminDbContext db)
         static bool IsPriceChange(ChangedRevision product) =>
             product is { Revision: { Kind: RevisionKind.Updated } now, Previous: { } before }
             && now.Hidden == before.Hidden
-            && ContentField.FindChanged(before.Content, now.Content).SequenceEqual([ProductField.Price]);
+            && ProductValue.FindChanged(before.Content, now.Content).SequenceEqual([ProductValue.Prices]);
     }
 
     /// <summary>Counts the products per user and time. All changes of a bulk change have the same time.</summary>

@@ -10,6 +10,9 @@ internal sealed record ObservedProduct(ProductFigures Product, string Image, boo
     /// <summary>Whether the product can't be offered again after it is sold.</summary>
     internal bool IsSinglePiece { get; init; }
 
+    /// <summary>Few visitors ask about a reserved product, whatever its price is.</summary>
+    internal bool IsReserved { get; init; }
+
     internal Figures Figures => Product.Figures;
 
     internal bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
@@ -31,6 +34,7 @@ internal sealed record ObservedProduct(ProductFigures Product, string Image, boo
             select new ObservedProduct(row, product.Image, product.IsHidden, product.SoldOut, hasButton, product.Featured is not null)
             {
                 IsSinglePiece = shop.SinglePieces,
+                IsReserved = product.Content.Display.GetAvailability() == Availability.Reserved,
             },
         ];
     }
@@ -99,7 +103,7 @@ internal static class Findings
             return [];
 
         var viewed = products.Where(product => !product.IsHidden && product.Figures.Views >= Figures.MinViewsForRates).ToList();
-        var offered = viewed.FindAll(product => product.HasButton);
+        var offered = viewed.FindAll(product => product is { HasButton: true, IsReserved: false });
         var total = Figures.Sum(offered.Select(product => product.Figures));
         var rates = offered.Select(product => CompareClicks(product, total)).OfType<Finding>().ToList();
         Finding?[] findings =

@@ -16,7 +16,10 @@ internal static class AvailabilityTexts
             _ => shop.SinglePieces ? T("Sold") : T("Sold out"),
         };
 
-    /// <summary>Returns the name in the classes and IDs of a page.</summary>
+    internal static Availability? Parse(string? name) =>
+        Enum.GetValues<Availability>().Where(state => state.GetName() == name).Cast<Availability?>().FirstOrDefault();
+
+    /// <summary>Returns the name in the fields, classes and IDs of a page.</summary>
     internal static string GetName(this Availability state) =>
         state switch
         {

@@ -20,12 +20,23 @@ internal static class StockWords
         "épuisé, épuisée, vendu, vendue, rupture de stock, en rupture de stock, en rupture, indisponible, non disponible"
     );
 
+    private static readonly Vocabulary Reserved = new("reserved, on hold, reserviert, reservado, reservada, réservé, réservée");
+
+    /// <summary>The dashboard's own words for the first of its three states.</summary>
+    private static readonly Vocabulary NotReserved = new("available, verfügbar, disponible");
+
+    /// <summary>Returns null for a text that says nothing about a reservation.</summary>
+    internal static bool? IsReserved(string text) =>
+        Reserved.Contains(text) ? true
+        : NotReserved.Contains(text) ? false
+        : null;
+
     /// <summary>Returns null for another text. A feed can write a word as an address, such as <c>https://schema.org/InStock</c>.</summary>
     internal static bool? IsSoldOut(string text)
     {
         var word = text.IndexOf(SchemaHost, StringComparison.Ordinal) is >= 0 and var start ? text[(start + SchemaHost.Length)..] : text;
         return SoldOut.Contains(word) ? true
-            : Available.Contains(word) ? false
+            : Available.Contains(word) || Reserved.Contains(word) ? false
             : null;
     }
 }

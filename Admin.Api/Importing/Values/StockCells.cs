@@ -13,11 +13,26 @@ internal readonly record struct Stock(bool? IsSoldOut)
     /// <summary>Whether a column "Sold out" has decided. The variants then don't count.</summary>
     internal bool IsExplicit { get; init; }
 
+    /// <summary>Null unless a cell says "reserved" or "available".</summary>
+    internal bool? IsReserved { get; init; }
+
     /// <summary>A cell that isn't understood.</summary>
     internal Cell? Unknown { get; init; }
 
     /// <summary>A product is sold out only if all its variants are.</summary>
     internal Stock And(Stock variant) => new(IsSoldOut & variant.IsSoldOut) { Unknown = Unknown ?? variant.Unknown };
+
+    /// <summary>Being in stock doesn't end a reservation.</summary>
+    /// <param name="isTicked">Whether a column "Reserved" says yes.</param>
+    internal Availability Decide(Availability current, bool isTicked)
+    {
+        if (IsSoldOut == true)
+            return Availability.SoldOut;
+        if (isTicked || (IsReserved ?? current == Availability.Reserved))
+            return Availability.Reserved;
+
+        return IsSoldOut == false ? Availability.Available : current;
+    }
 }
 
 /// <summary>Decides from the cells of a row whether it can be bought.</summary>
@@ -47,8 +62,15 @@ internal sealed partial class StockCells
 
     internal static bool IsTracked(string text) => text.Length > 0 && YesNo.Parse(text) != false && !Untracked.Contains(text);
 
-    /// <summary>A statement such as "in stock" wins over the quantity, which programs also write for products that have none.</summary>
     internal Stock Read(SheetRow row)
+    {
+        var words = _columns.SelectMany(columns => columns).Select(column => StockWords.IsReserved(GetText(row[column])));
+        // "Reserved" in one column wins over "available" in another.
+        return ReadSoldOut(row) with { IsReserved = words.Max() };
+    }
+
+    /// <summary>A statement such as "in stock" wins over the quantity, which programs also write for products that have none.</summary>
+    private Stock ReadSoldOut(SheetRow row)
     {
         var own = Read(row, StockKind.SoldOut, text => YesNo.Parse(text) ?? StockWords.IsSoldOut(text));
         if (own.IsSoldOut is not null)

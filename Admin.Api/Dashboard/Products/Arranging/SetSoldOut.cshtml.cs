@@ -12,31 +12,46 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
     /// <param name="single">The product whose own switch was pressed.</param>
+    /// <param name="states">The <see cref="ShownStates"/>. A product that has a third state by now keeps it.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
         [FromQuery] bool soldOut,
         [FromQuery] bool reserved,
         [FromForm(Name = "product")] int? single,
+        [FromForm] string? states,
         CancellationToken cancellationToken
     )
     {
         var state = new ProductDisplay { SoldOut = soldOut, Reserved = reserved }.GetAvailability();
         var identity = await shop.ReadAsync(cancellationToken);
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
-        var result = await batches.ApplyAsync(
-            ids,
-            product => product with { Content = product.Content with { Display = product.Content.Display.With(state) } },
-            User.Name(),
-            cancellationToken
-        );
-        var message = Describe(result.Changed, state, identity);
+        var shown = ShownStates.Read(states);
+        Dictionary<int, string> conflicts = [];
+        var result = await batches.ApplyAsync(ids, Mark, User.Name(), cancellationToken);
         if (result.Changed > 0)
-            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
-        else if (await CurrentProducts.AnyAsync(db, ids, cancellationToken))
-            TempData.Add(Flash.Warn(T("Nothing was changed.")));
-        else
+            TempData.Add(
+                UndoChangeModel.CreateFlash(this, Describe(result.Changed, state, identity), result.At, list: selection.Filter ?? "?")
+            );
+        else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
-        return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null ? "" : $"#p{single}"));
+        else if (conflicts.Count == 0)
+            TempData.Add(Flash.Warn(T("Nothing was changed.")));
+
+        if (conflicts.Count > 0)
+            TempData.Add(
+                Flash.Warn(T("Not saved, because the availability was changed meanwhile: {0}"), ProductNotes.List(conflicts.Values))
+            );
+        return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null || conflicts.Count > 0 ? "" : $"#p{single}"));
+
+        ProductEdit Mark(ProductEdit product)
+        {
+            var current = product.Content.Display.GetAvailability();
+            if (current == state || current == shown.GetValueOrDefault(product.Id, current))
+                return product with { Content = product.Content.With(state) };
+
+            conflicts[product.Id] = $"{product.Content.Title} ({current.GetLabel(identity)})";
+            return product;
+        }
     }
 
     private static string Describe(int count, Availability state, ShopIdentity identity) =>

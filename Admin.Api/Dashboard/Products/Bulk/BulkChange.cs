@@ -21,6 +21,11 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
     /// <summary>Whether a product whose price is lowered shows the former one.</summary>
     internal bool IsSale { get; init; }
 
+    /// <summary>Whether a change without a sale also applies to reduced products, with all their prices.</summary>
+    internal bool IncludesReduced { get; init; }
+
+    internal bool EndsSale { get; init; }
+
     /// <summary>Whether the user has confirmed that a price can become 0.</summary>
     internal bool AllowsFree { get; init; }
 
@@ -41,6 +46,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
             Category = Text("category").Trim(),
             RemovesCategory = form["uncategorize"].Contains("true"),
             IsSale = form["sale"].Contains("true"),
+            IncludesReduced = form["reduced"].Contains("true"),
             AllowsFree = form["free"].Contains("true"),
         };
     }
@@ -86,8 +92,8 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
 
     internal ProductDetails ApplyTo(ProductDetails details)
     {
-        if (details.Price is { } old && Price?.Apply(old) is { } price)
-            details = IsSale && price < old ? details.Reduce(price) : details with { Price = price };
+        if (Reprice(details.GetPricing()) is var pricing && pricing != details.GetPricing())
+            details = details.With(pricing);
         if (RemovesCategory)
             return details with { Category = null };
 
@@ -95,4 +101,21 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
     }
 
     internal string Picture(string image) => string.IsNullOrWhiteSpace(Image) ? image : Image;
+
+    /// <summary>Whether a product keeps its prices. Changing its former price would strike through one that it never had.</summary>
+    internal bool LeavesOut(Pricing pricing) => Price is not null && !IsSale && !IncludesReduced && pricing.IsReduced;
+
+    /// <summary>Returns everything that the user has chosen, for a fingerprint.</summary>
+    internal object?[] ListChoices() =>
+        [Find, Replacement, Prefix, Suffix, Image, Category, RemovesCategory, Price, IsSale, IncludesReduced, EndsSale, AllowsFree];
+
+    private Pricing Reprice(Pricing pricing)
+    {
+        if (EndsSale)
+            return pricing.EndSale();
+        if (Price is null || pricing.Price is not { } price || LeavesOut(pricing))
+            return pricing;
+
+        return IsSale ? pricing.Reduce(Price.Apply(price)) : pricing.ChangeAll(Price.Apply);
+    }
 }

@@ -1,5 +1,3 @@
-using System.Buffers.Text;
-using System.Security.Cryptography;
 using Admin.Api.Fields;
 using ProductPlatform.Catalogue;
 
@@ -25,21 +23,22 @@ internal sealed record BulkPlan(IReadOnlyList<BulkLine> Lines)
 
     internal int Free => Lines.Count(line => line.BecomesFree);
 
-    internal IReadOnlyList<ProductEdit> Edits => [.. Changes.Select(line => line.Before with { Content = line.Content })];
-
-    /// <summary>Identifies this plan, so that only the plan that the user has seen is applied.</summary>
-    internal string Fingerprint => Base64Url.EncodeToString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Edits)));
+    /// <summary>The products that keep their prices because they are reduced.</summary>
+    internal IReadOnlyList<BulkLine> LeftOut { get; private init; } = [];
 
     internal static BulkPlan Create(IEnumerable<ProductEdit> products, BulkChange change)
     {
-        var lines = products.Select(product => QuestionFree(CreateLine(product, change), change)).ToList();
+        var lines = products.Select(product => Plan(product, change)).ToList();
+        var byLeftOut = lines.ToLookup(line => change.LeavesOut(line.Before.Content.Details.GetPricing()));
         return new BulkPlan(lines)
         {
-            HeldByRounding = lines.Count(line =>
-                line.Before.Content.Details.Price is { } price && change.Price?.IsHeldByRounding(price) == true
-            ),
+            LeftOut = [.. byLeftOut[true]],
+            HeldByRounding = byLeftOut[false]
+                .Count(line => line.Before.Content.Details.Price is { } price && change.Price?.IsHeldByRounding(price) == true),
         };
     }
+
+    internal static BulkLine Plan(ProductEdit product, BulkChange change) => QuestionFree(CreateLine(product, change), change);
 
     private static BulkLine QuestionFree(BulkLine line, BulkChange change) =>
         line.BecomesFree && !change.AllowsFree ? line with { Errors = [.. line.Errors, T("This product would become free.")] } : line;
@@ -55,6 +54,8 @@ internal sealed record BulkPlan(IReadOnlyList<BulkLine> Lines)
             return new BulkLine(product, content, [FieldErrors.TooLong(ProductField.Title.Label, length, Product.MaxTextLength)]);
 
         var input = CheckedContent.From(content with { Title = title }, product.Content);
-        return new BulkLine(product, input.Content, [.. input.AllErrors]);
+        // The checked texts don't contain the price before the sale.
+        var hasNewPrices = input.Errors.Count == 0 && content.Details.GetPricing() != product.Content.Details.GetPricing();
+        return new BulkLine(product, hasNewPrices ? ProductValue.Prices.Copy(content, input.Content) : input.Content, [.. input.AllErrors]);
     }
 }

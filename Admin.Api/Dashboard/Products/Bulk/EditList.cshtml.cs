@@ -3,11 +3,17 @@ using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
-/// <summary>Edits a page of the list. A row that another user has changed meanwhile isn't saved, but shown with both values.</summary>
+/// <summary>Edits a page of the list. If another user has changed the same field, its row isn't saved, but shown with both values.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
+[RequestFormLimits(ValueCountLimit = MaxFieldsPerRow * ProductFilter.PageSize)]
 internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
 {
+    private const int MaxFieldsPerRow = 20;
+
     internal IReadOnlyList<ListRow> Rows { get; private set; } = [];
+
+    /// <summary>For the ID of each row with a conflict, the user who has caused it.</summary>
+    internal Dictionary<int, string> ConflictingUsers { get; } = [];
 
     internal string Back => Url.List("/Products/Index", Request.QueryString.Value);
 
@@ -25,22 +31,16 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        Rows = ListRow.Read(Request.Form, ProductFilter.PageSize, (await shop.ReadAsync(cancellationToken)).Currency);
-        if (Rows.Count == 0)
+        var rows = ListRow.Read(Request.Form, ProductFilter.PageSize);
+        if (rows.Count == 0)
             return LocalRedirect(Back);
 
-        var ids = Rows.Select(row => row.Id).ToList();
-        var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
-        Rows = [.. Rows.Select(row => row.Validate().WithCurrentVersion(products.GetValueOrDefault(row.Id)))];
-        var changed = Rows.Where(row => row.IsChanged).ToList();
-        var valid = changed.Where(row => row.Errors.Count == 0 && products.ContainsKey(row.Id)).ToList();
-        var result = await batches.ChangeAsync([.. valid.Select(row => row.Edit(products[row.Id]))], User.Name(), cancellationToken);
-        // If everything is saved, don't read the products again: a failure would look as if nothing was saved.
-        Rows = result.Changed == changed.Count ? [] : await ReadAgainAsync(ids, cancellationToken);
-        var isSaved = !Rows.Any(row => row.IsSkipped);
+        var result = await SaveAsync(rows, cancellationToken);
+        var isSaved = !Rows.Any(row => row.IsChanged);
         if (result.Changed > 0)
         {
             var text = Counted(result.Changed, "{0} product was changed.", "{0} products were changed.");
+            this.MarkAsSaved();
             TempData.Add(UndoChangeModel.CreateFlash(this, text, result.At));
         }
         else if (isSaved)
@@ -48,21 +48,38 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
         }
 
-        if (isSaved)
-            return LocalRedirect(Back);
-
-        if (Rows.Any(row => row.ConflictingUser is not null || row.IsDeleted))
-            Response.StatusCode = StatusCodes.Status409Conflict;
-        return Page();
+        if (Rows.Where(row => row.HasEndedSale).Select(row => row.Saved!.Content.Title).ToList() is [_, ..] ended)
+            TempData.Add(ProductNotes.SaleHasEnded(ended));
+        return isSaved ? LocalRedirect(Back) : await ShowUnsavedAsync(cancellationToken);
     }
 
-    private async Task<List<ListRow>> ReadAgainAsync(List<int> ids, CancellationToken cancellationToken)
+    private async Task<BatchChange> SaveAsync(List<ListRow> rows, CancellationToken cancellationToken)
     {
-        var products = await CurrentProducts.ReadAsync(db, ids, cancellationToken);
-        var actors = await db
-            .ProductHistory.Where(entry => ids.Contains(entry.ProductId))
-            .Where(entry => db.Products.Any(product => product.Id == entry.ProductId && product.Version == entry.Version))
-            .ToDictionaryAsync(entry => entry.ProductId, entry => entry.Actor, cancellationToken);
-        return [.. Rows.Select(row => row.WithCurrentProduct(products.GetValueOrDefault(row.Id), actors.GetValueOrDefault(row.Id)))];
+        var identity = await shop.ReadAsync(cancellationToken);
+        var changed = rows.Where(row => row.IsChanged).ToDictionary(row => row.Id);
+        var untouched = await CurrentProducts.ReadAsync(db, [.. rows.Select(row => row.Id).Except(changed.Keys)], cancellationToken);
+        var results = untouched.Values.Select(ListRow.From).ToDictionary(row => row.Id);
+        var change = await batches.ApplyAsync(changed.Keys, Apply, User.Name(), cancellationToken);
+        Rows = [.. rows.Select(row => results.GetValueOrDefault(row.Id, row)).Where(row => row.Saved is not null || row.IsChanged)];
+        return change;
+
+        ProductEdit Apply(ProductEdit product)
+        {
+            results[product.Id] = changed[product.Id].ApplyTo(product, identity);
+            return results[product.Id].Saved!;
+        }
+    }
+
+    private async Task<PageResult> ShowUnsavedAsync(CancellationToken cancellationToken)
+    {
+        foreach (var row in Rows.Where(row => row.Conflicts.Count > 0))
+        {
+            var changes = await LastChanges.FindAsync(db, row.Id, row.Conflicts, cancellationToken);
+            ConflictingUsers[row.Id] = changes is [var last, ..] ? last.Actor : T("Another user");
+        }
+
+        if (ConflictingUsers.Count > 0 || Rows.Any(row => row.Saved is null))
+            Response.StatusCode = StatusCodes.Status409Conflict;
+        return Page();
     }
 }

@@ -11,12 +11,13 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
 
     internal Selection Selection { get; private set; } = new();
     internal Restoration Preview { get; private set; } = null!;
+    internal IReadOnlyList<Product> Reduced { get; private set; } = [];
     internal string Back { get; private set; } = "";
 
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index", new { state = "deleted" });
 
     /// <param name="at">The time of a bulk deletion by this user, in ticks; replaces the selection.</param>
-    /// <param name="check">Whether to ask first if a product would return with other values than it had.</param>
+    /// <param name="check">Whether to ask first if a product would return reduced, or with other values than it had.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
         [FromQuery(Name = "id")] int? one,
@@ -31,11 +32,13 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
             : Times.FromTicks(at) is { } time ? await batches.FindDeletedAsync(time, User.Name(), cancellationToken)
             : await selection.FindAsync(db, HttpContext, cancellationToken);
         Back = Url.List("/Products/Index", list);
-        if (check && await batches.PreviewRestoreAsync(ids, cancellationToken) is { Differences.Count: > 0 } preview)
+        if (check)
         {
             Selection = selection;
-            Preview = preview;
-            return Page();
+            Preview = await batches.PreviewRestoreAsync(ids, cancellationToken);
+            Reduced = [.. Preview.Products.Where(product => product.Content.Details.GetPricing().IsReduced)];
+            if (Preview.Differences.Count + Reduced.Count > 0)
+                return Page();
         }
 
         var (restored, differences) = await batches.RestoreAsync(ids, User.Name(), cancellationToken);

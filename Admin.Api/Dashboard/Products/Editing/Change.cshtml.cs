@@ -7,7 +7,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;
 
-/// <summary>Shows and changes a product. If another user has changed it, the form shows both values and the user chooses.</summary>
+/// <summary>Shows and changes a product. If another user has changed the same field, the form shows both values and the user chooses.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
 internal sealed class ChangeModel(
@@ -30,7 +30,9 @@ internal sealed class ChangeModel(
 
     internal bool MayChange => User.Can(Permissions.ChangeProducts);
 
-    /// <summary>Changes by other users since the form was opened, newest first.</summary>
+    internal bool HasConflict { get; private set; }
+
+    /// <summary>The changes that cause the conflict, newest first.</summary>
     internal IReadOnlyList<ProductRevision> ConflictingChanges { get; private set; } = [];
 
     /// <summary>What the user wanted to save, in case of a conflict.</summary>
@@ -49,13 +51,8 @@ internal sealed class ChangeModel(
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
 
-        Form = new ProductForm
-        {
-            Visible = !Product.IsHidden,
-            Version = Product.Version,
-            List = list,
-        };
-        Form.Fill(Product.Content);
+        Form = new ProductForm { List = list };
+        Form.Fill(Product);
         return Page();
     }
 
@@ -65,24 +62,29 @@ internal sealed class ChangeModel(
             return Forbid();
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
-        Form.ReadTexts(Request.Form, Product.Content);
-        await pictures.TakePictureAsync(this, Form);
+        var knowsShown = await ReadFormAsync(cancellationToken);
         var patch = Form.Check(ModelState, Product.Content, await identity.ReadAsync(cancellationToken));
         if (!ModelState.IsValid)
             return Page();
 
-        var update = new ProductUpdate(patch, User.Name()) { IsHidden = !Form.Visible };
+        var update = new ProductUpdate(patch, User.Name()) { IsHidden = Form.BecomesHidden };
         var change = await Form.TrySaveAsync(
             this,
             db,
-            () => store.UpdateAsync(id, update, ProductStore.HasVersion(Form.Version), cancellationToken)
+            () =>
+                store.UpdateAsync(
+                    id,
+                    update,
+                    current => knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0,
+                    cancellationToken
+                )
         );
         if (change is null)
             return Page();
         if (change.Outcome == ProductChangeOutcome.NotFound)
             return Gone(id);
         if (change.Outcome == ProductChangeOutcome.Stale)
-            return await ShowConflictAsync(change.Product!, patch, cancellationToken);
+            return await ShowConflictAsync(change.Product!, cancellationToken);
 
         var address = Url.Page("/Products/Editing/Change", new { id, list = Form.List })!;
         var stays = Form.Then == "stay";
@@ -110,8 +112,7 @@ internal sealed class ChangeModel(
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
 
-        Form.ReadTexts(Request.Form, Product.Content);
-        await pictures.TakePictureAsync(this, Form);
+        await ReadFormAsync(cancellationToken);
         Form.ShowsPictures = true;
         return Page();
     }
@@ -140,30 +141,29 @@ internal sealed class ChangeModel(
         return RedirectToPage("/Products/Revisions/History", new { id });
     }
 
-    private async Task<IActionResult> ShowConflictAsync(Product current, ProductPatch patch, CancellationToken cancellationToken)
+    /// <summary>Returns whether the values that the form showed are known. A script, or a page of an earlier release, sends only a version.</summary>
+    private async Task<bool> ReadFormAsync(CancellationToken cancellationToken)
+    {
+        var needsHistory = !Request.Form.ContainsKey("title-was") && Form.Version != Product.Version;
+        var opened =
+            needsHistory && Form.Version < Product.Version ? await db.FindVersionAsync(Product.Id, Form.Version, cancellationToken) : null;
+        var content = opened?.Content ?? Product.Content;
+        Form.WasVisible ??= !(opened?.Hidden ?? Product.IsHidden);
+        Form.Visible ??= Form.WasVisible;
+        Form.ReadShown(Request.Form, content);
+        Form.ReadTexts(Request.Form, content);
+        await pictures.TakePictureAsync(this, Form);
+        return !needsHistory || opened is not null;
+    }
+
+    private async Task<IActionResult> ShowConflictAsync(Product current, CancellationToken cancellationToken)
     {
         Product = current;
-        OwnContent = patch(current.Content);
-        var opened = await db
-            .ProductHistory.AsNoTracking()
-            .Where(entry => entry.ProductId == current.Id && entry.Version <= Form.Version)
-            .OrderByDescending(entry => entry.Version)
-            .FirstOrDefaultAsync(cancellationToken);
-        if (opened is not null)
-        {
-            // Fields that the user hasn't touched get the values of the others.
-            await db.CompleteDetailsAsync([opened], cancellationToken);
-            OwnContent = ContentField.CreatePatch([.. ContentField.FindChanged(opened.Content, OwnContent)], OwnContent)(current.Content);
-        }
-
-        Form.Fill(OwnContent);
-        ConflictingChanges = await db
-            .ProductHistory.AsNoTracking()
-            .Where(entry => entry.ProductId == current.Id && entry.Version > Form.Version)
-            .OrderByDescending(entry => entry.Version)
-            .ToListAsync(cancellationToken);
-        // Saving again overwrites only the version that the page shows, not a later one.
-        Form.Version = current.Version;
+        HasConflict = true;
+        OwnContent = Form.Edit.ApplyTo(current.Content);
+        ConflictingChanges = await LastChanges.FindAsync(db, current.Id, Form.Edit.FindConflicts(current.Content), cancellationToken);
+        // Saving again overwrites only the values that the page shows, not later ones.
+        Form.Fill(current);
         ModelState.Clear();
         Response.StatusCode = StatusCodes.Status409Conflict;
         return Page();

@@ -7,10 +7,20 @@ namespace Admin.Api.Dashboard.Products.Editing;
 /// <summary>The values of the product form. They have the same validation rules as in the API, but other error messages.</summary>
 internal sealed class ProductForm
 {
+    internal const string AvailabilityField = "availability";
+
+    private readonly FormTexts _texts = new() { Typed = { [ProductField.Title] = "", [ProductField.Image] = "" } };
     private string? _currencyWarning;
+    private Flash? _priceNotice;
 
     /// <summary>The texts of the fields.</summary>
-    internal Dictionary<ContentField, string> Texts { get; } = new() { [ProductField.Title] = "", [ProductField.Image] = "" };
+    internal Dictionary<ContentField, string> Texts => _texts.Typed;
+
+    /// <summary>The saved texts with which the user began.</summary>
+    internal Dictionary<ContentField, string> Shown => _texts.Shown;
+
+    /// <summary>What the user has changed. <see cref="Check"/> sets it.</summary>
+    internal FormEdit Edit { get; private set; } = new(ProductContent.Empty, ProductContent.Empty);
 
     internal string Image => Texts[ProductField.Image];
 
@@ -27,6 +37,12 @@ internal sealed class ProductForm
 
     /// <summary>Whether the shop shows the product; null, in a form without this field, keeps it as it is.</summary>
     public bool? Visible { get; set; }
+
+    [FromForm(Name = "visible-was")]
+    public bool? WasVisible { get; set; }
+
+    /// <summary>Null unless the user has changed the visibility.</summary>
+    internal bool? BecomesHidden => Visible == WasVisible ? null : !Visible;
 
     /// <summary>A new picture, which replaces the image. Only the forms of earlier versions send it.</summary>
     public IFormFile? File { get; set; }
@@ -48,41 +64,58 @@ internal sealed class ProductForm
     public string? Then { get; set; }
     public string? List { get; set; }
 
-    internal bool IsSet(FlagField field) => YesNo.Parse(Texts.GetValueOrDefault(field, "")) == true;
+    internal static Availability GetAvailability(Dictionary<ContentField, string> texts)
+    {
+        return new ProductDisplay { SoldOut = IsSet(ProductField.SoldOut), Reserved = IsSet(ProductField.Reserved) }.GetAvailability();
 
-    internal void Fill(ProductContent content)
+        bool IsSet(FlagField field) => YesNo.Parse(texts.GetValueOrDefault(field, "")) == true;
+    }
+
+    /// <summary>Fills the form of a new product.</summary>
+    internal void Fill(ProductContent content) => _texts.Fill(saved: null, content);
+
+    /// <summary>Fills the form with a saved product and the user's unsaved changes.</summary>
+    internal void Fill(Product product)
+    {
+        _texts.Fill(product.Content, Edit.ApplyTo(product.Content));
+        Visible = !(BecomesHidden ?? product.IsHidden);
+        WasVisible = !product.IsHidden;
+        Version = product.Version;
+    }
+
+    /// <param name="opened">Supplies the texts that the form doesn't send back.</param>
+    internal void ReadShown(IFormCollection form, ProductContent opened)
     {
         foreach (var field in ProductField.Content)
-            Texts[field] = field.Format(content);
+            Shown[field] = Read(form, field, "-was", opened) ?? field.Format(opened);
     }
 
     /// <summary>Reads the submitted texts. A missing field keeps its value; model binding couldn't tell it from an emptied one.</summary>
     internal void ReadTexts(IFormCollection form, ProductContent stored)
     {
         foreach (var field in ProductField.Content)
-        {
-            var text = form[field.Name].FirstOrDefault();
-            // A field with one line loses the line breaks of a value that a program has stored.
-            var isKept =
-                text is null || (field is not (DescriptionField or GalleryField) && FieldErrors.IsSame(text, field.Format(stored)));
-            Texts[field] = field is DetailField && isKept ? field.Format(stored) : text ?? "";
-        }
+            Texts[field] = Read(form, field, "", stored) ?? (field is DetailField ? Shown.GetValueOrDefault(field, "") : "");
+    }
+
+    /// <summary>The page sends one availability, and scripts can send its two flags.</summary>
+    private static string? Read(IFormCollection form, ContentField field, string suffix, ProductContent stored)
+    {
+        if (form[field.Name + suffix].FirstOrDefault() is { } text)
+            return text;
+
+        return ProductValue.State.Members.Contains(field) && AvailabilityTexts.Parse(form[AvailabilityField + suffix]) is { } state
+            ? field.Format(stored.With(state))
+            : null;
     }
 
     /// <summary>Adds the errors of the fields to <paramref name="state"/>, and returns the change, which is valid if there are none.</summary>
     /// <param name="stored">The content to change; null for a new product.</param>
-    /// <param name="shop">Its currency decides a price with two meanings, and its country completes a phone number.</param>
     internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, ShopIdentity shop)
     {
         var price = Texts[ProductField.Price];
         _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, shop.Currency);
-        var texts = Texts.ToDictionary(
-            text => text.Key,
-            text => text.Key is AmountField ? PriceField.Resolve(text.Value, shop.Currency) : text.Value
-        );
-        if (texts[ProductField.Link] != stored?.Details.Link)
-            texts[ProductField.Link] = TypedLinks.Complete(texts[ProductField.Link], shop.Country);
-        var (content, errors) = CheckedContent.Parse(texts, stored);
+        (Edit, var errors) = _texts.Parse(stored, shop);
+        _priceNotice = FindPriceNotice();
         foreach (var (field, sentences) in errors)
         {
             // A missing picture is an error of the photo, not of the link below it.
@@ -91,7 +124,18 @@ internal sealed class ProductForm
                 state.AddModelError(shownAt, sentence);
         }
 
-        return ContentField.CreatePatch([.. Texts.Keys], content);
+        return Edit.ApplyTo;
+    }
+
+    private Flash? FindPriceNotice()
+    {
+        var saved = Edit.ApplyTo(Edit.Shown);
+        if (saved.Details.FormerPrice == Edit.Typed.Details.FormerPrice)
+            return null;
+
+        return Edit.Shown.Details.GetPricing().IsReduced
+            ? ProductNotes.SaleHasEnded([saved.Title])
+            : Flash.Warn(T("The former price was removed. To start a sale, enter one that is higher than the price."));
     }
 
     /// <summary>Saves the product. If another one has its SKU, this adds an error to the field and returns null.</summary>
@@ -116,6 +160,8 @@ internal sealed class ProductForm
     /// <summary>Adds what the user should check in the saved product to the next page.</summary>
     internal void AddWarnings(PageModel page)
     {
+        if (_priceNotice is not null)
+            page.TempData.Add(_priceNotice);
         if (_currencyWarning is not null)
             page.TempData.Add(Flash.WarnAboutCurrency(page, _currencyWarning));
     }

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Fields;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Revisions;
 
@@ -71,15 +72,23 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
 
         if (await RevertPlan.ReadAsync(db, product, to, cancellationToken) is not { } plan)
             return NotFound();
-        if (product.Version != version)
+
+        ProductColumns? shown = version == product.Version ? product : await db.FindVersionAsync(id, version, cancellationToken);
+        if (shown is null || version > product.Version)
             return Return(id, DescribeRefusal(ProductChangeOutcome.Stale));
+
+        // A field that was changed after the page was opened isn't part of what the user wants to revert.
+        plan = plan with
+        {
+            Fields = [.. plan.Fields.Where(value => value.Differs(shown.Content, plan.Target))],
+        };
         if (step != "apply" && (plan.SellsAgain || (step == "check" && plan.NeedsReview)))
             return RedirectToPage("/Products/Revisions/History", new { id, to });
 
-        var fields = plan.Fields.Where(field => step != "apply" || chosen.Contains(field.Name)).ToList();
+        var fields = plan.Fields.Where(value => step != "apply" || value.Members.Any(field => chosen.Contains(field.Name))).ToList();
         return fields.Count == 0
             ? Return(id, Flash.Warn(string.Join(' ', T("Nothing was changed."), plan.RenameNote).TrimEnd()))
-            : Return(id, await RevertAsync(plan, fields, cancellationToken));
+            : Return(id, await RevertAsync(plan, fields, shown.Content, cancellationToken));
     }
 
     private static Flash DescribeRefusal(ProductChangeOutcome outcome) =>
@@ -89,16 +98,26 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
                 : T("This product is deleted. Restore it first.")
         );
 
-    private async Task<Flash> RevertAsync(RevertPlan plan, List<ContentField> fields, CancellationToken cancellationToken)
+    private async Task<Flash> RevertAsync(
+        RevertPlan plan,
+        List<ProductValue> fields,
+        ProductContent shown,
+        CancellationToken cancellationToken
+    )
     {
         var id = plan.Product.Id;
-        var update = new ProductUpdate(ContentField.CreatePatch(fields, plan.Target), User.Name());
-        var change = await store.UpdateAsync(id, update, ProductStore.HasVersion(plan.Product.Version), cancellationToken);
+        var update = new ProductUpdate(ProductValue.CreatePatch(fields, plan.Target), User.Name());
+        var change = await store.UpdateAsync(
+            id,
+            update,
+            current => !fields.Exists(value => value.Differs(shown, current.Content)),
+            cancellationToken
+        );
         if (change is not { Outcome: ProductChangeOutcome.Done, Product: { } product })
             return DescribeRefusal(change.Outcome);
 
         return Flash.Done(
-            fields.Count == plan.Fields.Count
+            !ProductValue.FindChanged(product.Content, plan.Target).Any()
                 ? T("{0} was restored to version {1}.", "{0}", plan.Entry.Version)
                 : T("The product {0} was changed."),
             product.Title,

@@ -7,12 +7,13 @@ namespace Admin.Api.Dashboard.Products.Revisions;
 /// <param name="Target">The values of that version, with the current name of its category.</param>
 internal sealed record RevertPlan(Product Product, ProductRevision Entry, ProductContent Target)
 {
-    internal IReadOnlyList<ContentField> Fields { get; } = [.. ContentField.FindChanged(Product.Content, Target)];
+    internal IReadOnlyList<ProductValue> Fields { get; init; } = [.. ProductValue.FindChanged(Product.Content, Target)];
 
-    internal bool SellsAgain => Product.SoldOut && !Target.Display.SoldOut;
+    internal bool SellsAgain => Fields.Contains(ProductValue.State) && Product.SoldOut && !Target.Display.SoldOut;
 
     /// <summary>Whether the revert does more than the user can expect from the entry in the history.</summary>
-    internal bool NeedsReview => Fields.Count > 1 || (RenameNote is not null && Fields.Contains(ProductField.Category));
+    internal bool NeedsReview =>
+        Fields.Count > 1 || SaleNote is not null || (RenameNote is not null && Fields.Any(value => value.Field is CategoryField));
 
     /// <summary>Null unless the category of the version was renamed.</summary>
     internal string? RenameNote =>
@@ -20,16 +21,28 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
             ? null
             : T("The category “{0}” is now called “{1}”.", Entry.Category, Target.Details.Category);
 
-    /// <summary>A sold product goes on sale again only if the user chooses that.</summary>
-    internal Check CreateCheck(ContentField field)
-    {
-        var isSale = SellsAgain && field == ProductField.SoldOut;
-        return new Check("field", field.Label, Checked: !isSale || Fields.Count == 1)
+    /// <summary>Null unless the revert starts or ends a sale.</summary>
+    private string? SaleNote =>
+        (Product.Content.Details.GetPricing().IsReduced, Target.Details.GetPricing().IsReduced) switch
         {
-            Id = "id_field_" + field.Name,
-            Value = field.Name,
-            Help = isSale ? T("This product is sold out. If you revert this field, it is for sale again.") : null,
+            _ when !Fields.Contains(ProductValue.Prices) => null,
+            (false, true) => T("If you revert this field, a sale starts."),
+            (true, false) => T("If you revert this field, the sale ends."),
+            _ => null,
         };
+
+    /// <summary>A sold product is offered again, and a sale starts or ends, only if the user chooses that.</summary>
+    internal Check CreateCheck(ProductValue value)
+    {
+        var check = new Check("field", value.Label, Checked: true) { Id = "id_field_" + value.Field.Name, Value = value.Field.Name };
+        if (value == ProductValue.State && SellsAgain)
+            return check with
+            {
+                Checked = Fields.Count == 1,
+                Help = T("This product is sold out. If you revert this field, it is for sale again."),
+            };
+
+        return value == ProductValue.Prices ? check with { Checked = SaleNote is null, Help = SaleNote } : check;
     }
 
     /// <summary>Returns null if the product has no such version.</summary>
