@@ -98,8 +98,13 @@ public sealed class RandomChangeTests : IAsyncLifetime
                 await WithBatchesAsync(async batches =>
                 {
                     await using var db = _platform.Scenario.OpenAdmin();
-                    var edits = await db.Products.Select(p => new ProductEdit(p.Id, p.Version, new(title, "at once"))).ToListAsync();
-                    var change = await batches.ChangeAsync(edits, "test", CancellationToken.None);
+                    var ids = await db.Products.Select(p => p.Id).ToListAsync();
+                    var change = await batches.ApplyAsync(
+                        ids,
+                        product => product with { Content = new(title, "at once") },
+                        "test",
+                        CancellationToken.None
+                    );
                     await new ProductUndo(db, TimeProvider.System).UndoAsync(change.At, "test", mayDelete: false, CancellationToken.None);
                 });
                 break;

@@ -16,7 +16,6 @@ public sealed class WholeChangeTests
     private const string Actor = "ann";
 
     [Theory]
-    [InlineData("change")]
     [InlineData("apply")]
     [InlineData("delete")]
     [InlineData("restore")]
@@ -103,9 +102,6 @@ public sealed class WholeChangeTests
         var batches = new ProductBatches(db, TimeProvider.System);
         switch (name)
         {
-            case "change":
-                var edits = (await db.Products.AsNoTracking().ToListAsync()).ConvertAll(product => Retitle(ProductEdit.From(product)));
-                return token => batches.ChangeAsync(edits, Actor, token);
             case "apply":
                 return token => batches.ApplyAsync(ids, Retitle, Actor, token);
             case "delete":

@@ -32,6 +32,9 @@ internal sealed class CategoryModel(ShopModel shop)
         return _renames.Where(rename => rename.Step > step).Aggregate(name, (now, rename) => rename.From == now ? rename.To : now);
     }
 
+    /// <summary>Whether two names mean one category; null if it is split, so that both answers are right.</summary>
+    internal bool? AreOne(string name, string other) => GetNames(name).Overlaps(_split) ? null : GetNames(name).Contains(other);
+
     /// <summary>The undo of a rename brings the former name back.</summary>
     internal string FollowForUndo(ModelChange change, string before, string after, string? shown)
     {

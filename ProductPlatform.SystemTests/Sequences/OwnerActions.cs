@@ -22,7 +22,6 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
     [
         ("edit", 3, (owner, action) => owner.EditAsync(action)),
         ("change prices", 3, (owner, action) => owner.ChangePricesAsync(action)),
-        ("end a sale", 2, (owner, action) => owner.EndSaleAsync(action)),
         ("sell or reserve", 2, (owner, action) => owner.SellAsync(action)),
         ("hide", 1, (owner, action) => owner.HideAsync(action)),
         ("rename", 2, (owner, action) => owner.RenameAsync(action)),
@@ -84,32 +83,16 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         var percent = action.ChooseValue(-20, -10, 10, 25);
         var form = (await browser.ContinueAsync(await browser.SelectAsync("/admin/products/change", ids), ":has([name=priceBy])"))!;
         form = form.With(("priceDirection", percent < 0 ? "lower" : "raise"), ("priceBy", $"{Math.Abs(percent)}"), ("step", "preview"));
-        var isSale = percent < 0 && action.What / 4 % 4 > 0;
-        form = isSale ? form.With(("sale", "true")) : form;
         await browser.ConfirmAsync((await browser.ContinueAsync(form, ":has([name=seen])"))!.With(("step", "apply")));
-        model.Change(
-            ids,
-            piece =>
-                (isSale ? piece.With("formerPrice", piece.RegularPrice) : piece).With(
-                    "price",
-                    Format(Piece.Parse(piece["price"]) * (100 + percent) / 100)
-                )
-        );
-    }
-
-    private async Task EndSaleAsync(OwnerAction action)
-    {
-        var ids = action.ChooseSome(model.Products.Keys);
-        await browser.ConfirmAsync(await browser.SelectAsync("/admin/products/end-sale", ids));
-        model.Change(ids, piece => piece.With("price", piece.RegularPrice).With("formerPrice", ""));
+        model.Set(ids, "price", price => Format(Piece.Parse(price) * (100 + percent) / 100));
     }
 
     private async Task SellAsync(OwnerAction action)
     {
         var ids = action.ChooseSome(model.Products.Keys);
-        var (soldOut, reserved) = action.ChooseValue(("true", "false"), ("false", "true"), ("false", "false"));
-        await browser.ConfirmAsync(await browser.SelectAsync($"/admin/products/sold-out?soldOut={soldOut}&reserved={reserved}", ids));
-        model.Change(ids, piece => piece.With("soldOut", soldOut).With("reserved", reserved));
+        var (state, query) = action.ChooseValue(("sold-out", "soldOut=true"), ("reserved", "reserved=true"), ("available", ""));
+        await browser.ConfirmAsync(await browser.SelectAsync($"/admin/products/sold-out?{query}", ids));
+        model.Set(ids, "availability", _ => state);
     }
 
     private async Task HideAsync(OwnerAction action)

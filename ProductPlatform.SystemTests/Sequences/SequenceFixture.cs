@@ -69,7 +69,17 @@ public sealed class SequenceFixture : IAsyncLifetime
         product
             .EnumerateObject()
             .Where(member => Piece.Empty.Fields.ContainsKey(member.Name))
-            .Aggregate(Piece.Empty, (piece, member) => piece.With(member.Name, Format(member.Value)));
+            .Aggregate(Piece.Empty, (piece, member) => piece.With(member.Name, Format(member.Value)))
+            .With("availability", ReadAvailability(product));
+
+    private static string ReadAvailability(JsonElement product) =>
+        (product.GetProperty("soldOut").GetBoolean(), product.GetProperty("reserved").GetBoolean()) switch
+        {
+            (false, false) => "available",
+            (false, true) => "reserved",
+            (true, false) => "sold-out",
+            _ => "sold out and reserved",
+        };
 
     private static string Format(JsonElement value) =>
         value.ValueKind switch

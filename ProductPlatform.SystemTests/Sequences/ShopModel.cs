@@ -11,20 +11,14 @@ internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
         {
             ["title"] = "",
             ["price"] = "",
-            ["formerPrice"] = "",
-            ["reserved"] = "false",
             ["category"] = "",
             ["sku"] = "",
-            ["soldOut"] = "false",
+            ["availability"] = "available",
             ["visible"] = "true",
         }.ToImmutableSortedDictionary(StringComparer.Ordinal)
     );
 
     internal string this[string field] => Fields[field];
-
-    /// <summary>The price without a reduction.</summary>
-    internal string RegularPrice =>
-        this["formerPrice"] != "" && Parse(this["formerPrice"]) > Parse(this["price"]) ? this["formerPrice"] : this["price"];
 
     internal static decimal Parse(string price) => decimal.Parse(price, CultureInfo.InvariantCulture);
 
@@ -124,8 +118,8 @@ internal sealed class ShopModel
         var current = Products[id];
         var (step, piece) = _versions[id][version - 1];
         piece = piece.With("visible", current["visible"]).With("category", Categories.Follow(piece["category"], step, shown));
-        if (current["soldOut"] == "true" && piece.FindDifferences(current).Count > 1)
-            piece = piece.With("soldOut", "true");
+        if (current["availability"] == "sold-out" && piece.FindDifferences(current).Count > 1)
+            piece = piece.With("availability", "sold-out");
         if (piece.FindDifferences(current).Count > 0 && !IsSkuTaken(piece["sku"], id))
             Save(id, piece);
     }
@@ -162,19 +156,16 @@ internal sealed class ShopModel
         if (!Products.TryGetValue(written.Id, out var piece))
             return (null, IsKept: written.Before is not null);
         if (written.Before is null)
-            return piece.FindDifferences(written.After).Count == 0 ? (null, false) : (piece, true);
+            return IsAsAdded(piece, written.After, isDeleted: shown is null) ? (null, false) : (piece, true);
 
         var isKept = false;
-        var fields = written.Before.FindDifferences(written.After);
-        var prices = fields.FindAll(field => field is "price" or "formerPrice");
-        var keepsPrices = prices.Exists(field => piece[field] != written.After[field]);
-        foreach (var field in fields)
+        foreach (var field in written.Before.FindDifferences(written.After))
         {
             var wanted = written.Before[field];
             if (field == "category")
                 wanted = Categories.FollowForUndo(change, wanted, written.After[field], shown);
 
-            var isBlocked = field == "sku" ? IsSkuTaken(wanted, written.Id) : keepsPrices && prices.Contains(field);
+            var isBlocked = field == "sku" && IsSkuTaken(wanted, written.Id);
             if (piece[field] == written.After[field] && !isBlocked)
                 piece = piece.With(field, wanted);
             isKept |= piece[field] != wanted;
@@ -182,6 +173,12 @@ internal sealed class ShopModel
 
         return (piece, isKept);
     }
+
+    /// <summary>Renaming a category is no work on its products that an undo must protect.</summary>
+    private bool IsAsAdded(Piece piece, Piece added, bool isDeleted) =>
+        piece
+            .FindDifferences(added)
+            .TrueForAll(field => field == "category" && (Categories.AreOne(added[field], piece[field]) ?? isDeleted));
 
     private void AddVersion(int id, Piece piece)
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Admin.Data;
+using Admin.Data.Actions;
 using Admin.Data.Audit;
 using Admin.Data.Auth;
 using Admin.Data.Insights;
@@ -47,6 +48,28 @@ public sealed class RetentionTests : IAsyncLifetime
         await using var after = _scenario.OpenAdmin();
         Assert.Equal((3, 1), (await after.Set<InboxMessage>().CountAsync(), await after.Set<UnacknowledgedMessage>().CountAsync()));
         Assert.Equal((2500, 1), (deleted["inbox"], deleted["inbox_unacknowledged"]));
+    }
+
+    [Fact]
+    public async Task Admin_remembers_an_added_draft_longer_than_a_browser_keeps_it()
+    {
+        var worker = await _scenario.StartAdminWorkerAsync();
+        var kept = ActionKey.ForDraft(1, "vase");
+        await using var db = _scenario.OpenAdmin();
+        db.AddRange(Confirm(kept, 89), Confirm(ActionKey.ForDraft(1, "jug"), 91), Confirm(ActionKey.Create(["form"], []), 8));
+        await db.SaveChangesAsync();
+
+        await DeleteExpiredAsync<AdminDbContext>(worker);
+
+        Assert.Equal([kept.Id], await db.Set<ConfirmedAction>().Select(action => action.Id).ToListAsync());
+
+        static ConfirmedAction Confirm(ActionKey key, int daysAgo) =>
+            new()
+            {
+                Id = key.Id,
+                Content = key.Content,
+                StartedAt = Now.AddDays(-daysAgo),
+            };
     }
 
     [Fact]

@@ -141,27 +141,6 @@ public sealed partial class BulkChangeTests(DashboardFixture dashboard) : IClass
         Assert.Equal(["Sale: " + _word + " lamp"], await TitlesAsync());
     }
 
-    [Fact]
-    public async Task Products_that_changed_since_they_were_read_are_not_overwritten()
-    {
-        var products = await AddAsync("lamp", "mug");
-        await EditAsync(products[1].Id, $"{_word} cup");
-
-        await dashboard.WithAsync(async services =>
-        {
-            var result = await services
-                .GetRequiredService<ProductBatches>()
-                .ChangeAsync(
-                    [.. products.Select(product => new ProductEdit(product.Id, product.Version, new($"{_word} new", "i")))],
-                    "test",
-                    CancellationToken.None
-                );
-            Assert.Equal((1, 1), (result.Changed, result.Skipped));
-        });
-
-        Assert.Equal(["cup", "new"], await TitlesAsync());
-    }
-
     private Task<HttpResponseMessage> PostAsync(Visitor visitor, (string Name, string Value)[] fields) =>
         visitor.PostAsync(Change, [("everything", "true"), ("filter", $"?q={_word}"), .. fields]);
 

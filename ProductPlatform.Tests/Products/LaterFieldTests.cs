@@ -90,7 +90,11 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
             AmountField or FeaturedField => "7",
             _ => $"https://example.com/{name}",
         };
-        var product = await catalogue.AddAsync((name, text));
+        // The form would drop a former price without a price.
+        var content = field.Parse(text, new ProductContent("Mug", "/pictures/mug.svg"), name, errors: []);
+        var product = await catalogue.Dashboard.QueryAsync(db =>
+            new ProductStore(db, TimeProvider.System).CreateAsync(new ProductCreation(content, 0, "seed"), default)
+        );
         Assert.Equal([name], MemberSet.FindFilled(product.Content).Members.Select(member => member.Name));
         return product;
     }

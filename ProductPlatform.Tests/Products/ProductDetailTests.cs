@@ -142,7 +142,7 @@ public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixtu
     public async Task A_conflict_keeps_the_other_change_of_an_untouched_field()
     {
         var product = await catalogue.AddAsync(("price", "5"));
-        await catalogue.SaveAsync(product, ("price", "6"));
+        await catalogue.SaveAsync(product, ("price", "6"), ("description", "Theirs"));
 
         var conflict = await catalogue.SaveAsync(product, ("price", "5.00"), ("description", "Mine"));
 

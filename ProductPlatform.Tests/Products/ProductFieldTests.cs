@@ -21,7 +21,7 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
         var second = CreateValue(name, 2);
         var third = CreateValue(name, 3);
 
-        var added = await catalogue.AddAsync((name, first));
+        var added = await catalogue.AddAsync(field is FormerPriceField ? [(name, first), ("price", "1")] : [(name, first)]);
         var form = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}");
         Assert.Contains($"name=\"{name}\"", form, StringComparison.Ordinal);
         Assert.Contains(first, form, StringComparison.Ordinal);
@@ -30,11 +30,10 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
         await PutAsOldClientAsync(added);
         await AssertStoredAsync(first);
 
-        var conflict = await catalogue.SaveAsync(added, (name, second));
+        await catalogue.SaveAsync(added, (name, second));
+        var conflict = await catalogue.SaveAsync(added, (name, third));
         var difference = conflict.Split("class=\"differs\"")[1].Split("</tr>")[0];
-        Assert.All([first, second], value => Assert.Contains(value, difference, StringComparison.Ordinal));
-
-        await catalogue.SaveAsync(await catalogue.ReadAsync(added.Id), (name, second));
+        Assert.All([second, third], value => Assert.Contains(value, difference, StringComparison.Ordinal));
         await AssertStoredAsync(second);
         var history = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}/history");
         Assert.Matches($"(?s)<del>.*{first}.*</del> <ins>.*{second}.*</ins>", history);

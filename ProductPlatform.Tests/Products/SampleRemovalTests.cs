@@ -73,7 +73,7 @@ public sealed class SampleRemovalTests : IAsyncLifetime
                 new(1, 1, new("My mug", "/pictures/mug.svg")),
                 new(2, 1, new("Desk lamp", "/pictures/lamp.svg"), IsHidden: true),
             ];
-            await services.GetRequiredService<ProductBatches>().ChangeAsync(edits, "ann", default);
+            await services.GetRequiredService<ProductBatches>().ApplyAsync([1, 2], product => edits[product.Id - 1], "ann", default);
             var db = services.GetRequiredService<AdminDbContext>();
             await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), default);
             var users = await db.Users.ToDictionaryAsync(user => user.UserName!);

@@ -3,85 +3,54 @@ using Admin.Api.Fields;
 using Admin.Data.Products;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.Products;
 
 public sealed class ListRowTests
 {
-    private static readonly ProductEdit Lamp = new(1, 4, new("Lamp", "lamp.svg"));
+    private static readonly ProductEdit Lamp = new(1, 5, new ProductContent("Lamp", "lamp.svg").With(new Pricing(80, 100)), IsHidden: true);
 
     [Fact]
-    public void A_change_of_an_unedited_field_by_another_user_is_kept()
+    public void Changes_of_other_fields_stay_and_stop_nothing()
     {
-        var row = new ListRow(Lamp, new("Lamp", "red.svg")).WithCurrentProduct(
-            Lamp with
-            {
-                Version = 5,
-                Content = new("Blue lamp", "lamp.svg"),
-            },
-            "theo"
-        );
+        var row = Send("title-1=Red lamp&price-1=100.00&price-was-1=100.00&formerPrice-was-1=&visible-1=true&visible-was-1=true");
 
-        Assert.Equal(("Blue lamp", "red.svg", "theo", 5), (row.Content.Title, row.Content.Image, row.ConflictingUser, row.Before.Version));
+        Assert.Equal(Lamp with { Content = Lamp.Content with { Title = "Red lamp" } }, row.Saved);
+        Assert.False(row.IsChanged);
     }
 
     [Fact]
-    public void The_same_change_by_another_user_is_no_conflict()
-    {
-        var row = new ListRow(Lamp, new("Red lamp", "lamp.svg")).WithCurrentProduct(
-            Lamp with
-            {
-                Version = 5,
-                Content = new("Red lamp", "lamp.svg"),
-            },
-            "theo"
-        );
+    public void The_same_change_by_another_user_is_no_conflict() => Assert.False(Send("title-was-1=Old lamp").IsChanged);
 
-        Assert.False(row.IsSkipped);
+    [Fact]
+    public void A_new_former_price_conflicts_with_a_typed_price()
+    {
+        var row = Send("price-1=70&price-was-1=80.00&formerPrice-was-1=");
+
+        Assert.Equal([ProductValue.Prices], row.Conflicts);
+        Assert.Equal(Lamp, row.Saved);
+        Assert.Equal(("70.00", "100.00"), (row.GetTyped(ProductField.Price), row.GetShown(ProductField.FormerPrice)));
     }
 
     [Fact]
-    public void A_new_version_with_the_same_text_is_no_conflict()
-    {
-        var row = new ListRow(Lamp, new("Red lamp", "lamp.svg")).WithCurrentVersion(Lamp with { Version = 5 });
-
-        Assert.Equal((5, "Red lamp"), (row.Before.Version, row.Content.Title));
-    }
-
-    [Fact]
-    public void The_form_of_an_earlier_version_changes_the_picture_and_keeps_the_other_fields()
-    {
-        var stored = new ProductEdit(
-            1,
-            5,
-            Lamp.Content with
-            {
-                Details = new() { Price = 9, Category = "Light" },
-            },
-            IsHidden: true
-        );
-
-        var edit = Read("image-1=red.svg&image-was-1=lamp.svg").Validate().WithCurrentVersion(stored).Edit(stored);
-
-        Assert.Equal(stored with { Content = stored.Content with { Image = "red.svg" } }, edit);
-    }
+    public void The_form_of_an_earlier_version_changes_the_picture_and_keeps_the_other_fields() =>
+        Assert.Equal(Lamp with { Content = Lamp.Content with { Image = "red.svg" } }, Send("image-1=red.svg&image-was-1=lamp.svg").Saved);
 
     [Fact]
     public void An_invalid_price_stays_in_its_field()
     {
-        var row = Read("price-1=cheap&price-was-1=").Validate().WithCurrentVersion(Lamp).WithCurrentProduct(Lamp, null);
+        var row = Send("price-1=cheap&price-was-1=80.00");
 
-        Assert.Equal(("price", "cheap"), (Assert.Single(row.Errors).Key, row.GetText(ProductField.Price)));
+        Assert.Equal(("price", "cheap"), (Assert.Single(row.Errors).Key, row.GetTyped(ProductField.Price)));
     }
-
-    private static ListRow Read(string fields) =>
-        Assert.Single(
-            ListRow.Read(new FormCollection(QueryHelpers.ParseQuery($"id=1&version-1=4&title-1=Lamp&title-was-1=Lamp&{fields}")), 1, "USD")
-        );
 
     [Fact]
     public void Line_endings_that_the_browser_changes_are_no_change() =>
-        Assert.False(
-            new ListRow(Lamp with { Content = new("Lamp\r\n of two lines", "lamp.svg") }, new("Lamp of two lines", "lamp.svg")).IsChanged
-        );
+        Assert.False(Read("title-1=Lamp of two lines&title-was-1=Lamp%0D%0A of two lines").IsChanged);
+
+    private static ListRow Send(string fields) => Read(fields).ApplyTo(Lamp, ShopIdentity.Default);
+
+    private static ListRow Read(string fields) =>
+        Assert.Single(ListRow.Read(new FormCollection(QueryHelpers.ParseQuery($"id=1&title-1=Lamp&title-was-1=Lamp&{fields}")), 1));
 }

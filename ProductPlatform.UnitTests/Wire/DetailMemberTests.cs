@@ -29,7 +29,10 @@ public sealed class DetailMemberTests
     public void Every_optional_field_is_a_member()
     {
         foreach (var (filled, none) in new (object, object)[] { (Full.Details, ProductDetails.None), (Full.Display, ProductDisplay.None) })
-            Assert.All(filled.GetType().GetProperties(), field => Assert.NotEqual(field.GetValue(none), field.GetValue(filled)));
+        {
+            var published = filled.GetType().GetProperties().Where(field => field.Name != nameof(ProductDetails.Sale));
+            Assert.All(published, field => Assert.NotEqual(field.GetValue(none), field.GetValue(filled)));
+        }
 
         Assert.Equal(MemberSet.Known, MemberSet.FindFilled(Full));
         Assert.Equal(Full, Apply(CreateBody(Full), Plain));

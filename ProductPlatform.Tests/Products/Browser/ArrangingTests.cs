@@ -71,6 +71,10 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(tab.Page.Locator("td.number s")).ToContainTextAsync("$19.99");
         await tab.AssertAccessibleAsync();
         await tab.Button("End sale").ClickAsync();
+        await Expect(tab.Page.Locator("tbody del")).ToHaveTextAsync("13.39 (formerly 19.99)");
+        await Expect(tab.Page.Locator("tbody ins")).ToHaveTextAsync("19.99");
+        await tab.AssertAccessibleAsync();
+        await tab.Button("End sale").ClickAsync();
 
         await Expect(tab.Message).ToContainTextAsync("The sale of 1 product has ended.");
         Assert.Equal(content with { Display = new() { Reserved = true } }, (await dashboard.FindAsync(lamp.Id))!.Content);

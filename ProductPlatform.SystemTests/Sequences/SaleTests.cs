@@ -1,0 +1,143 @@
+using Microsoft.EntityFrameworkCore;
+using ProductPlatform.TestEnvironment;
+
+namespace ProductPlatform.SystemTests.Sequences;
+
+/// <summary>Tests what the pages say and store during a sale.</summary>
+public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
+{
+    [Fact]
+    public async Task The_prices_before_a_sale_survive_programs_rises_undo_and_restore()
+    {
+        using var clock = await AddReducedClockAsync();
+        await clock.PatchAsync(new { price = 30 });
+        await clock.SendAsync(await clock.OpenImportAsync("Price", "29"));
+        await clock.SendAsync(await clock.OpenChangeAsync("+10%", "reduced"));
+        await clock.SendAsync(await clock.OpenEndSaleAsync());
+        await clock.SendAsync(clock.FindUndo(age: 0));
+        await clock.SendAsync(await clock.Browser.OpenAsync($"/admin/products/{clock.Id}", "#delete"));
+
+        var question = await clock.SendAsync(clock.FindUndo(age: 0));
+        Assert.Contains("returns with its reduced price", question, StringComparison.Ordinal);
+        await clock.SendAsync(PageForm.Find(question, "", "[action*='/restore']"));
+        await clock.SendAsync(await clock.OpenEndSaleAsync());
+
+        Assert.Equal(new Offer(42.90m, 53.90m), await clock.ReadOfferAsync());
+    }
+
+    [Theory]
+    [InlineData(35, 49)]
+    [InlineData(31.2, 60)]
+    public async Task A_sale_from_the_time_of_a_rollback_ends_with_its_former_price(decimal price, decimal former)
+    {
+        using var clock = await AddReducedClockAsync();
+        await dashboard.QueryAsync(db =>
+            db.Database.ExecuteSqlAsync($"UPDATE product SET price = {price}, former_price = {former} WHERE id = {clock.Id}")
+        );
+
+        await clock.SendAsync(await clock.OpenEndSaleAsync());
+
+        Assert.Equal(new Offer(former, null), await clock.ReadOfferAsync());
+    }
+
+    [Fact]
+    public async Task A_general_change_names_the_reduced_products_that_it_leaves_out()
+    {
+        using var clock = await AddReducedClockAsync();
+
+        var page = await clock.SendAsync((await clock.OpenListAsync("change"))!.With(("priceBy", "10"), ("step", "preview")));
+
+        Assert.Equal([clock.Name], PageForm.ReadTexts(page, "#left-out li"));
+        Assert.Null(PageForm.Find(page, "", ":has([name=seen])"));
+    }
+
+    [Fact]
+    public async Task A_conflict_names_its_product()
+    {
+        using var clock = await AddReducedClockAsync();
+        PageForm?[] forms =
+        [
+            await clock.OpenChangeAsync("-5%", "sale"),
+            await clock.OpenEndSaleAsync(),
+            await clock.OpenListAsync("sold-out?reserved=true"),
+        ];
+        await clock.PatchAsync(new { price = 30, soldOut = true });
+
+        foreach (var form in forms)
+            AssertNamed(clock, await clock.SendAsync(form));
+        Assert.Equal(new Offer(30, 49, SoldOut: true), await clock.ReadOfferAsync());
+    }
+
+    [Fact]
+    public async Task A_price_that_changes_while_a_confirmed_change_waits_for_it_stays()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+        var form = await lamp.OpenChangeAsync("+10%");
+        await using var other = Scenario.OpenAdmin(dashboard.Database);
+        await using var transaction = await other.Database.BeginTransactionAsync();
+        await other.Database.ExecuteSqlAsync($"UPDATE product SET price = 50 WHERE id = {lamp.Id}");
+
+        var sending = lamp.SendAsync(form);
+        var waiting = other.Database.SqlQuery<long>(
+            $"SELECT id AS Value FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE '%product.id FOR UPDATE%'"
+        );
+        await Eventually.GetAsync(() => waiting.ToListAsync(), connections => connections.Count > 0);
+        await transaction.CommitAsync();
+
+        AssertNamed(lamp, await sending);
+        Assert.Equal(new Offer(50, null), await lamp.ReadOfferAsync());
+    }
+
+    [Fact]
+    public async Task The_conflict_page_saves_only_the_typed_field()
+    {
+        using var clock = await AddReducedClockAsync();
+        var form = await clock.OpenFormAsync(("description", "Mine"));
+        await clock.PatchAsync(new { description = "Theirs", visible = false });
+        var conflict = await clock.SendAsync(form);
+        await clock.PatchAsync(new { price = 30 });
+
+        await clock.SendAsync(PageForm.Find(conflict, "", ":has([name=title])"));
+
+        Assert.Equal(["Theirs", "Mine"], PageForm.ReadTexts(conflict, ".conflict td"));
+        var saved = await clock.ReadAsync();
+        Assert.Equal(("Mine", true, 30m), (saved.Description, saved.IsHidden, saved.Price));
+    }
+
+    [Fact]
+    public async Task Typing_the_former_price_ends_the_sale_and_a_revert_asks_before_it_starts_again()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 80, 100);
+
+        AssertNamed(lamp, await lamp.SendAsync(await lamp.OpenQuickEditAsync("price", "100")));
+        var question = await lamp.SendAsync(await lamp.Browser.OpenAsync($"/admin/products/{lamp.Id}/history", ":has([name=to])"));
+        await lamp.SendAsync(PageForm.Find(question, "", ":has([name=field])"));
+
+        Assert.Contains("a sale starts", question, StringComparison.Ordinal);
+        Assert.Equal(new Offer(100, null), await lamp.ReadOfferAsync());
+    }
+
+    [Fact]
+    public async Task Quick_edit_saves_a_row_of_a_full_page()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+        var rows = string.Concat(Enumerable.Range(1, 99).Select(number => $"\n,{lamp.Name} {number}"));
+        await lamp.SendAsync(await lamp.OpenImportAsync("Title", lamp.Name + rows));
+        var form = await lamp.OpenQuickEditAsync("price", "90");
+
+        await lamp.SendAsync(form);
+
+        Assert.Equal(100, form!.Fields.Count(field => field.Name == "id"));
+        Assert.Equal(new Offer(90, null), await lamp.ReadOfferAsync());
+    }
+
+    private static void AssertNamed(PricedPiece piece, string page) =>
+        Assert.Contains(PageForm.ReadTexts(page, ".flash.warning"), text => text.Contains(piece.Name, StringComparison.Ordinal));
+
+    private async Task<PricedPiece> AddReducedClockAsync()
+    {
+        var clock = await PricedPiece.AddAsync(dashboard, 39, 49);
+        await clock.SendAsync(await clock.OpenChangeAsync("-20%", "sale"));
+        return clock;
+    }
+}
