@@ -9,7 +9,8 @@ public static partial class PlatformVersion
 
     /// <summary>The number of the release and the commit, such as <c>1.1.0+0123abc</c>. If the commit is unknown, only the number.</summary>
     public static string Text { get; } =
-        typeof(PlatformVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+        AppContext.GetData("ProductPlatform.Version") as string
+        ?? typeof(PlatformVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     /// <summary>Implements <see cref="Argument"/>, and returns the exit code.</summary>
     public static int Print()

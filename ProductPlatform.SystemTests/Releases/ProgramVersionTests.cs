@@ -49,6 +49,33 @@ public sealed class ProgramVersionTests : IDisposable
         Assert.Equal("2.3.4", await RunAsync("copy/eng/version"));
     }
 
+    [Fact]
+    public async Task A_new_commit_changes_the_reported_version_and_compiles_nothing()
+    {
+        Requires.Linux("shell scripts");
+        Requires.Program("git");
+        CreateSources();
+        foreach (var file in (string[])["Directory.Build.props", "eng/Images.props"])
+            File.Copy(Path.Combine(Repository.Root, file), Path.Combine(_folder, file));
+        await File.WriteAllTextAsync(
+            Path.Combine(_folder, "Main.Worker", "Program.cs"),
+            """Console.Write(AppContext.GetData("ProductPlatform.Version"));"""
+        );
+        const string Program = "Main.Worker/bin/Debug/net10.0/Main.Worker.dll";
+        const string CommitAndBuild = """
+            git -c user.name=Test -c user.email=test@example.org commit --quiet --allow-empty -m Change
+            dotnet build Main.Worker --disable-build-servers -p:OutputType=Exe -p:UseAppHost=false -p:RunAnalyzers=false -p:NuGetAudit=false >&2
+            """;
+        // Source Link recognizes this host. Nothing connects to it.
+        await RunAsync($"git init --quiet && git remote add origin https://github.com/example/shop && {CommitAndBuild}");
+        var compiled = File.GetLastWriteTimeUtc(Path.Combine(_folder, Program));
+
+        await RunAsync(CommitAndBuild);
+
+        Assert.Equal($"2.3.4+{await RunAsync("git rev-parse --short=7 HEAD")}", await RunAsync($"dotnet {Program}"));
+        Assert.Equal(compiled, File.GetLastWriteTimeUtc(Path.Combine(_folder, Program)));
+    }
+
     private void CreateSources()
     {
         Directory.CreateDirectory(Path.Combine(_folder, "eng"));
