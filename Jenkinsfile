@@ -70,11 +70,10 @@ pipeline {
                         sh './test deploy'
                     }
                 }
-                // Its parts include the two stages that main leaves out.
-                stage('Release') {
+                stage('CI') {
                     when { branch 'main' }
                     steps {
-                        sh './test release'
+                        sh './test release ci'
                     }
                     post {
                         always {
@@ -106,6 +105,18 @@ pipeline {
                         withCredentials([file(credentialsId: 'kubeconfig-staging', variable: 'KUBECONFIG')]) {
                             sh 'deploy/ci/migrate staging'
                             sh 'deploy/ci/deploy staging && deploy/ci/smoke-test "https://shop.$STAGING" "https://admin.$STAGING" || { deploy/ci/rollback; exit 1; }'
+                        }
+                    }
+                }
+                // Production needs the whole report. This doesn't repeat the part ci.
+                stage('Release') {
+                    when { branch 'main' }
+                    steps {
+                        sh './test release'
+                    }
+                    post {
+                        always {
+                            archiveArtifacts artifacts: 'artifacts/release.md, artifacts/release/*.log, artifacts/test-logs/**', allowEmptyArchive: true
                         }
                     }
                 }

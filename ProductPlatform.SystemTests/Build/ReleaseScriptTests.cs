@@ -7,7 +7,7 @@ namespace ProductPlatform.SystemTests.Build;
 /// <summary>Tests which checks <c>./test release</c> and <c>.ci/run</c> start, and what they report. The checks only record their calls.</summary>
 public sealed class ReleaseScriptTests : IAsyncLifetime
 {
-    private const int Parts = 15;
+    private const int Parts = 16;
 
     // FAIL and STOP name the call that fails, and the one during which the run is killed.
     private const string Recorder = """
@@ -17,6 +17,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         [[ $0 != *build ]] || touch artifacts/productplatform-second-linux-x64.tar.gz
         [[ $1 != install ]] || test -e "$ARCHIVE" || exit 1
         [[ "$0 $*" != "$STOP" ]] || kill -KILL "$RUN"
+        [[ -z $LEAST_COVERAGE ]] || echo "Line coverage: 85.0 %"
         echo "2 passed, 0 failed"
         [[ "$0 $*" != "$FAIL" ]]
         """;
@@ -29,7 +30,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(_root, "recorder"), Recorder);
         var setUp = await RunAsync(
             """
-            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE/eng/release" eng && cp "$SOURCE/.ci/run" .ci/real
+            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE"/eng/{release,input-key} eng && cp "$SOURCE/.ci/run" .ci/real
             for script in test .ci/run eng/mutations eng/conda-servers deploy/archive/build; do install recorder $script; done
             git init -q && git config user.name test && git config user.email test@example.org && git add . && git commit -qm first
             """
@@ -59,20 +60,37 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
             ["./test chaos", "./test install"],
             ReadCalls().CountBy(call => call).Where(call => call.Value > 1).Select(call => call.Key)
         );
-        Assert.Equal(Parts + 1, ReadCalls().Distinct().Count());
+        Assert.Equal(Parts, ReadCalls().Distinct().Count());
         Assert.Equal(Parts, ReadReport().Split("| passed |").Length - 1);
     }
 
     [Fact]
-    public async Task A_release_fails_with_a_failed_or_missing_part_and_with_results_of_another_commit()
+    public async Task A_release_fails_with_a_failed_or_missing_part()
     {
         Assert.Equal(0, (await RunAsync("eng/release deploy")).ExitCode);
         Assert.Equal(1, (await RunAsync("eng/release report")).ExitCode);
         Assert.Equal(1, (await RunAsync("FAIL='./test upgrade' eng/release")).ExitCode);
         Assert.Equal(0, (await RunAsync("eng/release upgrade && eng/release report")).ExitCode);
+    }
 
-        Assert.Equal(1, (await RunAsync("git commit -q --allow-empty -m second && eng/release report")).ExitCode);
-        Assert.Equal(Parts, ReadReport().Split("| passed on another commit |").Length - 1);
+    [Theory]
+    [InlineData("docs/guide/products.md", 2)]
+    [InlineData("README.md", 2)]
+    [InlineData("bench/results/today.json", 2)]
+    [InlineData("docs/example.conf", Parts)]
+    [InlineData("Admin.Api/README.md", Parts)]
+    [InlineData("unknown", Parts)]
+    public async Task A_change_voids_only_the_results_that_can_depend_on_it(string file, int voided)
+    {
+        Assert.Equal(0, (await RunAsync("eng/release && git commit -q --allow-empty -m same && eng/release report")).ExitCode);
+
+        var result = await RunAsync($"install -D recorder {file} && git add . && git commit -qm changed && eng/release report");
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.Equal(voided, ReadReport().Split("| passed with other inputs |").Length - 1);
+        Assert.Equal(0, (await RunAsync("rm artifacts/calls && eng/release")).ExitCode);
+        Assert.Contains("./test archive", ReadCalls());
+        Assert.Equal(voided == Parts, ReadCalls().Contains("./test install"));
     }
 
     [Theory]

@@ -87,6 +87,20 @@ public sealed class TestScriptTests : IDisposable
         Assert.Matches(@"1 skipped:\n +1 This test needs unavailable.*\n1 passed, 0 failed\n$", result.StandardOutput);
     }
 
+    [Theory]
+    [InlineData("79.9", 1)]
+    [InlineData("80.0", 0)]
+    [InlineData("", 1)]
+    public async Task All_tests_together_must_cover_80_percent(string measured, int exitCode)
+    {
+        _programs.Add("coverage", $"echo {measured}");
+        File.Move(Path.Combine(_programs.Folder, "coverage"), Path.Combine(_root, "eng/coverage"));
+
+        var result = await RunAsync("./test coverage");
+
+        Assert.Equal((exitCode, $"test {Solution}"), (result.ExitCode, ReadSteps()[^1]));
+    }
+
     [Fact]
     public async Task A_filter_that_matches_no_test_fails()
     {

@@ -6,6 +6,7 @@ using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Deployment;
 
+[Trait("Category", "Documents")]
 public sealed class BrokerPolicyTests
 {
     [Theory]
