@@ -11,6 +11,7 @@ using ProductPlatform.TestEnvironment.Servers;
 namespace ProductPlatform.SystemTests.Database;
 
 /// <summary>Tests the collations of a database that an earlier version has created.</summary>
+[Trait("Category", "BothServers")]
 public sealed partial class CollationMigrationTests
 {
     /// <summary>The database has the collations that an older version created on a server with another default.</summary>

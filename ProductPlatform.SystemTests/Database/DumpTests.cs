@@ -8,6 +8,7 @@ using ProductPlatform.TestEnvironment.Servers;
 namespace ProductPlatform.SystemTests.Database;
 
 /// <summary>Tests the dumps of backups. CI runs them on MariaDB and on MySQL.</summary>
+[Trait("Category", "BothServers")]
 public sealed class DumpTests
 {
     private const string Table = """

@@ -7,6 +7,7 @@ using ProductPlatform.TestEnvironment.Servers;
 namespace ProductPlatform.SystemTests.Releases;
 
 /// <summary>Tests that the databases of each commit in <c>eng/releases.txt</c> open with all their data.</summary>
+[Trait("Category", "BothServers")]
 public sealed class ReleasedDataTests
 {
     public static TheoryData<string> Commits => [.. ReleasedVersions.Commits];

@@ -4,6 +4,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Sequences;
 
 /// <summary>Tests what the pages say and store during a sale.</summary>
+[Trait("Category", "BothServers")]
 public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     [Fact]

@@ -1,0 +1,91 @@
+using Admin.Data;
+using Admin.Data.Products;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Database.Retention;
+using ProductPlatform.TestEnvironment;
+
+namespace ProductPlatform.SystemTests.Database;
+
+/// <summary>Tests what Admin's searches read again after a checksum. The test decides when a checksum runs.</summary>
+[Trait("Category", "BothServers")]
+public sealed class TitleChecksumTests : IAsyncLifetime
+{
+    private static readonly TimeSpan ChecksumInterval = TimeSpan.FromHours(1);
+
+    private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
+    private Scenario _scenario = null!;
+    private ServiceProvider _services = null!;
+    private AdminDbContext _db = null!;
+    private ProductStore _store = null!;
+
+    private CopySource<AdminDbContext> Source => _services.GetRequiredService<CopySource<AdminDbContext>>();
+
+    public async Task InitializeAsync()
+    {
+        _scenario = await Scenario.CreateAsync();
+        _db = _scenario.OpenAdmin();
+        _store = new ProductStore(_db, _time);
+        _services = new ServiceCollection()
+            .AddScoped(_ => _scenario.OpenAdmin())
+            .AddSingleton<TimeProvider>(_time)
+            .AddLogging()
+            .AddCopySource<AdminDbContext>(ChecksumInterval, typeof(Product))
+            .BuildServiceProvider();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _db.DisposeAsync();
+        await _services.DisposeAsync();
+        await _scenario.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_product_that_comes_and_goes_between_two_checksums_is_no_longer_found()
+    {
+        var titles = new ProductTitles(Source);
+        Assert.Empty(await FindAsync(titles, "lamp"));
+        var lamp = await CreateAsync("Green lamp");
+        Assert.Equal([lamp], await FindAsync(titles, "lamp"));
+
+        await _db.Database.ExecuteSqlAsync($"DELETE FROM product WHERE id = {lamp}");
+
+        await WaitUntilMissingAsync(titles, "lamp");
+    }
+
+    [Fact]
+    public async Task A_deleted_product_whose_history_expires_during_a_like_is_no_longer_found()
+    {
+        var worker = await _scenario.StartAdminWorkerAsync();
+        var history = worker.Services.GetServices<RetentionRule<AdminDbContext>>().Single(rule => rule.Table == "product_history");
+        var chair = await CreateAsync("Oak chair");
+        var lamp = await CreateAsync("Green lamp");
+        await _store.DeleteAsync(lamp, null, "test", CancellationToken.None);
+        var titles = new DeletedTitles(Source);
+        Assert.Equal([lamp], await FindAsync(titles, "lamp"));
+
+        await history.DeleteAsync(_db, _time.GetUtcNow().UtcDateTime.AddMinutes(1), CancellationToken.None);
+        await _db.Database.ExecuteSqlAsync($"UPDATE product SET likes = 1 WHERE id = {chair}");
+
+        await WaitUntilMissingAsync(titles, "lamp");
+    }
+
+    private static async Task<List<int>> FindAsync(TitleIndex<AdminDbContext> titles, string search) =>
+        [.. (await titles.FindAsync(new TitleQuery(search), CancellationToken.None)).Ascending()];
+
+    private async Task<int> CreateAsync(string title) => (await _store.CreateAsync(new(title, ""), 0, "test", CancellationToken.None)).Id;
+
+    private Task WaitUntilMissingAsync(TitleIndex<AdminDbContext> titles, string search) =>
+        Eventually.IsTrueAsync(
+            async () =>
+            {
+                _time.Advance(2 * ChecksumInterval);
+                return await FindAsync(titles, search) is [];
+            },
+            $"'{search}' finds nothing"
+        );
+}
