@@ -65,7 +65,9 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
             await store.ChangeAsync(Id, async webhook => isSaved = await TryApplyAsync(webhook, cancellationToken), cancellationToken)
             is null
         )
+        {
             return NotFound();
+        }
         if (!isSaved)
             return Page();
 

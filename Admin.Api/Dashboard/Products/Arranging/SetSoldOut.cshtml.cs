@@ -28,19 +28,20 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
         var shown = ShownStates.Read(states);
         Dictionary<int, string> conflicts = [];
         var result = await batches.ApplyAsync(ids, Mark, User.Name(), cancellationToken);
+        var message = Describe(result.Changed, state, identity);
         if (result.Changed > 0)
-            TempData.Add(
-                UndoChangeModel.CreateFlash(this, Describe(result.Changed, state, identity), result.At, list: selection.Filter ?? "?")
-            );
+            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
         else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
         else if (conflicts.Count == 0)
             TempData.Add(Flash.Warn(T("Nothing was changed.")));
 
         if (conflicts.Count > 0)
+        {
             TempData.Add(
                 Flash.Warn(T("Not saved, because the availability was changed meanwhile: {0}"), ProductNotes.List(conflicts.Values))
             );
+        }
         return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null || conflicts.Count > 0 ? "" : $"#p{single}"));
 
         ProductEdit Mark(ProductEdit product)

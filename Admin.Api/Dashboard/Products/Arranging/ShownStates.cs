@@ -18,7 +18,9 @@ internal static class ShownStates
                 entry.Split(':') is [var number, var name]
                 && (Numbers.ParsePositive(number), AvailabilityTexts.Parse(name)) is ({ } id, { } state)
             )
+            {
                 states[id] = state;
+            }
         }
 
         return states;

@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Fields;
 using Admin.Data.Insights;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;

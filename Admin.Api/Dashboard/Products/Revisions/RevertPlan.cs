@@ -36,11 +36,13 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
     {
         var check = new Check("field", value.Label, Checked: true) { Id = "id_field_" + value.Field.Name, Value = value.Field.Name };
         if (value == ProductValue.State && SellsAgain)
+        {
             return check with
             {
                 Checked = Fields.Count == 1,
                 Help = T("This product is sold out. If you revert this field, it is for sale again."),
             };
+        }
 
         return value == ProductValue.Prices ? check with { Checked = SaleNote is null, Help = SaleNote } : check;
     }
