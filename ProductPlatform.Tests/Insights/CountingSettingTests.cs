@@ -3,10 +3,9 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Insights;
+namespace ProductPlatform.Tests.Insights;
 
 /// <summary>Tests which installations count visits.</summary>
-[Trait("Category", "BothServers")]
 public sealed class CountingSettingTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     [Fact]
