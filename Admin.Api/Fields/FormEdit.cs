@@ -7,7 +7,7 @@ namespace Admin.Api.Fields;
 /// <param name="Typed">The same with the user's input.</param>
 internal sealed record FormEdit(ProductContent Shown, ProductContent Typed)
 {
-    private readonly ProductValue[] _changed = FindChanged(Shown, Typed);
+    private readonly ProductValue[] _changed = AddRelated([.. ProductValue.FindChanged(Shown, Typed)]);
 
     internal ProductContent ApplyTo(ProductContent current)
     {
@@ -26,9 +26,8 @@ internal sealed record FormEdit(ProductContent Shown, ProductContent Typed)
         [.. ProductValue.FindChanged(current, ApplyTo(current)).Where(value => value.Differs(Shown, current))];
 
     /// <summary>A picture can move between the first place and the gallery, so both change together.</summary>
-    private static ProductValue[] FindChanged(ProductContent shown, ProductContent typed)
+    internal static ProductValue[] AddRelated(ProductValue[] changed)
     {
-        var changed = ProductValue.FindChanged(shown, typed).ToArray();
         var pictures = ProductValue.All.Where(value => value.Field is ImageField or GalleryField).ToArray();
         return changed.Intersect(pictures).Any() ? [.. changed.Union(pictures)] : changed;
     }

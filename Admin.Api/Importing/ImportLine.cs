@@ -42,6 +42,18 @@ internal sealed record ImportLine(int Number, RowOutcome Outcome, ProductDraft D
 
     internal bool BecomesHidden => IsImported && Before is { IsHidden: false } && Draft.IsHidden == true;
 
+    /// <summary>What an outdated file would take back without the user's intent.</summary>
+    internal IEnumerable<string> FindReversals()
+    {
+        if (!IsImported || Before?.Content is not { } before)
+            yield break;
+
+        if (Draft.Content.Display.GetAvailability() < before.Display.GetAvailability())
+            yield return T("Offered again");
+        if (before.Details.GetPricing().IsReduced is var wasReduced && wasReduced != Draft.Content.Details.GetPricing().IsReduced)
+            yield return wasReduced ? T("Sale ends") : T("Sale starts");
+    }
+
     internal string Action =>
         Outcome switch
         {

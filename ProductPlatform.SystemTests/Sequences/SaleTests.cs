@@ -132,6 +132,35 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         Assert.Equal(new Offer(90, null), await lamp.ReadOfferAsync());
     }
 
+    [Fact]
+    public async Task Previews_mark_what_the_owner_may_not_intend()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 80, 120);
+        await lamp.PatchAsync(new { soldOut = true });
+        var upload = await lamp.Browser.OpenAsync(ImportSteps.Import, ":has([name=file])");
+
+        var import = await lamp.SendAsync(upload.With(("text", $"SKU,Price,Old price,Sold out\n{lamp.Name},120,,no")));
+        var ending = await lamp.SendAsync(await lamp.OpenListAsync("end-sale"));
+
+        Assert.Equal(["Offered again", "Sale ends"], PageForm.ReadTexts(import, "td .badge.warn"));
+        Assert.Contains("No sale is recorded for this product.", ending, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("12.500", "Price: “12.500” is read as 12.50.")]
+    [InlineData("12,500", null)]
+    public async Task A_price_with_a_digit_too_many_is_named(string typed, string? warning)
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+        PageForm?[] forms = [await lamp.OpenFormAsync(("price", typed)), await lamp.OpenQuickEditAsync("price", typed)];
+
+        foreach (var form in forms)
+        {
+            var messages = PageForm.ReadTexts(await lamp.SendAsync(form), ".flash p");
+            Assert.Equal(warning, messages.SingleOrDefault(text => text.StartsWith("Price", StringComparison.Ordinal)));
+        }
+    }
+
     private static void AssertNamed(PricedPiece piece, string page) =>
         Assert.Contains(PageForm.ReadTexts(page, ".flash.warning"), text => text.Contains(piece.Name, StringComparison.Ordinal));
 

@@ -1,9 +1,10 @@
+using Admin.Api.Fields;
 using Admin.Api.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shared;
 
-/// <summary>Messages that name products.</summary>
+/// <summary>Messages about what a form has saved.</summary>
 internal static class ProductNotes
 {
     /// <summary>A message travels in a cookie.</summary>
@@ -21,6 +22,22 @@ internal static class ProductNotes
 
     internal static Flash WereLeft(IReadOnlyCollection<string> titles) =>
         Flash.Warn(T("Not saved, because the same field was changed meanwhile: {0}"), List(titles));
+
+    /// <summary>Names the saved amounts of typed prices such as "19.999", where one digit too many can mean a thousand times as much.</summary>
+    internal static void AddPriceGuesses(this PageModel page, IEnumerable<string?> typed, string currency)
+    {
+        if (Currencies.GetDecimals(currency) != 2)
+            return;
+
+        var guesses =
+            from text in typed.OfType<string>().Distinct()
+            where text.Contains(PriceMarks.UserSeparator)
+            let amount = PriceField.Resolve(text, currency)
+            where amount != text
+            select T("{0}: “{1}” is read as {2}.", ProductField.Price.Label, Shorten(text), amount);
+        if (string.Join(' ', guesses.Take(MaxNamed)) is { Length: > 0 } message)
+            page.TempData.Add(Flash.Warn(message));
+    }
 
     private static string Shorten(string title) =>
         UnicodeText.Length(title) > MaxTitleLength ? string.Concat(title.EnumerateRunes().Take(MaxTitleLength)) + "…" : title;

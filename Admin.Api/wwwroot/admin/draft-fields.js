@@ -30,6 +30,12 @@ const upgrade = ({ base, changes }) => {
 };
 
 export class DraftFields {
+  /**
+   * The values that the unsaved changes replaced before a conflict. Only saving settles the conflict, so a restored draft has it again.
+   * @type {Values}
+   */
+  #unsettled = {};
+
   /** @param {Element} container A form, or a row of it. */
   constructor(container) {
     const named = /** @type {Field[]} */ ([...container.querySelectorAll(':is(input, textarea, select)[name]')]);
@@ -60,7 +66,7 @@ export class DraftFields {
 
   /** @returns {Work} */
   get work() {
-    return { base: { ...this.base }, changes: read(this.changed) };
+    return { base: { ...this.base, ...this.#unsettled }, changes: read(this.changed) };
   }
 
   /**
@@ -68,7 +74,10 @@ export class DraftFields {
    * @param {Work} [work]
    */
   continueFrom(work) {
-    this.base = { ...this.base, ...(work && upgrade(work).base), ...this.saved };
+    const earlier = work ? upgrade(work).base : {};
+    this.base = { ...this.base, ...earlier, ...this.saved };
+    const unsaved = this.#findWasFields(this.changed).flatMap(was => [was, ...this.#findInputs(was)].map(keyOf));
+    this.#unsettled = Object.fromEntries(Object.entries(earlier).filter(([key]) => unsaved.includes(key)));
   }
 
   /**

@@ -154,7 +154,7 @@ public sealed class ProductFormTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.GoAsync($"/admin/products/{product.Id}/history");
         await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Revert to this: version 1," }).ClickAsync();
 
-        await Expect(tab.Field("Availability")).ToHaveValueAsync("available");
+        await Expect(tab.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Availability" })).Not.ToBeCheckedAsync();
         if (script)
             await tab.AssertAccessibleAsync();
         await tab.Button("Revert the ticked fields").ClickAsync();

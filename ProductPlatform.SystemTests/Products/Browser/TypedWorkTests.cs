@@ -106,6 +106,29 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
     }
 
     [Fact]
+    public async Task Leaving_a_conflict_does_not_settle_it_and_the_other_changes_can_be_saved_alone()
+    {
+        var product = await dashboard.AddAsync("Mug");
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("#id_title", _word);
+        await dashboard.ChangeAsync(product, "Beaker", "ada");
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Page.Locator(".conflict")).ToBeVisibleAsync();
+        await tab.WaitForLoadAsync();
+
+        await tab.GoAsync("/admin");
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await Expect(tab.Message).ToContainTextAsync("was saved with another value meanwhile");
+        await tab.Page.FillAsync("[name=description]", "Blue");
+        await tab.Button("Save").ClickAsync();
+        await tab.Button("Save only my other changes").ClickAsync();
+
+        await Expect(tab.Message).ToHaveTextAsync("The product Beaker was changed.");
+        Assert.Equal("Blue", (await dashboard.FindAsync(product.Id))!.Description);
+    }
+
+    [Fact]
     public async Task Quick_edit_keeps_each_row_with_its_version_in_any_list()
     {
         var (mug, jug) = (await dashboard.AddAsync($"{_word} mug"), await dashboard.AddAsync($"{_word} jug"));

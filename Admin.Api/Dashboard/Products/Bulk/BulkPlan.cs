@@ -8,6 +8,9 @@ internal sealed record BulkLine(ProductEdit Before, ProductContent Content, IRea
 {
     internal bool IsSame => Errors.Count == 0 && Before.Content == Content;
 
+    /// <summary>Whether the former price has no recorded sale, so that it can be meant to last.</summary>
+    internal bool HasOwnFormerPrice => Before.Content.Details.GetPricing() is { IsReduced: true, BeforeSale: null };
+
     internal bool BecomesFree => Before.Content.Details.Price > 0 && Content.Details.Price == 0;
 }
 

@@ -1,5 +1,7 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Fields;
 using Admin.Data.Shop;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
@@ -35,7 +37,8 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
         if (rows.Count == 0)
             return LocalRedirect(Back);
 
-        var result = await SaveAsync(rows, cancellationToken);
+        var identity = await shop.ReadAsync(cancellationToken);
+        var result = await SaveAsync(rows, identity, cancellationToken);
         var isSaved = !Rows.Any(row => row.IsChanged);
         if (result.Changed > 0)
         {
@@ -50,12 +53,12 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
 
         if (Rows.Where(row => row.HasEndedSale).Select(row => row.Saved!.Content.Title).ToList() is [_, ..] ended)
             TempData.Add(ProductNotes.SaleHasEnded(ended));
+        this.AddPriceGuesses(rows.Select(row => row.GetTyped(ProductField.Price)), identity.Currency);
         return isSaved ? LocalRedirect(Back) : await ShowUnsavedAsync(cancellationToken);
     }
 
-    private async Task<BatchChange> SaveAsync(List<ListRow> rows, CancellationToken cancellationToken)
+    private async Task<BatchChange> SaveAsync(List<ListRow> rows, ShopIdentity identity, CancellationToken cancellationToken)
     {
-        var identity = await shop.ReadAsync(cancellationToken);
         var changed = rows.Where(row => row.IsChanged).ToDictionary(row => row.Id);
         var untouched = await CurrentProducts.ReadAsync(db, [.. rows.Select(row => row.Id).Except(changed.Keys)], cancellationToken);
         var results = untouched.Values.Select(ListRow.From).ToDictionary(row => row.Id);

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Fields;
 using Admin.Data.Insights;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
@@ -33,6 +34,9 @@ internal sealed class ChangeModel(
 
     /// <summary>The changes that cause the conflict, newest first.</summary>
     internal IReadOnlyList<ProductRevision> ConflictingChanges { get; private set; } = [];
+
+    /// <summary>The names of the fields with a conflict; null unless the user has also changed others.</summary>
+    internal string? Disputed { get; private set; }
 
     /// <summary>What the user wanted to save, in case of a conflict.</summary>
     internal ProductContent OwnContent { get; private set; } = ProductContent.Empty;
@@ -151,6 +155,9 @@ internal sealed class ChangeModel(
         Form.Visible ??= Form.WasVisible;
         Form.ReadShown(Request.Form, content);
         Form.ReadTexts(Request.Form, content);
+        var withdrawn = Request.Form["without"].ToString().Split(',');
+        foreach (var field in ProductField.Content.Where(field => withdrawn.Contains(field.Name)))
+            Form.Texts[field] = Form.Shown[field];
         await pictures.TakePictureAsync(this, Form);
         return !needsHistory || opened is not null;
     }
@@ -160,7 +167,12 @@ internal sealed class ChangeModel(
         Product = current;
         HasConflict = true;
         OwnContent = Form.Edit.ApplyTo(current.Content);
-        ConflictingChanges = await LastChanges.FindAsync(db, current.Id, Form.Edit.FindConflicts(current.Content), cancellationToken);
+        var conflicts = Form.Edit.FindConflicts(current.Content);
+        ConflictingChanges = await LastChanges.FindAsync(db, current.Id, conflicts, cancellationToken);
+        var disputed = FormEdit.AddRelated([.. conflicts]);
+        if (disputed.Length > 0 && ProductValue.FindChanged(current.Content, OwnContent).Except(disputed).Any())
+            Disputed = string.Join(',', disputed.SelectMany(value => value.Members).Select(field => field.Name));
+
         // Saving again overwrites only the values that the page shows, not later ones.
         Form.Fill(current);
         ModelState.Clear();

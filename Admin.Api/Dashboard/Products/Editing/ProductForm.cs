@@ -10,7 +10,7 @@ internal sealed class ProductForm
     internal const string AvailabilityField = "availability";
 
     private readonly FormTexts _texts = new() { Typed = { [ProductField.Title] = "", [ProductField.Image] = "" } };
-    private string? _currencyWarning;
+    private string _currency = ShopIdentity.Default.Currency;
     private Flash? _priceNotice;
 
     /// <summary>The texts of the fields.</summary>
@@ -112,8 +112,7 @@ internal sealed class ProductForm
     /// <param name="stored">The content to change; null for a new product.</param>
     internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, ShopIdentity shop)
     {
-        var price = Texts[ProductField.Price];
-        _currencyWarning = PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price).Currency, shop.Currency);
+        _currency = shop.Currency;
         (Edit, var errors) = _texts.Parse(stored, shop);
         _priceNotice = FindPriceNotice();
         foreach (var (field, sentences) in errors)
@@ -162,8 +161,10 @@ internal sealed class ProductForm
     {
         if (_priceNotice is not null)
             page.TempData.Add(_priceNotice);
-        if (_currencyWarning is not null)
-            page.TempData.Add(Flash.WarnAboutCurrency(page, _currencyWarning));
+        page.AddPriceGuesses([Texts[ProductField.Price], Texts[ProductField.FormerPrice]], _currency);
+        var sign = PriceText.Parse(Texts[ProductField.Price]).Currency;
+        if (PriceField.FindCurrencyWarning(ProductField.Price.Label, sign, _currency) is { } warning)
+            page.TempData.Add(Flash.WarnAboutCurrency(page, warning));
     }
 
     /// <summary>Returns the initial likes of a new product, and adds their errors to <paramref name="state"/>.</summary>

@@ -16,5 +16,6 @@ internal static class PreviewLines
             ),
         ];
 
-    private static bool NeedsAttention(ImportLine line) => line.Warnings.Count > 0 || line.BecomesVisible || line.BecomesHidden;
+    private static bool NeedsAttention(ImportLine line) =>
+        line.Warnings.Count > 0 || line.BecomesVisible || line.BecomesHidden || line.FindReversals().Any();
 }

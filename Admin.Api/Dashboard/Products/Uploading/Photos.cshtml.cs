@@ -142,7 +142,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         }
 
         await AddAsync(drafts, hidden, cancellationToken);
-        WarnAboutCurrency(price, currency);
+        WarnAboutPrices(price, currency);
         return new JsonResult(new { next = Url.Page("/Products/Index") });
     }
 
@@ -186,8 +186,9 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         return [.. names.Except(await stored.ToListAsync(cancellationToken))];
     }
 
-    private void WarnAboutCurrency(List<string?> prices, string currency)
+    private void WarnAboutPrices(List<string?> prices, string currency)
     {
+        this.AddPriceGuesses(prices, currency);
         var warnings = prices.Select(price =>
             PriceField.FindCurrencyWarning(ProductField.Price.Label, PriceText.Parse(price ?? "").Currency, currency)
         );
