@@ -9,6 +9,9 @@ internal static class ServerProgram
 {
     public static async Task<int> Main(string[] args)
     {
+        if (args is [PlatformVersion.Argument])
+            return PlatformVersion.Print();
+
         using var interruption = new CancellationTokenSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Interrupt);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Interrupt);

@@ -21,6 +21,9 @@ public static class WorkerHost
     public static async Task<int> RunAsync<TWorker>(string[] args, params IEnumerable<Command> commands)
         where TWorker : IWorker
     {
+        if (args is [PlatformVersion.Argument])
+            return PlatformVersion.Print();
+
         var path = new Argument<string>("path") { DefaultValueFactory = _ => Probe.DefaultPath, Description = "The path of the request." };
         var probe = new Command(Probe.Argument, "Checks the health of the running worker. Container engines use this command.") { path };
         probe.SetAction((parse, cancellationToken) => Probe.RunAsync(parse.GetRequiredValue(path), cancellationToken));
