@@ -84,7 +84,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
     [Fact]
     public async Task A_picture_of_a_gallery_is_kept_while_its_product_or_the_history_has_it()
     {
-        var picture = await UploadAsync(78);
+        var picture = await UploadAsync(5);
         await using var scope = _app.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
         var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
@@ -111,14 +111,14 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
     [Fact]
     public async Task A_picture_that_is_uploaded_after_a_gallery_has_got_its_address_is_kept_and_moved()
     {
-        var picture = await UploadAsync(79);
+        var picture = await UploadAsync(6);
         await DeleteUnusedAsync(TimeSpan.FromDays(31));
         Assert.Equal(HttpStatusCode.NotFound, await GetStatusAsync(picture));
         await using var scope = _app.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
         var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
         var product = await products.CreateAsync(new("Pot", "/i") { Display = new() { Gallery = new([picture]) } }, 0, "test", default);
-        await UploadAsync(79);
+        await UploadAsync(6);
 
         await new PictureAddresses(db).UpdateAsync("https://moved.example", default);
         await DeleteUnusedAsync(TimeSpan.FromDays(31));
