@@ -17,7 +17,8 @@ namespace ProductPlatform.SystemTests.Observability;
 /// </summary>
 public sealed class WatchedFleet : IAsyncLifetime
 {
-    private static readonly string[] Projects = ["Admin.Api", "Admin.Worker", "Main.Api", "Main.Worker"];
+    /// <summary>Each service gets the addresses of those before it.</summary>
+    private static readonly string[] Projects = ["Main.Worker", "Admin.Api", "Admin.Worker", "Main.Api"];
 
     private readonly string _directory = Directory.CreateTempSubdirectory("productplatform-watched-").FullName;
     private readonly List<ChildProcess> _programs = [];
@@ -162,6 +163,24 @@ public sealed class WatchedFleet : IAsyncLifetime
             () => Prometheus.HasAsync("messaging_dead_lettered_total > 0"),
             "the invalid message is a dead letter"
         );
-        await _servers.RabbitMqCtlAsync("close_all_connections", "--global", "to be started again");
+        await LoseConnectionsAsync();
     }
+
+    /// <summary>Returns when each service has noticed the loss, and both APIs are healthy again.</summary>
+    private async Task LoseConnectionsAsync()
+    {
+        await _servers.RabbitMqCtlAsync("close_all_connections", "--global", "to be started again");
+        await Eventually.IsTrueAsync(
+            () => Prometheus.HasAsync($"count(sum by (job) (messaging_reconnects_total) > 0) == {Projects.Length}"),
+            "each service has lost its connections"
+        );
+        await WaitUntilHealthyAsync("admin-api", "/api/health");
+        await WaitUntilHealthyAsync("main-api", "/flask/api/health");
+    }
+
+    private Task<string> WaitUntilHealthyAsync(string service, string path) =>
+        Eventually.GetAsync(
+            () => _services[service].RequestAsync(HttpMethod.Get, path),
+            health => health.Contains("\"status\":\"healthy\"", StringComparison.Ordinal)
+        );
 }
