@@ -25,12 +25,12 @@ jobs:
   linux:
     name: All checks on Debian
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 150
     # The tests are known to pass on Debian 12. The runner's Ubuntu has a MySQL of its own, and its package of Chromium installs a snap.
     container:
       image: debian:12
-      # The tests wait for the end of orphaned processes, which needs an init process. One test creates a network namespace.
-      options: --init --cap-add SYS_ADMIN --shm-size 1g
+      # The tests wait for the end of orphaned processes, which needs an init process. Some create namespaces and mounts.
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g
     steps:
       - name: Install Git and what the SDK needs
         run: |
@@ -49,6 +49,19 @@ jobs:
         with:
           init-shell: none
       - run: ./test release ci
+      - name: Build the archives, and test the one for this processor
+        if: github.ref_type == 'tag'
+        run: |
+          export VERSION=$GITHUB_REF_NAME
+          ./test release archive
+          deploy/archive/build --server-only --arch arm64
+      - name: Keep the archives for the release
+        if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: archive
+          path: artifacts/productplatform-*.tar.gz
+          if-no-files-found: error
       - name: Keep the logs of failed tests
         if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -75,31 +88,11 @@ jobs:
       - run: dotnet build ProductPlatform.sln
       - run: dotnet test ProductPlatform.UnitTests --no-build
 
-  archive:
-    name: Build the archives
-    if: github.ref_type == 'tag'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
-        with:
-          global-json-file: global.json
-      - run: VERSION=$GITHUB_REF_NAME deploy/archive/build
-      - run: VERSION=$GITHUB_REF_NAME deploy/archive/build --server-only --arch arm64
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        with:
-          name: archive
-          path: artifacts/productplatform-*.tar.gz
-          if-no-files-found: error
-
   # Only this job can write to the repository, and it runs no code of the repository or of its packages.
   release:
     name: Attach the archives to the release
     if: github.ref_type == 'tag'
-    needs: [linux, unit-tests, archive]
+    needs: [linux, unit-tests]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

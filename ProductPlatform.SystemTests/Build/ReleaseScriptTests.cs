@@ -14,7 +14,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         #!/bin/bash
         mkdir -p artifacts
         echo "$0 $*" >>artifacts/calls
-        [[ $0 != *build ]] || touch artifacts/productplatform-second-linux-x64.tar.gz
+        [[ $0 != *build ]] || echo "$RANDOM$$" >"artifacts/productplatform-$(eng/version --label)-linux-x64.tar.gz"
         [[ $1 != install ]] || test -e "$ARCHIVE" || exit 1
         [[ "$0 $*" != "$STOP" ]] || kill -KILL "$RUN"
         [[ -z $LEAST_COVERAGE ]] || echo "Line coverage: 85.0 %"
@@ -30,7 +30,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(_root, "recorder"), Recorder);
         var setUp = await RunAsync(
             """
-            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE"/eng/{release,input-key} eng && cp "$SOURCE/.ci/run" .ci/real
+            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE"/eng/{release,input-key,version} eng && cp "$SOURCE/.ci/run" .ci/real
             for script in test .ci/run eng/mutations eng/conda-servers deploy/archive/build; do install recorder $script; done
             git init -q && git config user.name test && git config user.email test@example.org && git add . && git commit -qm first
             """
@@ -62,6 +62,19 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         );
         Assert.Equal(Parts, ReadCalls().Distinct().Count());
         Assert.Equal(Parts, ReadReport().Split("| passed |").Length - 1);
+    }
+
+    [Fact]
+    public async Task The_report_names_the_archive_to_publish_unless_another_build_has_replaced_it()
+    {
+        const string archive = "artifacts/productplatform-v9.9.9-linux-x64.tar.gz";
+        await RunAsync("git tag v9.9.9 && eng/release");
+
+        Assert.Contains((await RunAsync($"sha256sum {archive}")).StandardOutput, ReadReport(), StringComparison.Ordinal);
+
+        await RunAsync("deploy/archive/build && eng/release report");
+
+        Assert.DoesNotContain(archive, ReadReport(), StringComparison.Ordinal);
     }
 
     [Fact]
