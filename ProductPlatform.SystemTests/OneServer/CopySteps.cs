@@ -11,7 +11,7 @@ internal sealed record KeptSheet(string Password, string Restore)
     public string Answers => $"printf '%s\\n' {CopySteps.Key} {CopySteps.Secret} {Password}";
 }
 
-/// <summary>The steps of <see cref="LostServerTests"/> in which the owner copies the backups. eng/test-install has started the bucket.</summary>
+/// <summary>The steps in which the owner copies the backups. eng/test-install has started the bucket.</summary>
 internal static partial class CopySteps
 {
     public const string Key = "owners-key";

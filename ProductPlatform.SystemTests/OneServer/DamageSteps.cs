@@ -2,13 +2,44 @@ using static ProductPlatform.SystemTests.OneServer.Advice;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
-/// <summary>The steps of <see cref="LongLivedServerTests"/> that damage a server. The owner then runs only the printed commands.</summary>
+/// <summary>The steps that damage a server. The owner then runs only the printed commands.</summary>
 internal static class DamageSteps
 {
     private const string Data = "/var/lib/mysql";
     private const string Marker = "/var/lib/productplatform-server/restore-unfinished";
     private const string DropAccounts = "mariadb --execute 'DROP USER productplatform_main@`127.0.0.1`, productplatform_admin@`127.0.0.1`'";
     private const string Zero = "shred --iterations=0 --zero --exact";
+
+    private static readonly string[] Units =
+    [
+        "productplatform-admin-api",
+        "productplatform-admin-worker",
+        "productplatform-main-api",
+        "productplatform-main-worker",
+        "mariadb",
+        "rabbitmq-server",
+        "epmd",
+        "caddy",
+    ];
+
+    public static async Task KillEachUnitAndRebootAsync(TestHost host, PublicShop shop)
+    {
+        foreach (var unit in Units)
+        {
+            await shop.LikeAsync();
+            await host.RunAsync($"systemctl kill --signal=KILL --kill-whom=main {unit}");
+            await shop.AssertWholeAsync(host);
+        }
+
+        foreach (var isPowerCut in (bool[])[false, true])
+        {
+            await shop.LikeAsync();
+            await host.RebootAsync(isPowerCut);
+            await shop.AssertWholeAsync(host);
+        }
+
+        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+    }
 
     public static async Task ZeroFilesOfDatabaseAsync(TestHost host, PublicShop shop)
     {

@@ -91,7 +91,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
 
         Assert.Equal("1\n0", (await host.RunAsync($"cat /run/during-reload {Migration}")).Trim());
         await host.RunAsync($"rm {DropIn} && systemctl daemon-reload");
-        await host.RunAsync("productplatform status | grep 'Version *second'");
+        await host.RunAsync($"productplatform status | grep 'Version *{TestNetwork.Version}'");
         Assert.Matches(@"^\d+\.\d+\.\d+\+[0-9a-f]{7}", await host.RunAsync("productplatform --version"));
         await host.RunAsync("ls $(productplatform --help | grep --only-matching '/.*/manual$')/docs/README.md");
         await host.RunAsync($"ls $(grep --only-matching '/usr/.*/manual$' {Settings})/docs/reference/settings.md");
@@ -176,7 +176,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         await AssertNamesRedirectAsync(shop);
 
         await host.RunWhilePostingAsync(FindCommand(rolledBack), shop);
-        await host.RunAsync("systemctl status productplatform-main-api | grep versions/second-");
+        await host.RunAsync($"systemctl status productplatform-main-api | grep {TestNetwork.VersionFolder}");
         Assert.Equal("203.0.113.7", await FindRecordedAddressAsync(host, shop));
     }
 

@@ -104,7 +104,7 @@ public sealed class LostServerTests
     {
         var restored = await host.RunAsync($"{Extract} && {sheet.Answers} | {sheet.Restore}");
 
-        Assert.Contains("The backup is of version second", restored, StringComparison.Ordinal);
+        Assert.Contains($"The backup is of version {TestNetwork.Version}", restored, StringComparison.Ordinal);
         Assert.Contains("were left out: PageCache__Megabytes\n", restored, StringComparison.Ordinal);
         await shop.AssertWholeAsync(host);
         using var owner = await shop.SignInAsync();

@@ -17,18 +17,6 @@ public sealed class NewServerTests(ITestOutputHelper output)
     /// <summary>Without the reset, systemd refuses a sixth start within ten seconds.</summary>
     private const string Watch = "systemctl reset-failed && systemctl start productplatform-watch";
 
-    private static readonly string[] Units =
-    [
-        "productplatform-admin-api",
-        "productplatform-admin-worker",
-        "productplatform-main-api",
-        "productplatform-main-worker",
-        "mariadb",
-        "rabbitmq-server",
-        "epmd",
-        "caddy",
-    ];
-
     [Fact]
     public async Task A_shop_keeps_every_product_photo_and_like_whatever_happens_to_its_server()
     {
@@ -112,21 +100,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
 
     private async Task CrashAsync(TestHost host, PublicShop shop)
     {
-        foreach (var unit in Units)
-        {
-            await shop.LikeAsync();
-            await host.RunAsync($"systemctl kill --signal=KILL --kill-whom=main {unit}");
-            await shop.AssertWholeAsync(host);
-        }
-
-        foreach (var isPowerCut in (bool[])[false, true])
-        {
-            await shop.LikeAsync();
-            await host.RebootAsync(isPowerCut);
-            await shop.AssertWholeAsync(host);
-        }
-
-        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+        await DamageSteps.KillEachUnitAndRebootAsync(host, shop);
         output.WriteLine($"Idle memory with these products after a reboot in MiB (private, loaded files): {host.Memory.Usage}");
     }
 
@@ -196,9 +170,8 @@ public sealed class NewServerTests(ITestOutputHelper output)
         var upgrading = host.RunAsync("productplatform upgrade /shared/second.tar.gz");
         await BrowseAsync(upgrading);
         Assert.Contains("The data is saved in /var/backups/productplatform/", await upgrading, StringComparison.Ordinal);
-        await host.RunAsync(
-            "productplatform status | grep 'Version *second' && systemctl status productplatform-main-api | grep versions/second-"
-        );
+        await host.RunAsync($"productplatform status | grep 'Version *{TestNetwork.Version}'");
+        await host.RunAsync($"systemctl status productplatform-main-api | grep {TestNetwork.VersionFolder}");
         await shop.LikeAsync();
         await shop.AssertWholeAsync(host);
 
@@ -237,7 +210,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
     private static async Task RestoreAsync(TestHost host, PublicShop shop)
     {
         await host.RunAsync("cp --archive /shared/copy /root/backup && tar -xf /shared/second.tar.gz -C /root");
-        const string restore = "/root/productplatform-second-linux-x64/productplatform restore /root/backup";
+        const string restore = "/root/productplatform-*/productplatform restore /root/backup";
         await host.InterruptAsync(restore, $"test -e {State}/restore-loaded");
         var restored = await host.RunAsync(restore);
         Assert.Contains("Continuing the interrupted restore", restored, StringComparison.Ordinal);

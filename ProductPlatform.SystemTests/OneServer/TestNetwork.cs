@@ -29,6 +29,12 @@ internal static class TestNetwork
     /// <summary>The commit of the release in /shared/released.</summary>
     internal static string Release => Requires.Preparation("INSTALL_RELEASE", "install");
 
+    /// <summary>The version of /shared/second.tar.gz, which is the unchanged archive. /shared/first has its programs under another version.</summary>
+    internal static string Version => Requires.Preparation("INSTALL_VERSION", "install");
+
+    /// <summary>The beginning of the folder in which a server keeps that version.</summary>
+    internal static string VersionFolder => $"versions/{Version.Replace('+', '-')}-";
+
     /// <summary>The folder that the hosts see as /shared.</summary>
     internal static string Shared => Path.Combine(Folder, "shared");
 
