@@ -16,6 +16,7 @@ public sealed class ScriptTests : IDisposable
     public async Task The_upgrade_test_requires_the_last_release_in_the_clone()
     {
         Requires.Program("git");
+        Requires.Program("flock");
         var (origin, clone) = (Path.Combine(_directory, "origin"), Path.Combine(_directory, "clone"));
         Directory.CreateDirectory(Path.Combine(origin, "eng"));
         foreach (var file in (string[])["test-upgrade", "dotnet"])
@@ -28,7 +29,7 @@ public sealed class ScriptTests : IDisposable
 
         var result = await Cli.Wrap(Requires.Program("bash"))
             .WithArguments([Path.Combine(clone, "eng", "test-upgrade")])
-            .WithEnvironmentVariables(environment => environment.Set("LAST_RELEASE", "HEAD^"))
+            .WithEnvironmentVariables(environment => environment.Set("LAST_RELEASE", "HEAD^").Set("XDG_CACHE_HOME", _directory))
             .WithValidation(CommandResultValidation.None)
             .ExecuteBufferedAsync();
 
