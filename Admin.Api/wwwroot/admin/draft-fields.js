@@ -36,8 +36,12 @@ export class DraftFields {
    */
   #unsettled = {};
 
-  /** @param {Element} container A form, or a row of it. */
-  constructor(container) {
+  /**
+   * @param {Element} container A form, or a row of it.
+   * @param {boolean} isNew Whether the form adds an object. Its draft returns whole, because the original of a duplicate can change meanwhile.
+   */
+  constructor(container, isNew) {
+    this.isNew = isNew;
     const named = /** @type {Field[]} */ ([...container.querySelectorAll(':is(input, textarea, select)[name]')]);
     const hidden = named.filter(field => field.type === 'hidden');
     this.typed = named.filter(isTyped);
@@ -98,7 +102,7 @@ export class DraftFields {
       return key in base && ![this.loaded[key], this.saved[key]].some(value => areEquivalent(field, base[key], value));
     });
 
-    const keys = [...inputs, ...wasFields, ...(hasConflict ? this.versions : [])].map(keyOf);
+    const keys = [...(this.isNew ? this.typed : inputs), ...wasFields, ...(hasConflict ? this.versions : [])].map(keyOf);
     for (const key of keys) this.base[key] = base[key] ?? this.base[key];
     // Most drafts of version 1.3 have no "was" fields.
     for (const was of wasFields.filter(field => !(field.name in base) && this.#findInputs(field).length > 0)) {

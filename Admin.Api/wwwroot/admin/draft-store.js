@@ -31,7 +31,7 @@ const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
  * @property {string} tab
  * @property {number} at
  * @property {string} [revision] Changes with the work.
- * @property {boolean} [isPrivate] Whether another tab has continued or discarded the work, so that only this one restores it.
+ * @property {boolean} [isPrivate] Whether another tab has continued the work, so that only this one restores it.
  */
 
 /** @typedef {{ area: string, key: string, record: object }} DiscardedDraft */
@@ -85,7 +85,7 @@ export class Draft {
     this.storage = storage;
     this.prefix = `${ownPrefix}${JSON.stringify(name)}]`;
     this.key = this.prefix + createId();
-    // Another tab has opened this draft, and has changed or discarded it. What the user has typed here is still on the page.
+    // Another tab has opened this draft, and has changed it. What the user has typed here is still on the page.
     addEventListener('storage', ({ key, newValue }) => {
       if (key !== this.key || newValue === null || !this.record || !this.#hasWritten) return;
       const { work, actionId } = JSON.parse(newValue);
@@ -147,15 +147,11 @@ export class Draft {
   }
 
   /**
-   * Removes a draft that isn't saved. If the tab in which it was typed is still open, that tab keeps a copy.
+   * Removes a draft that isn't saved. Another tab that still shows it stores it again only when the user continues there.
    * @returns {DiscardedDraft[]} What bringBack needs.
    */
   discard() {
     const discarded = this.record ? [{ area: this.storage.area, key: this.prefix + createId(), record: this.record }] : [];
-    if (this.record && !this.#isChangedElsewhere()) {
-      this.storage.write(this.key, {});
-      this.storage.remove(this.key);
-    }
     this.remove();
     return discarded;
   }

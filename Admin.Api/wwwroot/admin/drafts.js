@@ -43,7 +43,7 @@ class FormDraft {
     const name = form.dataset.draft || location.pathname + location.search;
     /** @type {(container: Element, name: string) => Part} */
     const createPart = (container, name) => ({
-      fields: new DraftFields(container),
+      fields: new DraftFields(container, form.dataset.draftKind === 'add'),
       draft: new Draft(name, this.isLasting ? browserStorage : tabStorage),
     });
     const ids = [...form.querySelectorAll('tr [name=id]')];

@@ -122,6 +122,48 @@ public sealed class DraftSequenceTests(BrowserFixture dashboard) : IClassFixture
         );
     }
 
+    [Fact]
+    public async Task A_price_that_she_cancels_in_a_second_tab_does_not_return_in_the_first()
+    {
+        var name = $"price-{(await dashboard.AddAsync(_word)).Id}";
+        string[] address = [$"/admin/products/edit?q={_word}"];
+        await using var browser = await dashboard.OpenAsync();
+        var first = new OwnerTab(browser.Page);
+        var second = new OwnerTab(await browser.Page.Context.NewPageAsync());
+        await first.OpenAsync(0, address);
+        await first.Page.FillAsync($"[name={name}]", "1");
+        await second.OpenAsync(0, address);
+        Assert.Equal("1", await second.ReadAsync(name));
+
+        await second.CancelAsync();
+        // The storage of another tab changes with a delay.
+        await first.Page.WaitForFunctionAsync("() => !Object.keys(localStorage).some(key => key.startsWith('draft:'))");
+        await first.LeaveAsync();
+        await first.OpenAsync(0, address);
+
+        Assert.Equal("", await first.ReadAsync(name));
+    }
+
+    [Fact]
+    public async Task The_draft_of_a_duplicate_does_not_take_the_later_prices_of_its_original()
+    {
+        var original = (await dashboard.AddAsync(_word)).Id;
+        string[] address = [$"/admin/products/add?from={original}"];
+        await using var browser = await dashboard.OpenAsync();
+        var tab = new OwnerTab(browser.Page);
+        await tab.OpenAsync(0, address);
+        await tab.Page.FillAsync("[name=price]", "60");
+        await tab.LeaveAsync();
+        await dashboard.WithAsync(
+            (AdminDbContext db) =>
+                db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Changed', price = 80, former_price = 120 WHERE id = {original}")
+        );
+
+        await tab.OpenAsync(0, address);
+
+        Assert.Equal(["60", "", _word], await Task.WhenAll(tab.ReadAsync("price"), tab.ReadAsync("formerPrice"), tab.ReadAsync("title")));
+    }
+
     /// <summary>Returns whether the server has got the form.</summary>
     private static async Task<bool> EndAsync(OwnerTab tab, Ending ending)
     {
