@@ -39,7 +39,12 @@ internal sealed record NextSteps(
             .Select(product => product.Content)
             .ToList();
         var offered = shown.FindAll(product => !product.Display.SoldOut);
-        var pages = await db.Pages.AsNoTracking().Where(page => page.Slug != null).Take(SampleShop.PageCount + 1).ToListAsync(token);
+        var pages = await db
+            .Pages.AsNoTracking()
+            .Where(page => page.Slug != null)
+            .OrderBy(page => page.Id)
+            .Take(SampleShop.PageCount + 1)
+            .ToListAsync(token);
         var steps = new NextSteps(
             HasRegion: RegionQuestion.IsAnswered(shop),
             HasName: shop.Name != ShopIdentity.Default.Name,
