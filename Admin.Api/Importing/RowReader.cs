@@ -112,6 +112,8 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         var pricing = read is null ? current.SetPrice(stated.Price) : current.SetBoth(stated.Price, stated.FormerPrice);
         if (pricing.Former != stated.FormerPrice && current.IsReduced)
             notes.Warnings.Add(T("The sale ends, because the price is no longer below the former price."));
+        else if (pricing.HasLostSaleOf(current))
+            notes.Warnings.Add(T("Ending the sale will give the former price, not the price from before the sale."));
         else if (read is not null && pricing.Former != read.FormerPrice && (stored is null || pricing != current))
             notes.Warnings.Add(T("The former price isn’t imported, because it isn’t higher than the price."));
         return pricing;

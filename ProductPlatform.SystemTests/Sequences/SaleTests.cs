@@ -118,6 +118,72 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         Assert.Equal(new Offer(100, null), await lamp.ReadOfferAsync());
     }
 
+    [Theory]
+    [InlineData("45", true)]
+    [InlineData("35", false)]
+    public async Task Each_page_says_if_a_typed_price_changes_the_result_of_End_sale(string price, bool changesResult)
+    {
+        Func<PricedPiece, Task<PageForm?>>[] writers =
+        [
+            piece => piece.OpenFormAsync(("price", price)),
+            piece => piece.OpenQuickEditAsync("price", price),
+            async piece =>
+                (await piece.Browser.OpenAsync(ImportSteps.Import, ":has([name=file])")).With(("text", $"SKU,Price\n{piece.Name},{price}")),
+        ];
+        foreach (var open in writers)
+        {
+            using var clock = await AddReducedClockAsync();
+
+            var page = await clock.SendAsync(await open(clock));
+
+            Assert.Equal(changesResult, page.Contains("not the price from before the sale", StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
+    public async Task A_revert_keeps_a_reservation_unless_she_ticks_it()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+        await lamp.PatchAsync(new { price = 110, reserved = true });
+
+        var question = await lamp.SendAsync(await lamp.Browser.OpenAsync($"/admin/products/{lamp.Id}/history", ":has([name=to])"));
+        await lamp.SendAsync(PageForm.Find(question, "", ":has([name=field])"));
+
+        Assert.Contains("the reservation ends", question, StringComparison.Ordinal);
+        Assert.Equal(new Offer(100, null, Reserved: true), await lamp.ReadOfferAsync());
+    }
+
+    [Fact]
+    public async Task The_preview_says_if_a_general_change_ends_a_sale()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 1.01m, 1.02m);
+        var form = (await lamp.OpenListAsync("change"))!.With(("priceBy", "-90%"), ("reduced", "true"), ("step", "preview"));
+
+        Assert.Contains("The sale ends", await lamp.SendAsync(form), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Quick_edit_reports_no_saved_changes_if_its_only_row_is_refused()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+
+        var page = await lamp.SendAsync(await lamp.OpenQuickEditAsync("price", "-1"));
+
+        Assert.Contains("1 product is not saved; it is the first of the list.", PageForm.ReadTexts(page, ".flash p"));
+    }
+
+    [Fact]
+    public async Task The_duplicate_of_a_hidden_product_is_hidden()
+    {
+        using var lamp = await PricedPiece.AddAsync(dashboard, 100);
+        await lamp.PatchAsync(new { visible = false });
+
+        await lamp.SendAsync(await lamp.Browser.OpenAsync($"/admin/products/add?from={lamp.Id}", ":has([name=title])"));
+
+        var products = await dashboard.QueryAsync(db => db.Products.Where(product => product.Title == lamp.Name).ToListAsync());
+        Assert.Equal([true, true], products.Select(product => product.IsHidden));
+    }
+
     [Fact]
     public async Task Quick_edit_saves_a_row_of_a_full_page()
     {

@@ -112,14 +112,15 @@ internal sealed class ShopModel
         AddVersion(id, Products[id] = IsSkuTaken(piece["sku"], id) ? piece.With("sku", "") : piece);
     }
 
-    /// <summary>The owner accepts what the page proposes, so a sold product stays sold unless nothing else would change.</summary>
+    /// <summary>The owner accepts what the page proposes, so a sold or reserved product stays so unless nothing else would change.</summary>
     internal void Revert(int id, int version, string? shown)
     {
         var current = Products[id];
         var (step, piece) = _versions[id][version - 1];
         piece = piece.With("visible", current["visible"]).With("category", Categories.Follow(piece["category"], step, shown));
-        if (current["availability"] == "sold-out" && piece.FindDifferences(current).Count > 1)
-            piece = piece.With("availability", "sold-out");
+        var isOfferedAgain = current["availability"] == "sold-out" || piece["availability"] == "available";
+        if (isOfferedAgain && piece.FindDifferences(current).Count > 1)
+            piece = piece.With("availability", current["availability"]);
         if (piece.FindDifferences(current).Count > 0 && !IsSkuTaken(piece["sku"], id))
             Save(id, piece);
     }

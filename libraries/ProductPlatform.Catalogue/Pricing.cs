@@ -21,6 +21,9 @@ public readonly record struct Pricing
 
     public bool IsReduced => Former > Price;
 
+    /// <summary>Whether a change has dropped the price from before the sale, so that <see cref="EndSale"/> gives the former price instead.</summary>
+    public bool HasLostSaleOf(Pricing earlier) => IsReduced && BeforeSale is null && earlier.BeforeSale < earlier.Former;
+
     /// <summary>Sets only the price. A sale continues while the price is below the former one, and no sale starts.</summary>
     public Pricing SetPrice(decimal? price) => price == Price ? this : SetBoth(price, IsReduced ? Former : null);
 

@@ -20,6 +20,9 @@ internal static class ProductNotes
     internal static Flash SaleHasEnded(IReadOnlyCollection<string> titles) =>
         Flash.Warn(T("The sale has ended, because the price is no longer below the former price: {0}"), List(titles));
 
+    internal static Flash SaleIsLost(IReadOnlyCollection<string> titles) =>
+        Flash.Warn(T("Ending the sale now gives the former price, not the price from before the sale: {0}"), List(titles));
+
     internal static Flash WereLeft(IReadOnlyCollection<string> titles) =>
         Flash.Warn(T("Not saved, because the same field was changed meanwhile: {0}"), List(titles));
 

@@ -11,6 +11,8 @@ internal sealed record BulkLine(ProductEdit Before, ProductContent Content, IRea
     /// <summary>Whether the former price has no recorded sale, so that it can be meant to last.</summary>
     internal bool HasOwnFormerPrice => Before.Content.Details.GetPricing() is { IsReduced: true, BeforeSale: null };
 
+    internal bool EndsSale => Errors.Count == 0 && Before.Content.Details.GetPricing().IsReduced && !Content.Details.GetPricing().IsReduced;
+
     internal bool BecomesFree => Before.Content.Details.Price > 0 && Content.Details.Price == 0;
 }
 

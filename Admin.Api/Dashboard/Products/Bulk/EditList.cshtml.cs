@@ -17,6 +17,8 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
     /// <summary>For the ID of each row with a conflict, the user who has caused it.</summary>
     internal Dictionary<int, string> ConflictingUsers { get; } = [];
 
+    internal bool HasSavedRows { get; private set; }
+
     internal string Back => Url.List("/Products/Index", Request.QueryString.Value);
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellationToken)
@@ -40,7 +42,8 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
         var identity = await shop.ReadAsync(cancellationToken);
         var result = await SaveAsync(rows, identity, cancellationToken);
         var isSaved = !Rows.Any(row => row.IsChanged);
-        if (result.Changed > 0)
+        HasSavedRows = result.Changed > 0;
+        if (HasSavedRows)
         {
             var text = Counted(result.Changed, "{0} product was changed.", "{0} products were changed.");
             this.MarkAsSaved();
@@ -53,6 +56,8 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
 
         if (Rows.Where(row => row.HasEndedSale).Select(row => row.Saved!.Content.Title).ToList() is [_, ..] ended)
             TempData.Add(ProductNotes.SaleHasEnded(ended));
+        if (Rows.Where(row => row.HasLostSale).Select(row => row.Saved!.Content.Title).ToList() is [_, ..] lost)
+            TempData.Add(ProductNotes.SaleIsLost(lost));
         this.AddPriceGuesses(rows.Select(row => row.GetTyped(ProductField.Price)), identity.Currency);
         return isSaved ? LocalRedirect(Back) : await ShowUnsavedAsync(cancellationToken);
     }

@@ -31,6 +31,8 @@ internal sealed record ListRow(int Id, FormTexts Texts)
 
     internal bool HasEndedSale { get; private init; }
 
+    internal bool HasLostSale { get; private init; }
+
     /// <summary>Whether the row has input that isn't saved.</summary>
     internal bool IsChanged => Texts.Changed.Any() || BecomesHidden is not null;
 
@@ -62,6 +64,7 @@ internal sealed record ListRow(int Id, FormTexts Texts)
         return From(current with { Content = content, IsHidden = BecomesHidden ?? current.IsHidden }) with
         {
             HasEndedSale = current.Content.Details.GetPricing().IsReduced && !content.Details.GetPricing().IsReduced,
+            HasLostSale = content.Details.GetPricing().HasLostSaleOf(current.Content.Details.GetPricing()),
         };
     }
 

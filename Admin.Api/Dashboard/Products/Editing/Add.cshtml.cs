@@ -13,15 +13,11 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
     /// <param name="from">The ID of a product whose content fills the form, except for its SKU, place, sale and availability.</param>
     public async Task OnGetAsync(int? from, CancellationToken cancellationToken)
     {
-        if (
-            await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken)
-            is not { Content: var original }
-        )
-        {
+        if (await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken) is not { } original)
             return;
-        }
 
-        Form.Fill(original.Duplicate());
+        Form.Fill(original.Content.Duplicate());
+        Form.Visible = !original.IsHidden;
     }
 
     /// <summary>Shows another page of the existing pictures, with the values that the user has typed.</summary>

@@ -24,7 +24,7 @@ internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageM
         var change = await store.DeleteAsync(id, ProductStore.HasVersion(version), User.Name(), cancellationToken);
         if (change.Outcome == ProductChangeOutcome.Stale)
         {
-            TempData.Add(Flash.Warn(T("Another user has changed this product. Look at it again before you delete it.")));
+            TempData.Add(Flash.Warn(T("This product was changed meanwhile. Look at it again before you delete it.")));
             return RedirectToPage("/Products/Editing/Delete", new { id, list = List });
         }
 

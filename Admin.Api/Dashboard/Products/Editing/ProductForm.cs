@@ -114,7 +114,7 @@ internal sealed class ProductForm
     {
         _currency = shop.Currency;
         (Edit, var errors) = _texts.Parse(stored, shop);
-        _priceNotice = FindPriceNotice();
+        _priceNotice = FindPriceNotice(stored);
         foreach (var (field, sentences) in errors)
         {
             // A missing picture is an error of the photo, not of the link below it.
@@ -126,9 +126,11 @@ internal sealed class ProductForm
         return Edit.ApplyTo;
     }
 
-    private Flash? FindPriceNotice()
+    private Flash? FindPriceNotice(ProductContent? stored)
     {
         var saved = Edit.ApplyTo(Edit.Shown);
+        if (stored is not null && Edit.ApplyTo(stored).Details.GetPricing().HasLostSaleOf(stored.Details.GetPricing()))
+            return ProductNotes.SaleIsLost([saved.Title]);
         if (saved.Details.FormerPrice == Edit.Typed.Details.FormerPrice)
             return null;
 

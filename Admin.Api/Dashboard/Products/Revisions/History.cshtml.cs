@@ -94,7 +94,7 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
     private static Flash DescribeRefusal(ProductChangeOutcome outcome) =>
         Flash.Warn(
             outcome == ProductChangeOutcome.Stale
-                ? T("Another user has changed this product. Look at the newest change first.")
+                ? T("This product was changed meanwhile. Look at the newest change first.")
                 : T("This product is deleted. Restore it first.")
         );
 

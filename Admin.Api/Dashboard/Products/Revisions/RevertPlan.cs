@@ -13,13 +13,25 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
 
     /// <summary>Whether the revert does more than the user can expect from the entry in the history.</summary>
     internal bool NeedsReview =>
-        Fields.Count > 1 || SaleNote is not null || (RenameNote is not null && Fields.Any(value => value.Field is CategoryField));
+        Fields.Count > 1
+        || (OfferNote ?? SaleNote) is not null
+        || (RenameNote is not null && Fields.Any(value => value.Field is CategoryField));
 
     /// <summary>Null unless the category of the version was renamed.</summary>
     internal string? RenameNote =>
         Entry.Category == Target.Details.Category
             ? null
             : T("The category “{0}” is now called “{1}”.", Entry.Category, Target.Details.Category);
+
+    /// <summary>Null unless the revert offers a sold or reserved product again.</summary>
+    private string? OfferNote =>
+        (Product.Content.Display.GetAvailability(), Target.Display.GetAvailability()) switch
+        {
+            _ when !Fields.Contains(ProductValue.State) => null,
+            _ when SellsAgain => T("This product is sold out. If you revert this field, it is for sale again."),
+            (Availability.Reserved, Availability.Available) => T("If you revert this field, the reservation ends."),
+            _ => null,
+        };
 
     /// <summary>Null unless the revert starts or ends a sale.</summary>
     private string? SaleNote =>
@@ -31,18 +43,12 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
             _ => null,
         };
 
-    /// <summary>A sold product is offered again, and a sale starts or ends, only if the user chooses that.</summary>
+    /// <summary>A sold or reserved product is offered again, and a sale starts or ends, only if the user chooses that.</summary>
     internal Check CreateCheck(ProductValue value)
     {
         var check = new Check("field", value.Label, Checked: true) { Id = "id_field_" + value.Field.Name, Value = value.Field.Name };
-        if (value == ProductValue.State && SellsAgain)
-        {
-            return check with
-            {
-                Checked = Fields.Count == 1,
-                Help = T("This product is sold out. If you revert this field, it is for sale again."),
-            };
-        }
+        if (value == ProductValue.State && OfferNote is not null)
+            return check with { Checked = Fields.Count == 1, Help = OfferNote };
 
         return value == ProductValue.Prices ? check with { Checked = SaleNote is null, Help = SaleNote } : check;
     }
