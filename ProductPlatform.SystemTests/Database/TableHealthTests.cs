@@ -16,7 +16,12 @@ public sealed class TableHealthTests
         "RENAME TABLE away TO shop",
         "shop can't be used: a table or a column is missing (error 1146)"
     )]
-    public async Task A_locked_or_missing_table_is_named_without_any_request(string cause, string remedy, string expected)
+    [InlineData(
+        "ALTER TABLE product_user RENAME COLUMN visitor_id TO away",
+        "ALTER TABLE product_user RENAME COLUMN away TO visitor_id",
+        "product_user can't be used: a table or a column is missing (error 1054)"
+    )]
+    public async Task A_locked_missing_or_incomplete_table_is_named_without_any_request(string cause, string remedy, string expected)
     {
         await using var scenario = await Scenario.CreateAsync();
         var host = await scenario.StartAsync("Main.Api", builder => builder.AddMainData());

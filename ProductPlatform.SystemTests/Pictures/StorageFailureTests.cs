@@ -85,6 +85,21 @@ public sealed class StorageFailureTests(DashboardFixture dashboard) : IClassFixt
     }
 
     [Fact]
+    public async Task A_folder_that_disappears_degrades_health_until_it_returns()
+    {
+        var folder = Directory.CreateTempSubdirectory("productplatform-pictures-");
+        await using var app = dashboard.Start(("Pictures:Folder", folder.FullName));
+        await app.WaitForHealthAsync("pictures", HealthStatus.Healthy);
+
+        folder.Delete();
+
+        await app.WaitForHealthAsync("pictures", HealthStatus.Degraded);
+        folder.Create();
+        await app.WaitForHealthAsync("pictures", HealthStatus.Healthy);
+        folder.Delete();
+    }
+
+    [Fact]
     public async Task Empty_settings_count_as_unset()
     {
         await using var app = dashboard.Start(

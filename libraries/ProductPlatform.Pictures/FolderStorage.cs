@@ -3,6 +3,8 @@ namespace ProductPlatform.Pictures;
 /// <summary>Stores pictures in a folder, which several processes can share.</summary>
 internal sealed class FolderStorage(string folder) : IPictureStorage
 {
+    private volatile bool _hasExisted;
+
     /// <summary>The folder if none is configured.</summary>
     internal static string DefaultFolder =>
         Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData), "ProductPlatform", "pictures");
@@ -51,5 +53,15 @@ internal sealed class FolderStorage(string folder) : IPictureStorage
         if (Directory.Exists(folder))
             File.Delete(Path.Combine(folder, file));
         return Task.CompletedTask;
+    }
+
+    /// <summary>The first upload creates the folder, so it may be missing until a check has found it.</summary>
+    /// <exception cref="DirectoryNotFoundException">The folder has disappeared.</exception>
+    internal void CheckFolder()
+    {
+        if (Directory.Exists(folder))
+            _hasExisted = true;
+        else if (_hasExisted)
+            throw new DirectoryNotFoundException("The folder has disappeared. Mount its volume again, or restore it.");
     }
 }

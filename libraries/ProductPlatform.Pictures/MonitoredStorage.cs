@@ -67,6 +67,7 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
 
     private async Task ProbeAsync(CancellationToken cancellationToken)
     {
+        (_storage as FolderStorage)?.CheckFolder();
         await using var content = await _storage.OpenAsync(CheckFile, cancellationToken);
         if (!_hasFailedWrite)
             return;

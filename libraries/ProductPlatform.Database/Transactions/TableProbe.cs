@@ -1,6 +1,8 @@
+using Microsoft.EntityFrameworkCore.Metadata;
+
 namespace ProductPlatform.Database.Transactions;
 
-/// <summary>Finds a table that is missing, locked as a whole or forbidden. In a quiet shop, no request would show that for a long time.</summary>
+/// <summary>Finds a table that is missing, incomplete, locked as a whole or forbidden. In a quiet shop, no request would show that for a long time.</summary>
 internal static class TableProbe
 {
     /// <summary>A statement can join up to 61 tables.</summary>
@@ -11,14 +13,7 @@ internal static class TableProbe
     /// <returns>Null, or the first table that can't be used, with the cause.</returns>
     internal static async Task<string?> FindProblemAsync(DbContext db)
     {
-        foreach (
-            var tables in db
-                .Model.GetEntityTypes()
-                .Select(type => type.GetTableName())
-                .OfType<string>()
-                .Distinct()
-                .Chunk(TablesPerStatement)
-        )
+        foreach (var tables in db.Model.GetRelationalModel().Tables.Chunk(TablesPerStatement))
         {
             if (await FindProblemAsync(db, tables) is { } problem)
                 return problem;
@@ -27,19 +22,24 @@ internal static class TableProbe
         return null;
     }
 
-    private static async Task<string?> FindProblemAsync(DbContext db, string[] tables)
+    private static async Task<string?> FindProblemAsync(DbContext db, ITable[] tables)
     {
         try
         {
             // Opens the tables as for a change, but reads and locks no row.
-            var statement = $"SELECT 1 FROM `{string.Join("`, `", tables)}` WHERE FALSE FOR UPDATE";
+            var columns = string.Join(
+                ", ",
+                tables.SelectMany(table => table.Columns, (table, column) => $"`{table.Name}`.`{column.Name}`")
+            );
+            var names = string.Join(", ", tables.Select(table => $"`{table.Name}`"));
+            var statement = $"SELECT {columns} FROM {names} WHERE FALSE FOR UPDATE";
             await db.InTransactionAsync(token => db.Database.ExecuteSqlRawAsync(statement, token), CancellationToken.None, Options);
             return null;
         }
         catch (Exception exception) when (DatabaseFailure.IsDatabaseError(exception))
         {
             if (tables is [var single])
-                return $"the table {single} can't be used: {DatabaseCause.Describe(exception)}";
+                return $"the table {single.Name} can't be used: {DatabaseCause.Describe(exception)}";
         }
 
         foreach (var table in tables)

@@ -57,7 +57,9 @@ internal static class AppPool
         await using (var db = open(pooled.Database))
             await db.InvalidateCopiesAsync(CancellationToken.None);
         (pooled.App as AdminApp)?.ClearMemoryCache();
-        Directory.Delete(PictureFolder.For(pooled.Broker), recursive: true);
+        var pictures = PictureFolder.For(pooled.Broker);
+        Directory.Delete(pictures, recursive: true);
+        Directory.CreateDirectory(pictures);
         return await TryPurgeQueuesAsync(pooled.Broker);
     }
 
