@@ -217,6 +217,7 @@ static string Expand(string text, string targets)
         ("$queues", "main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals"),
         ("$dead_queues", "main.dead|admin.dead"),
         ("$without_probes", "http_route!~\"(/flask)?(/api)?/(alive|ready|health|metrics)/?\""),
+        ("$changes", "http_request_method=~\"POST|PUT|PATCH|DELETE\""),
         // Grafana replaces $environment.
         ("$selected", "environment=\"$environment\""),
     ];

@@ -17,6 +17,7 @@ public sealed class DrillFixture : IAsyncLifetime
         ("for: 1m", "for: 8s"),
         ("for: 2m", "for: 8s"),
         ("for: 3m", "for: 25s"),
+        ("[100s]", "[20s]"),
         ("job_name: ", "job_name: shop-"),
         ("scrape_configs:", "scrape_configs:\n  - job_name: billing\n    dns_sd_configs: [{ names: [billing], type: A, port: 80 }]"),
     ];

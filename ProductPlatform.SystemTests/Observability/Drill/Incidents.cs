@@ -25,6 +25,7 @@ internal static class Incidents
         new("secret-mistyped", "PlatformDatabaseFailing", "Main.Api", "no credentials", MistypeSecretAsync) { Restarts = true },
         new("table-missing", "PlatformDatabaseFailing", "Main.Api", "error 1146", RenameTableAsync),
         new("product-locked", "PlatformMessageStuck", "Main.Worker", "error 1205", LockProductAsync),
+        new("outbox-locked", "PlatformChangesFailing", "Admin.Api", "Lock wait timeout", LockOutboxAsync),
         new("dead-letter", "PlatformDeadLetters", "Main.Worker", "is in the dead-letter queue", SendMalformedAsync),
         new("change-refused", "PlatformDeadLetters", "Main.Worker", "error 1644", RefuseChangesAsync),
         new("memory-alarm", "PlatformBrokerFailing", "Admin.Api", "low on memory", RaiseMemoryAlarmAsync),
@@ -87,6 +88,26 @@ internal static class Incidents
     {
         await platform.ExecuteAsync("RENAME TABLE protection_keys TO away");
         return () => platform.ExecuteAsync("RENAME TABLE away TO protection_keys");
+    }
+
+    /// <summary>The statement finds no row, but its lock keeps others from adding one.</summary>
+    private static async Task<Func<Task>> LockOutboxAsync(DrillPlatform platform)
+    {
+        var held = await HeldLock.TakeAsync(platform.Data.AdminDatabase, "DELETE FROM outbox");
+        var editing = EditUntilSavedAsync();
+        return async () =>
+        {
+            await held.DisposeAsync();
+            await editing;
+        };
+
+        // Each refused attempt waits for the lock.
+        Task EditUntilSavedAsync() =>
+            Eventually.IsTrueAsync(
+                async () => await Record.ExceptionAsync(platform.ChangePriceAsync) is null,
+                "the price is saved",
+                TimeSpan.FromMinutes(4)
+            );
     }
 
     private static async Task<Func<Task>> LockProductAsync(DrillPlatform platform)

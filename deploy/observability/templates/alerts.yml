@@ -85,6 +85,21 @@
       annotations:
         summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.process }} fail"
         runbook_url: docs/deploy/monitoring.md#platformerrors
+    # Changes are too few for the ratio of PlatformErrors. The last three conditions leave out causes with an alert of their own, and restarts.
+    - alert: PlatformChangesFailing
+      expr: >-
+        group by (environment, job, process, http_route) (
+          platform(rate(http_server_request_duration_seconds_count{$changes, http_response_status_code=~"5.."}[100s]) > 0))
+        unless on (environment, process, http_route)
+          platform(rate(http_server_request_duration_seconds_count{$changes, http_response_status_code=~"[23].."}[100s]) > 0)
+        unless on (environment) platform(max_over_time(health_check_status{check=~"database|pictures|delivery"}[100s]) > 0)
+        unless on (environment) platform(min_over_time(up[100s]) == 0 and on (job, instance) platform:target:info{process="admin-api"})
+        unless on (environment) platform:outage:info{process="admin-api"}
+      for: 3m
+      labels: { severity: critical }
+      annotations:
+        summary: "{{ $labels.process }} saves no change through {{ $labels.http_route }}"
+        runbook_url: docs/deploy/monitoring.md#platformchangesfailing
     - alert: PlatformSlow
       expr: >-
         job:http_duration_seconds:p99_5m > 1

@@ -231,3 +231,42 @@ tests:
       - expr: *fired
         eval_time: 30m
         exp_samples: []
+
+  - name: changes that keep failing are reported although reads succeed, but not one failure, or failures among successes
+    interval: 1m
+    input_series:
+      - *main-api
+      - *main-api-info
+      - *admin-api
+      - *admin-api-info
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="main-api", http_request_method="POST", http_route="/like", http_response_status_code="503"}', values: "0+1x30" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="main-api", http_request_method="POST", http_route="/like", http_response_status_code="200"}', values: "7x10 8+1x19" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="admin-api", http_request_method="POST", http_route="/once", http_response_status_code="500"}', values: "1x2 2x27" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="admin-api", http_request_method="POST", http_route="/some", http_response_status_code="500"}', values: "0+1x30" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="admin-api", http_request_method="POST", http_route="/some", http_response_status_code="302"}', values: "0+1x30" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="main-api", http_request_method="GET", http_route="/like", http_response_status_code="200"}', values: "0+900x30" }
+    promql_expr_test:
+      - expr: group by (http_route) (last_over_time(ALERTS{alertname="PlatformChangesFailing", alertstate="firing"}[30m]))
+        eval_time: 30m
+        exp_samples: [{ labels: '{http_route="/like"}', value: 1 }]
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: PlatformChangesFailing
+        exp_alerts:
+          - exp_labels: { severity: critical, environment: staging, job: shop, process: main-api, http_route: /like }
+            exp_annotations: { summary: "main-api saves no change through /like", runbook_url: "docs/deploy/monitoring.md#platformchangesfailing" }
+      - { eval_time: 11m, alertname: PlatformChangesFailing, exp_alerts: [] }
+
+  - name: failed changes fire no second alert during an outage of the database or a restart of Admin.Api
+    interval: 1m
+    input_series:
+      - *main-api
+      - *main-api-info
+      - { series: 'up{job="shop", instance="admin-api"}', values: "1x19 0 0 1x8" }
+      - *admin-api-info
+      - { series: 'health_check_status{job="shop", instance="main-api", check="database"}', values: "1x10 0x19" }
+      - { series: 'http_server_request_duration_seconds_count{job="shop", instance="main-api", http_request_method="POST", http_route="/like", http_response_status_code="503"}', values: "0+1x10 10x7 11 12 13 14x8" }
+    promql_expr_test:
+      - expr: last_over_time(ALERTS{alertname="PlatformChangesFailing", alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
