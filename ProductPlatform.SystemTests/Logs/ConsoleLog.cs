@@ -20,7 +20,7 @@ internal static partial class ConsoleLog
     /// Matches a warning that Kestrel sometimes logs for a closed connection (https://github.com/dotnet/aspnetcore/issues/52324).
     /// </summary>
     [GeneratedRegex(
-        @"\Awarn: Microsoft\.AspNetCore\.Server\.Kestrel\[0\]\n +Connection processing ended abnormally\.\n +System\.InvalidOperationException: Reading is "
+        @"\Awarn: Microsoft\.AspNetCore\.Server\.Kestrel\[0\]\n( +=> .*\n)? +Connection processing ended abnormally\.\n +System\.InvalidOperationException: Reading is "
     )]
     private static partial Regex KestrelWarning();
 }

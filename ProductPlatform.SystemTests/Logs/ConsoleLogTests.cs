@@ -9,6 +9,7 @@ public sealed class ConsoleLogTests
 
     private const string KestrelWarning = """
         warn: Microsoft.AspNetCore.Server.Kestrel[0]
+              => ConnectionId:0HNR9FTT44UU4
               Connection processing ended abnormally.
               System.InvalidOperationException: Reading is already in progress.
                  at System.IO.Pipelines.ThrowHelper.ThrowInvalidOperationException_AlreadyReading()
