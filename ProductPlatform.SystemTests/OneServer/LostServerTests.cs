@@ -1,12 +1,13 @@
 using System.Net;
 using ProductPlatform.TestEnvironment;
+using Xunit.Abstractions;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
-/// <summary>Follows a shop of the last release until its server is deleted, and docs/server/copies.md brings it back.</summary>
+/// <summary>Follows a shop of the last release until its server is deleted, and docs/server/copies.md brings it back. Its next version comes from a clone.</summary>
 [Trait("Category", "Install")]
 [Collection(TestNetwork.Collection)]
-public sealed class LostServerTests
+public sealed class LostServerTests(ITestOutputHelper output)
 {
     private const string Settings = "/etc/productplatform.env";
     private const string Extract = "tar -xf /shared/second.tar.gz -C /root && cd /root/productplatform-*/";
@@ -42,6 +43,9 @@ public sealed class LostServerTests
         monitor.Attempts.Clear();
         await replacement.RunAsync(Watch);
         Assert.NotEmpty(monitor.Attempts);
+
+        await SourceSteps.BuildAndInstallAsync(replacement, shop);
+        output.WriteLine($"Memory after the build in MiB (private, loaded files): {replacement.Memory.Usage}");
     }
 
     private static async Task<PublicShop> InstallAndUpgradeAsync(TestHost host)
@@ -88,6 +92,7 @@ public sealed class LostServerTests
     {
         var copies = await live.RunAsync("productplatform copies list");
         await using var trial = await TestHost.StartAsync(getsNames: false);
+        await AssertSeparateAsync(live, trial);
         var refusal = await trial.FailAsync($"{Extract} && {(sheet with { Password = "forgotten" }).Answers} | {sheet.Restore}");
         Assert.Contains("The password doesn't open the copies", refusal, StringComparison.Ordinal);
 
@@ -98,6 +103,14 @@ public sealed class LostServerTests
         Assert.Contains("Caddy has got no certificate", restored, StringComparison.Ordinal);
         await trial.RunAsync("productplatform backup; productplatform status | grep '^note *Copy *None until shop.test leads'");
         Assert.Equal(copies, await live.RunAsync("productplatform copies list"));
+    }
+
+    /// <summary>Two hosts keep their units in separate control groups, also after one has rebooted.</summary>
+    private static async Task AssertSeparateAsync(TestHost live, TestHost trial)
+    {
+        const string list = "ls /sys/fs/cgroup/system.slice";
+        Assert.Contains("productplatform-main-api.service", await live.RunAsync(list), StringComparison.Ordinal);
+        Assert.DoesNotContain("productplatform", await trial.RunAsync(list), StringComparison.Ordinal);
     }
 
     private static async Task RestoreAsync(TestHost host, PublicShop shop, KeptSheet sheet)

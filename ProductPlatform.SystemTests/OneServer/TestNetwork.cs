@@ -8,7 +8,7 @@ namespace ProductPlatform.SystemTests.OneServer;
 /// <summary>The network that eng/test-install has prepared. The tests are a machine in it, as a visitor on the internet is.</summary>
 internal static class TestNetwork
 {
-    /// <summary>The tests use the hosts one after another, because they share the host names.</summary>
+    /// <summary>The tests of one network use the hosts one after another, because they share the host names.</summary>
     internal const string Collection = "One server";
 
     internal const string OwnAddress = "192.0.2.1";

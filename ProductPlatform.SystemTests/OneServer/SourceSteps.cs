@@ -1,23 +1,14 @@
-using Xunit.Abstractions;
-
 namespace ProductPlatform.SystemTests.OneServer;
 
 /// <summary>Follows the manual's commands for a clone, on a server with a firewall where the shop already runs.</summary>
-[Trait("Category", "Install")]
-[Collection(TestNetwork.Collection)]
-public sealed class SourceInstallTests(ITestOutputHelper output)
+internal static class SourceSteps
 {
     private const string Install = $"cd ~/productplatform && deploy/install {TestNetwork.ShopHost} --email {TestNetwork.Email}";
+    private const string FindPrograms = "systemctl status productplatform-main-api | grep --only-matching --max-count=1 'versions/[^/]*'";
 
-    [Fact]
-    public async Task A_clone_is_built_and_installed_beside_the_running_shop()
+    public static async Task BuildAndInstallAsync(TestHost host, PublicShop shop)
     {
-        await using var host = await TestHost.StartAsync();
         await OpenFirewallAsync(host);
-        await using var owner = await Owner.SignInAsync(await host.RunAsync(TestNetwork.Install));
-        var shop = new PublicShop(await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200)));
-        await shop.LikeAsync();
-
         await host.RunAsync("apt-get install --yes --no-install-recommends ca-certificates curl git '^libicu[0-9]+$' >/dev/null");
         await host.RunAsync("cd && git clone --quiet /shared/source.git productplatform");
         Assert.Contains("The build needs the .NET 10 SDK", await host.FailAsync(Install), StringComparison.Ordinal);
@@ -29,16 +20,17 @@ public sealed class SourceInstallTests(ITestOutputHelper output)
             ~/.dotnet/dotnet nuget remove source nuget.org && ~/.dotnet/dotnet nuget add source /downloads/packages
             """
         );
+        var programsOfArchive = await host.RunAsync(FindPrograms);
         var installing = host.RunAsync(Install);
         await shop.BrowseAsync(until: installing);
         await installing;
 
         var commit = await host.RunAsync("git -C ~/productplatform rev-parse --short=7 HEAD");
         await host.RunAsync($"productplatform status | grep 'Version .*{commit}'");
+        Assert.NotEqual(programsOfArchive, await host.RunAsync(FindPrograms));
         await shop.AddProductAsync();
         await shop.AssertWholeAsync(host);
         Assert.Equal(0, host.Memory.Kills);
-        output.WriteLine($"Memory after the build in MiB (private, loaded files): {host.Memory.Usage}");
     }
 
     /// <summary>Runs the command that the refusal prints.</summary>
@@ -48,7 +40,7 @@ public sealed class SourceInstallTests(ITestOutputHelper output)
         await host.InstallPackagesAsync("ufw procps");
         await host.RunAsync("ufw --force enable");
 
-        var refusal = await host.FailAsync(TestNetwork.Install);
+        var refusal = await host.FailAsync($"productplatform install {TestNetwork.ShopHost} --email {TestNetwork.Email}");
 
         await host.RunAsync(refusal.Split("Open them: sudo ")[1].Split('\n')[0]);
     }
