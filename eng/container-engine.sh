@@ -61,6 +61,21 @@ YAML
     docker push --quiet "$BASE_IMAGE" >/dev/null
 }
 
+platform_images=(localhost/productplatform/{admin,main}-{api,worker})
+
+# Arguments: the path of an archive, followed by its images. The move makes sure that an interrupted run leaves no archive.
+save_images() {
+    docker save --output "$1.unfinished" "${@:2}"
+    mv "$1.unfinished" "$1"
+}
+
+# Builds the images of the services with the script of their source. Arguments: the folder of the source, the version, and the path of the archive.
+build_images() {
+    REGISTRY='' VERSION=$2 STAND_INS=allow SOURCE_URL=https://example.com/productplatform "$1/deploy/images/build"
+    cp "$1"/artifacts/images/*.cdx.json "$(dirname "$3")"
+    save_images "$3" "${platform_images[@]/%/:$2}"
+}
+
 stop_engine() {
     if [ -n "$engine" ]; then
         docker ps --all --quiet | xargs -r docker rm --force --volumes >/dev/null 2>&1 || true

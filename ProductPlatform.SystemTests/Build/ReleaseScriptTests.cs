@@ -16,6 +16,8 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         echo "$0 $*" >>artifacts/calls
         [[ $0 != *build ]] || echo "$RANDOM$$" >"artifacts/productplatform-$(eng/version --label)-linux-x64.tar.gz"
         [[ $1 != install ]] || test -e "$ARCHIVE" || exit 1
+        [[ $1 != containers ]] || { mkdir -p "$IMAGES" && touch "$IMAGES/current.tar"; } || exit 1
+        [[ $1 != kubernetes ]] || test -e "$IMAGES/current.tar" || exit 1
         [[ "$0 $*" != "$STOP" ]] || kill -KILL "$RUN"
         [[ -z $LEAST_COVERAGE ]] || echo "Line coverage: 85.0 %"
         echo "2 passed, 0 failed"
@@ -45,7 +47,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_killed_run_continues_with_the_parts_that_have_not_passed_and_builds_one_archive()
+    public async Task A_killed_run_continues_with_the_parts_that_have_not_passed_and_builds_once()
     {
         await RunAsync("export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
         Assert.Matches(

@@ -146,7 +146,7 @@ internal sealed partial class ManifestDeployment : IAsyncDisposable
             .. resource["env"]!.AsObject().Select(variable => $"--env={variable.Key}={Resolve(variable.Value)}"),
             .. resource["volumes"]?.AsArray().Select(volume => $"--volume={_name}-{volume!["name"]}:{volume["target"]}") ?? [],
             .. Options.GetValueOrDefault(name, []),
-            resource["image"]?.ToString() ?? $"{_registry}/productplatform/{program}:first",
+            resource["image"]?.ToString() ?? $"{_registry}/productplatform/{program}:current",
         ];
     }
 

@@ -8,14 +8,11 @@ internal static class Docker
 {
     internal static string Registry => Setting("REGISTRY");
 
-    /// <summary>The version that compose.yaml starts first.</summary>
-    internal const string First = "first";
+    /// <summary>The version that compose.yaml starts first. The Kubernetes tests use the same images.</summary>
+    internal const string First = "current";
 
-    /// <summary>The same commit, built again in another directory.</summary>
+    /// <summary>A clean build of the same commit.</summary>
     internal const string Second = "second";
-
-    /// <summary>A clean build of the same commit in the directory of <see cref="Second"/>.</summary>
-    internal const string Third = "third";
 
     internal static string Image(string name, string version = First) => $"{Registry}/productplatform/{name}:{version}";
 

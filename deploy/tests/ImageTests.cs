@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using CliWrap;
 
 namespace ProductPlatform.ContainerTests;
 
@@ -79,11 +80,33 @@ public sealed class ImageTests
     [Fact]
     public async Task Builds_are_reproducible()
     {
-        var before = await GetFileHashesAsync(Docker.Image("main-api", Docker.Second));
-        var after = await GetFileHashesAsync(Docker.Image("main-api", Docker.Third));
+        var before = await GetFileHashesAsync(Docker.Image("main-api"));
+        var after = await GetFileHashesAsync(Docker.Image("main-api", Docker.Second));
 
         Assert.Contains("Main.Api.dll", before.Keys);
         Assert.Empty(before.Except(after).Concat(after.Except(before)).Select(file => file.Key).Distinct());
+    }
+
+    [Theory]
+    [MemberData(nameof(Images))]
+    public async Task An_image_has_the_same_assemblies_as_the_archive(string image, string project)
+    {
+        var extracted = Directory.CreateTempSubdirectory();
+        try
+        {
+            await Cli.Wrap("tar")
+                .WithArguments(["-xf", Docker.Setting("ARCHIVE"), "-C", extracted.FullName, "--strip-components=1"])
+                .ExecuteAsync();
+            var inArchive = GetFileHashes(Path.Combine(extracted.FullName, "programs", project));
+            var inImage = await GetFileHashesAsync(Docker.Image(image));
+
+            Assert.Contains($"{project}.dll", inImage.Keys);
+            Assert.DoesNotContain(inArchive.Except(inImage).Concat(inImage.Except(inArchive)), file => Path.GetExtension(file.Key) == ".dll");
+        }
+        finally
+        {
+            extracted.Delete(recursive: true);
+        }
     }
 
     [Theory]
@@ -111,19 +134,12 @@ public sealed class ImageTests
     }
 
     /// <summary>Returns the hashes of the application's files in an image, by path.</summary>
-    private static Task<SortedDictionary<string, string>> GetFileHashesAsync(string image) =>
-        WithApplicationAsync(
-            image,
-            directory => new SortedDictionary<string, string>(
-                Directory
-                    .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
-                    .ToDictionary(
-                        file => Path.GetRelativePath(directory, file),
-                        file => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))
-                    ),
-                StringComparer.Ordinal
-            )
-        );
+    private static Task<Dictionary<string, string>> GetFileHashesAsync(string image) => WithApplicationAsync(image, GetFileHashes);
+
+    private static Dictionary<string, string> GetFileHashes(string directory) =>
+        Directory
+            .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
+            .ToDictionary(file => Path.GetRelativePath(directory, file), file => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file))));
 
     private static Task<string> ReadAsync(string image, string file) =>
         WithApplicationAsync(image, directory => File.ReadAllText(Path.Combine(directory, file)));
