@@ -7,10 +7,11 @@ namespace ProductPlatform.SystemTests.Releases;
 /// <summary>What a release has shown of the folder .data that its <c>./run</c> has filled. The folder is kept beside the release's build.</summary>
 /// <param name="Photo">The path of the uploaded photo; null if the release has no uploads.</param>
 /// <param name="Contents">The result of <see cref="ReleasedShop.ReadAsync"/>.</param>
-internal sealed record ReleasedFolder(string? Photo, string[] Contents)
+/// <param name="Calls">What a <see cref="RecordedClient"/> has sent to the release, with the answers.</param>
+internal sealed record ReleasedFolder(string? Photo, string[] Contents, RecordedCall[] Calls)
 {
-    /// <summary>Raise the number after a change of what <see cref="ReleasedShop"/> stores or reads.</summary>
-    private const string KeptFolders = "filled-1";
+    /// <summary>Raise the number after a change of what <see cref="ReleasedShop"/> or its client stores or reads.</summary>
+    private const string KeptFolders = "filled-2";
 
     /// <summary>Copies .data and the user secrets into a folder. Only the first call for a release and an environment starts that release.</summary>
     internal static async Task<ReleasedFolder> CopyAsync(string release, string environment, string target)
@@ -36,8 +37,11 @@ internal sealed record ReleasedFolder(string? Photo, string[] Contents)
         await using (var old = shop.Start([Path.Combine(checkout, "run")]))
         {
             await old.WaitUntilReadyAsync();
-            var photo = await shop.FillAsync(checkout);
-            filled = new ReleasedFolder(photo, await shop.ReadAsync(photo));
+            await shop.AddOwnerAsync(checkout);
+            var calls = await shop.Client.RecordAsync();
+            // This also waits until the shop has the events of the client.
+            var photo = await shop.AddProductWithPhotoAsync();
+            filled = new ReleasedFolder(photo, await shop.ReadAsync(photo), calls);
         }
 
         Directory.Move(data, Path.Combine(kept, ".data"));

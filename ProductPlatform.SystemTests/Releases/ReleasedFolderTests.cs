@@ -1,6 +1,6 @@
 namespace ProductPlatform.SystemTests.Releases;
 
-/// <summary>Opens the folder .data of each commit in <c>eng/releases.txt</c> with today's <c>./run</c>, in another place.</summary>
+/// <summary>Opens the folder .data of each commit in <c>eng/releases.txt</c> with today's <c>./run</c>, in another place, and repeats its client's calls.</summary>
 [Trait("Category", "Upgrade")]
 public sealed class ReleasedFolderTests : IDisposable
 {
@@ -34,6 +34,7 @@ public sealed class ReleasedFolderTests : IDisposable
 
         Assert.Equal(released.Contents, await shop.ReadAsync(released.Photo));
         Assert.Equal("/admin", await shop.SignInAsync());
+        Assert.Equal("", string.Join('\n', await shop.Client.ReplayAsync(released.Calls)));
         await shop.AddLikedProductAsync("After the upgrade", "/pictures/mug.svg");
     }
 }

@@ -20,6 +20,8 @@ internal sealed partial class ReleasedShop(string environment, string secrets) :
     private readonly Visitor _admin = new(new Uri($"http://localhost:{LoopbackPort.Find()}"));
     private readonly Visitor _shop = new(new Uri($"http://localhost:{LoopbackPort.Find()}"));
 
+    internal RecordedClient Client => new(_admin.Http, _shop.Http);
+
     public void Dispose()
     {
         _admin.Dispose();
@@ -42,9 +44,7 @@ internal sealed partial class ReleasedShop(string environment, string secrets) :
             command
         );
 
-    /// <summary>Adds an account and a liked product. Returns the path of its photo; null if the release has no uploads.</summary>
-    internal async Task<string?> FillAsync(string checkout)
-    {
+    internal async Task AddOwnerAsync(string checkout) =>
         await Cli.Wrap("dotnet")
             .WithArguments([
                 Path.Combine(checkout, "Admin.Worker/bin/Debug/net10.0/Admin.Worker.dll"),
@@ -66,6 +66,9 @@ internal sealed partial class ReleasedShop(string environment, string secrets) :
             )
             .ExecuteBufferedAsync();
 
+    /// <summary>Adds a liked product. Returns the path of its photo; null if the release has no uploads.</summary>
+    internal async Task<string?> AddProductWithPhotoAsync()
+    {
         using var form = new MultipartFormDataContent { { new ByteArrayContent(TestPictures.TurnedJpeg()), "file", "vase.jpg" } };
         using var uploaded = await _admin.Http.PostAsync("/api/pictures", form);
         var photo =
