@@ -15,6 +15,12 @@ internal static class ServerUnits
 
         """;
 
+    /// <summary>A broker that starts on a full disk can hang until its unit's timeout of ten minutes. Below 50 MiB, it would take no message.</summary>
+    private const string RequireRoom = $"""
+        ExecStartPre=/bin/sh -c 'test ! -d {LocalBroker.Data} || test $$(df --block-size=1M --output=avail {LocalBroker.Data} | tail -n 1) -gt 50'
+
+        """;
+
     public static async Task<List<string>> ListAsync(Site site, SettingsFile settings, CancellationToken cancellationToken)
     {
         List<string> units = [];
@@ -37,6 +43,6 @@ internal static class ServerUnits
     public static async Task KeepRunningAsync(Site site, SettingsFile settings, CancellationToken cancellationToken)
     {
         foreach (var unit in await ListAsync(site, settings, cancellationToken))
-            Systemd.WriteDropIn(unit, Restart);
+            Systemd.WriteDropIn(unit, unit == LocalBroker.Unit && LocalBroker.IsOwn(settings) ? Restart + RequireRoom : Restart);
     }
 }

@@ -130,6 +130,18 @@ internal static class DamageSteps
         await host.WaitUntilAsync("productplatform watch && productplatform status");
     }
 
+    /// <summary>The broker waits for room, and then returns without help.</summary>
+    public static async Task StartBrokerWithoutRoomAsync(TestHost host, PublicShop shop)
+    {
+        await host.RunAsync("fallocate --length $(($(df --output=avail / | tail -n 1) - 40000))K /filler");
+        await host.FailAsync("systemctl restart rabbitmq-server");
+        await shop.LikeAsync();
+
+        await host.RunAsync("rm /filler");
+
+        await shop.AssertWholeAsync(host);
+    }
+
     /// <summary>The like after the backup shows that the previous data returns.</summary>
     public static async Task KillRestoreAndLoseAccountsAndBrokerAsync(TestHost host, PublicShop shop)
     {

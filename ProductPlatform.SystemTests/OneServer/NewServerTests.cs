@@ -29,6 +29,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
             shop = await FillAsync(host, owner);
             await CrashAsync(host, shop);
             await FillDiskAsync(host, shop, owner, mail);
+            await DamageSteps.StartBrokerWithoutRoomAsync(host, shop);
             await UpgradeAsync(host, shop);
             await BackUpAtNightAsync(host, shop);
         }

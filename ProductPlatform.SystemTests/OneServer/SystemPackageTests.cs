@@ -17,6 +17,7 @@ public sealed class SystemPackageTests
         [
             UpgradeAsync,
             DamageSteps.KillEachUnitAndRebootAsync,
+            DamageSteps.StartBrokerWithoutRoomAsync,
             DamageSteps.ZeroFilesOfDatabaseAsync,
             DamageSteps.ZeroTableAsync,
             DamageSteps.DeleteFilesOfRunningDatabaseAsync,

@@ -133,7 +133,7 @@ internal sealed class TestHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await TryRunAsync($"journalctl --no-pager >/shared/{_name}.log");
+        await TryRunAsync($"(journalctl --no-pager; tail --lines=300 /var/log/rabbitmq/*.log) >/shared/{_name}.log");
         File.Copy(Path.Combine(TestNetwork.Shared, $"{_name}.log"), Path.ChangeExtension(LogFile, $"{_name}.log"), overwrite: true);
         await StopAsync(isPowerCut: true);
         await RunOutsideAsync($"ip netns delete {_name}; umount '{_root}'; rm '{_root}.img'");

@@ -101,7 +101,10 @@ public sealed class ImageTests
             var inImage = await GetFileHashesAsync(Docker.Image(image));
 
             Assert.Contains($"{project}.dll", inImage.Keys);
-            Assert.DoesNotContain(inArchive.Except(inImage).Concat(inImage.Except(inArchive)), file => Path.GetExtension(file.Key) == ".dll");
+            Assert.DoesNotContain(
+                inArchive.Except(inImage).Concat(inImage.Except(inArchive)),
+                file => Path.GetExtension(file.Key) == ".dll"
+            );
         }
         finally
         {
@@ -139,7 +142,10 @@ public sealed class ImageTests
     private static Dictionary<string, string> GetFileHashes(string directory) =>
         Directory
             .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
-            .ToDictionary(file => Path.GetRelativePath(directory, file), file => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file))));
+            .ToDictionary(
+                file => Path.GetRelativePath(directory, file),
+                file => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))
+            );
 
     private static Task<string> ReadAsync(string image, string file) =>
         WithApplicationAsync(image, directory => File.ReadAllText(Path.Combine(directory, file)));
