@@ -38,7 +38,7 @@ internal static class DamageSteps
             await shop.AssertWholeAsync(host);
         }
 
-        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+        Assert.Equal([80, 443], await host.ScanAsync());
     }
 
     public static async Task ZeroFilesOfDatabaseAsync(TestHost host, PublicShop shop)

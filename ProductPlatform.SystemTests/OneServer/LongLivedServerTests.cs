@@ -214,7 +214,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
             StringComparison.Ordinal
         );
         Assert.Equal("", await host.RunAsync("dpkg --audit"));
-        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+        Assert.Equal([80, 443], await host.ScanAsync());
         await AssertNamesRedirectAsync(shop);
     }
 
@@ -235,7 +235,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
     {
         await host.RunAsync("productplatform uninstall");
         Assert.Equal("", await host.RunAsync("find /usr/local /etc/systemd /run/*.sock -name '*productplatform*' 2>/dev/null || true"));
-        Assert.Empty(await TestNetwork.ScanAsync(host.Address));
+        Assert.Empty(await host.ScanAsync());
 
         await host.RunAsync($"/shared/first/{Rename}");
         await AssertNamesRedirectAsync(shop);

@@ -62,7 +62,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         var owner = await Owner.SignInAsync(installed);
         output.WriteLine($"Idle memory in MiB (private, loaded files): {await host.MeasureIdleAsync(owner)}");
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
-        Assert.Equal([80, 443], await TestNetwork.ScanAsync(host.Address));
+        Assert.Equal([80, 443], await host.ScanAsync());
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
         Assert.Equal(15, (await host.RunAsync("productplatform status")).Split('\n').Length);
         return owner;
@@ -258,7 +258,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
                 "find /usr/local /etc/systemd /etc/caddy -name '*productplatform*'; find /proc -maxdepth 1 -user productplatform"
             )
         );
-        Assert.Empty(await TestNetwork.ScanAsync(host.Address));
+        Assert.Empty(await host.ScanAsync());
 
         Assert.EndsWith("Sign in at https://admin.shop.test/admin", await host.RunAsync(TestNetwork.Install), StringComparison.Ordinal);
         await shop.LikeAsync();

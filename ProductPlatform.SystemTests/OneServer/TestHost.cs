@@ -121,6 +121,16 @@ internal sealed class TestHost : IAsyncDisposable
         return Memory.Usage;
     }
 
+    /// <summary>Returns the ports that the internet finds open. The log gets the programs that listen, to explain an unexpected port.</summary>
+    public async Task<List<int>> ScanAsync()
+    {
+        const string listeners = "ss --listening --tcp --numeric --processes";
+        await RunAsync(listeners);
+        var open = await TestNetwork.ScanAsync(Address);
+        await RunAsync(listeners);
+        return open;
+    }
+
     /// <summary>Installs packages, as the owner has done before.</summary>
     public Task InstallPackagesAsync(string packages) => RunAsync($"apt-get install --yes --no-install-recommends {packages} >/dev/null");
 

@@ -74,7 +74,7 @@ public sealed class UsedServerTests
         await host.RunAsync("mount --bind --read-only /proc/sys/net /proc/sys/net");
         await host.RunAsync("productplatform uninstall");
 
-        Assert.DoesNotContain(443, await TestNetwork.ScanAsync(host.Address));
+        Assert.DoesNotContain(443, await host.ScanAsync());
         await AssertOthersWorkAsync();
 
         async Task AssertOthersWorkAsync()
