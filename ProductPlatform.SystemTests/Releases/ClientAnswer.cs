@@ -38,15 +38,20 @@ internal sealed record ClientAnswer(HttpStatusCode Status, string? MediaType, st
                     ? FindMissing(member.Value, value, $"{path}.{member.Key}")
                     : [$"no {path}.{member.Key}"]
             ),
-            // The lists can have other items, or none.
-            (JsonArray items, JsonArray laterItems) => items
-                .Take(1)
-                .Zip(laterItems)
-                .SelectMany(pair => FindMissing(pair.First, pair.Second, $"{path}[0]")),
-            _ when later is null || GetKind(recorded) == GetKind(later) => [],
+            (JsonArray { Count: 0 }, JsonArray) => [],
+            (JsonArray, JsonArray { Count: 0 }) => [$"{path} is empty"],
+            // The list can have more items and another order, so the most similar item counts.
+            (JsonArray items, JsonArray laterItems) => laterItems
+                .Select(item => FindMissing(items[0], item, $"{path}[0]").ToArray())
+                .MinBy(missing => missing.Length)!,
+            _ when GetKind(recorded) == GetKind(later) => [],
             _ => [$"{path} is {GetKind(later)} instead of {GetKind(recorded)}"],
         };
 
-    private static string GetKind(JsonNode node) =>
-        node.GetValueKind() is JsonValueKind.True or JsonValueKind.False ? "Boolean" : node.GetValueKind().ToString();
+    private static string GetKind(JsonNode? node) =>
+        (node?.GetValueKind() ?? JsonValueKind.Null) switch
+        {
+            JsonValueKind.True or JsonValueKind.False => "Boolean",
+            var kind => kind.ToString(),
+        };
 }

@@ -18,6 +18,10 @@ public sealed class ClientAnswerTests
     [InlineData("""{"items": [{"id": "7", "visible": true, "price": null}]}""", "$.items[0].id is String instead of Number")]
     [InlineData("""{"items": [{"id": 7, "visible": true}]}""", "no $.items[0].price")]
     [InlineData("""[{"id": 7, "visible": true, "price": null}]""", "$ is Array instead of Object")]
+    [InlineData("""{"items": [{"id": null}, {"id": 7, "visible": true, "price": null}]}""", null)]
+    [InlineData("""{"items": [{"id": null, "visible": true, "price": null}]}""", "$.items[0].id is Null instead of Number")]
+    [InlineData("""{"items": []}""", "$.items is empty")]
+    [InlineData("null", "$ is Null instead of Object")]
     public void An_answer_may_add_members_but_neither_remove_nor_retype_them(string later, string? missing) =>
         Assert.Equal(missing, Recorded.FindMissingIn(Recorded with { Body = JsonNode.Parse(later) }).SingleOrDefault());
 

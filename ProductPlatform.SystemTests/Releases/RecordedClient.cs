@@ -39,7 +39,7 @@ internal sealed class RecordedClient(HttpClient admin, HttpClient shop)
     internal async Task<RecordedCall[]> RecordAsync()
     {
         ClientRequest[] described = [.. await ReadRoutesAsync("admin"), .. await ReadRoutesAsync("main")];
-        var reads = described.Where(request => request.Method == "GET");
+        var reads = described.Where(request => request.Method == "GET").Select(WithFixedDays);
         var writes = Writes.Where(request => described.Contains(request with { Body = null }));
         return await SendAsync([.. reads, .. writes]);
     }
@@ -54,6 +54,18 @@ internal sealed class RecordedClient(HttpClient admin, HttpClient shop)
             from difference in pair.First.Answer.FindMissingIn(pair.Second.Answer)
             select $"{pair.First.Request}: {difference}",
         ];
+    }
+
+    /// <summary>By default, Insights has the last 30 days, which are empty when an older recording is repeated.</summary>
+    private static ClientRequest WithFixedDays(ClientRequest request)
+    {
+        var today = DateOnly.FromDateTime(DateTime.UtcNow);
+        return request.Route.Contains("/insights/", StringComparison.Ordinal)
+            ? request with
+            {
+                Route = $"{request.Route}?from={today.AddDays(-29):O}&to={today:O}",
+            }
+            : request;
     }
 
     private async Task<IEnumerable<ClientRequest>> ReadRoutesAsync(string service)

@@ -11,7 +11,7 @@ namespace ProductPlatform.SystemTests.Releases;
 internal sealed record ReleasedFolder(string? Photo, string[] Contents, RecordedCall[] Calls)
 {
     /// <summary>Raise the number after a change of what <see cref="ReleasedShop"/> or its client stores or reads.</summary>
-    private const string KeptFolders = "filled-2";
+    private const string KeptFolders = "filled-3";
 
     /// <summary>Copies .data and the user secrets into a folder. Only the first call for a release and an environment starts that release.</summary>
     internal static async Task<ReleasedFolder> CopyAsync(string release, string environment, string target)
