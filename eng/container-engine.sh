@@ -76,6 +76,21 @@ build_images() {
     save_images "$3" "${platform_images[@]/%/:$2}"
 }
 
+# Prints a name that changes with the content of the base image.
+describe_base_image() {
+    local archive
+    archive=$(deploy/tests/images/archive base) || engine_unavailable "Debian's packages cannot be downloaded."
+    basename "$archive" .tar
+}
+
+# Deletes current.tar in the folder $1, unless it was built from this commit, with the same uncommitted changes and the same base image.
+discard_outdated_images() {
+    local inputs
+    inputs=$(git rev-parse HEAD && eng/input-key uncommitted && describe_base_image)
+    [ "$(cat "$1/current.inputs" 2>/dev/null)" = "$inputs" ] || rm -f "$1/current.tar"
+    echo "$inputs" >"$1/current.inputs"
+}
+
 stop_engine() {
     if [ -n "$engine" ]; then
         docker ps --all --quiet | xargs -r docker rm --force --volumes >/dev/null 2>&1 || true

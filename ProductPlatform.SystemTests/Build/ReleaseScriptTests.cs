@@ -109,6 +109,28 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("touch recorder artifacts/log", true)]
+    [InlineData("git commit -q --allow-empty -m next", false)]
+    [InlineData("echo >>recorder", false)]
+    [InlineData("echo second >'new file'", false)]
+    [InlineData("BASE=newer", false)]
+    public async Task Images_are_used_again_only_with_the_same_inputs(string change, bool areKept)
+    {
+        var result = await RunAsync(
+            $"""
+            set -e && . "$SOURCE/eng/container-engine.sh" && mkdir -p artifacts && export BASE=first && echo first >'new file'
+            echo 'echo "base-$BASE.tar"' | install -D /dev/stdin deploy/tests/images/archive
+            discard_outdated_images artifacts && touch artifacts/current.tar
+            {change}
+            discard_outdated_images artifacts
+            """
+        );
+
+        Assert.True(result.IsSuccess, result.StandardError);
+        Assert.Equal(areKept, File.Exists(Path.Combine(_root, "artifacts/current.tar")));
+    }
+
+    [Theory]
     [InlineData("touch new-file; eng/release", "Commit your changes")]
     [InlineData("eng/release everything", "The parts are: ci ")]
     public async Task Uncommitted_files_and_unknown_parts_are_refused(string command, string advice)
