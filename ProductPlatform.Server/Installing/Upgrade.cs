@@ -92,6 +92,8 @@ internal static class Upgrade
         await Units.WriteAsync(platform, cancellationToken);
         if (LocalBroker.IsManaged(platform.Settings))
             await LocalBroker.UpdatePoliciesAsync(cancellationToken);
+        if (LocalBroker.IsOwn(platform.Settings))
+            LocalBroker.RestrictHelperNodes();
         if (platform.Site.WebServer == WebServer.Caddy)
             await Caddy.UpdateAsync(platform.Site, cancellationToken);
         await Systemd.RunAsync(["start", .. Units.Timers], cancellationToken);

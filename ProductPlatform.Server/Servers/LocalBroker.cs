@@ -95,11 +95,20 @@ internal static class LocalBroker
             $"{Folder}/rabbitmq-env.conf",
             "SERVER_ADDITIONAL_ERL_ARGS=\"+sbwt none +sbwtdcpu none +sbwtdio none +P 32768 +Q 8192 +MMmcs 0\""
         );
-        // rabbitmqctl also opens a port while it runs.
-        Files.AppendLine($"{Folder}/rabbitmq-env.conf", "CTL_ERL_ARGS=\"-kernel inet_dist_use_interface {127,0,0,1}\"");
+        RestrictHelperNodes();
         AtomicFile.Write($"{Paths.Units}/epmd.socket.d/loopback.conf", "[Socket]\nListenStream=\nListenStream=127.0.0.1:4369\n");
         await Systemd.ReloadAsync(cancellationToken);
     }
+
+    /// <summary>
+    /// rabbitmqctl and a short-lived node that the broker starts every minute each open a port, and don't read rabbitmq.conf.
+    /// A running broker applies this at its next start.
+    /// </summary>
+    public static void RestrictHelperNodes() =>
+        Files.AppendLine(
+            $"{Folder}/rabbitmq-env.conf",
+            "export ERL_AFLAGS=\"-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none\""
+        );
 
     /// <summary>Creates the virtual host and the account, with the password of the settings.</summary>
     public static async Task PrepareAsync(SettingsFile settings, CancellationToken cancellationToken)

@@ -15,7 +15,7 @@ internal static class ServerUnits
 
         """;
 
-    /// <summary>A broker that starts on a full disk can hang until its unit's timeout of ten minutes. Below 50 MiB, it would take no message.</summary>
+    /// <summary>The broker writes files while it starts, and accepts no message with less than 50 MiB of free space.</summary>
     private const string RequireRoom = $"""
         ExecStartPre=/bin/sh -c 'test ! -d {LocalBroker.Data} || test $$(df --block-size=1M --output=avail {LocalBroker.Data} | tail -n 1) -gt 50'
 

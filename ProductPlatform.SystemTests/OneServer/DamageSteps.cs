@@ -38,7 +38,7 @@ internal static class DamageSteps
             await shop.AssertWholeAsync(host);
         }
 
-        Assert.Equal([80, 443], await host.ScanAsync());
+        await host.AssertOnlyWebServerIsPublicAsync();
     }
 
     public static async Task ZeroFilesOfDatabaseAsync(TestHost host, PublicShop shop)

@@ -214,7 +214,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
             StringComparison.Ordinal
         );
         Assert.Equal("", await host.RunAsync("dpkg --audit"));
-        Assert.Equal([80, 443], await host.ScanAsync());
+        await host.AssertOnlyWebServerIsPublicAsync();
         await AssertNamesRedirectAsync(shop);
     }
 

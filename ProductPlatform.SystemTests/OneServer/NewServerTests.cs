@@ -62,7 +62,7 @@ public sealed class NewServerTests(ITestOutputHelper output)
         var owner = await Owner.SignInAsync(installed);
         output.WriteLine($"Idle memory in MiB (private, loaded files): {await host.MeasureIdleAsync(owner)}");
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
-        Assert.Equal([80, 443], await host.ScanAsync());
+        await host.AssertOnlyWebServerIsPublicAsync();
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
         Assert.Equal(15, (await host.RunAsync("productplatform status")).Split('\n').Length);
         return owner;

@@ -37,7 +37,7 @@ public sealed class SystemPackageTests
     {
         await using var owner = await Owner.SignInAsync(await host.RunAsync(TestNetwork.Install));
         var shop = new PublicShop(await owner.AddProductAsync(TestPictures.TurnedJpeg(300, 200)));
-        Assert.Equal([80, 443], await host.ScanAsync());
+        await host.AssertOnlyWebServerIsPublicAsync();
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
         await shop.AssertWholeAsync(host);
         return shop;

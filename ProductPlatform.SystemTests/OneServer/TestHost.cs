@@ -131,6 +131,13 @@ internal sealed class TestHost : IAsyncDisposable
         return open;
     }
 
+    public async Task AssertOnlyWebServerIsPublicAsync()
+    {
+        Assert.Equal([80, 443], await ScanAsync());
+        var addresses = await RunAsync($"rabbitmqctl eval \"$(cat <<'END'\n{HelperNode.PrintAddresses}\nEND\n)\"");
+        Assert.Contains(HelperNode.OnlyLoopback, addresses, StringComparison.Ordinal);
+    }
+
     /// <summary>Installs packages, as the owner has done before.</summary>
     public Task InstallPackagesAsync(string packages) => RunAsync($"apt-get install --yes --no-install-recommends {packages} >/dev/null");
 

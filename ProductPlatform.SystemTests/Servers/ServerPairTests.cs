@@ -34,6 +34,18 @@ public sealed class ServerPairTests(BreakableServers breakable)
     }
 
     [Fact]
+    [Trait("Category", "BothServers")]
+    public async Task The_helper_nodes_of_a_native_broker_listen_only_on_loopback()
+    {
+        Requires.NativeServers();
+        var servers = await ServerPair.SharedAsync();
+
+        var addresses = await servers.RabbitMqCtlAsync("eval", HelperNode.PrintAddresses);
+
+        Assert.Contains(HelperNode.OnlyLoopback, addresses, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Killed_servers_restart_with_their_data()
     {
         var servers = await breakable.TakeAsync();

@@ -14,7 +14,7 @@ internal sealed class BrokerCluster : IAsyncDisposable
     internal static readonly TimeSpan ConsumerDisconnectedTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Idle schedulers don't spin, because all nodes share the processors.</summary>
-    private const string ErlangArguments = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none";
+    private const string ErlangArguments = "+sbwt none +sbwtdcpu none +sbwtdio none";
 
     private static readonly string[] Names = ["broker1", "broker2", "broker3"];
 
@@ -34,7 +34,7 @@ internal sealed class BrokerCluster : IAsyncDisposable
             ["HOME"] = folder,
             ["ERL_EPMD_PORT"] = $"{LoopbackPort.Find()}",
             ["ERL_EPMD_ADDRESS"] = "127.0.0.1",
-            ["ERL_FLAGS"] = "-start_epmd false",
+            ["ERL_FLAGS"] = "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
             ["RABBITMQ_CONF_ENV_FILE"] = "/dev/null",
             ["RABBITMQ_ENABLED_PLUGINS_FILE"] = Path.Combine(folder, "plugins"),
             ["RABBITMQ_CTL_ERL_ARGS"] = ErlangArguments,

@@ -9,6 +9,8 @@ namespace ProductPlatform.Hosting.RabbitMq;
 /// <summary>Creates the directories and the configuration files of a native RabbitMQ broker.</summary>
 internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string directory)
 {
+    private const string WithoutBusyWaiting = "+sbwt none +sbwtdcpu none +sbwtdio none";
+
     private readonly int _distributionPort = LoopbackPort.Find();
 
     /// <summary>The port of the Erlang name server.</summary>
@@ -42,12 +44,11 @@ internal sealed partial class RabbitMqFiles(RabbitMqProgram program, string dire
             ["RABBITMQ_DIST_PORT"] = $"{_distributionPort}",
             ["ERL_EPMD_PORT"] = $"{EpmdPort}",
             ["ERL_EPMD_ADDRESS"] = "127.0.0.1",
-            // Without this, the scripts of the broker could start a name server that never stops.
-            ["ERL_FLAGS"] = "-start_epmd false",
-            // rabbitmqctl also opens a port while it runs.
-            ["RABBITMQ_CTL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none",
-            // Listens on loopback only, and disables busy waiting.
-            ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none",
+            // The scripts of the broker could start a name server that never stops. The broker, its helper nodes and rabbitmqctl
+            // each open a port, by default on all addresses.
+            ["ERL_FLAGS"] = "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
+            ["RABBITMQ_CTL_ERL_ARGS"] = WithoutBusyWaiting,
+            ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = WithoutBusyWaiting,
         };
 
     public async Task PrepareAsync(int port, string password, CancellationToken cancellationToken)
