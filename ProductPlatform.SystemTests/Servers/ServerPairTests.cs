@@ -1,5 +1,6 @@
 using System.Globalization;
 using MySqlConnector;
+using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
