@@ -36,6 +36,10 @@ public sealed class MutationsTests : IDisposable
 
     [Theory]
     [InlineData("echo '  Failed BrokerTests.Nothing_is_lost [1 s]'; exit 1", "detected")]
+    [InlineData(
+        "echo '  Failed BrokerTests.Nothing_is_lost [1 ms]'; echo '   at ProductPlatform.TestEnvironment.Servers.ServerPair.StartServersAsync(TimeSpan timeout)'; exit 1",
+        "ERROR: the servers did not start"
+    )]
     [InlineData("exit 0", "NOT DETECTED")]
     [InlineData("exec tail -f /dev/null", "ERROR: no test failed within 5 s")]
     [InlineData("echo 'Test Run Aborted.'; exit 1", "ERROR: the test process crashed")]

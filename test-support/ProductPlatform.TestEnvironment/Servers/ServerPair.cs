@@ -139,6 +139,7 @@ public sealed class ServerPair : IAsyncDisposable
         return pair;
     }
 
+    // eng/mutations looks for this name in stack traces.
     private async Task StartServersAsync(TimeSpan timeout)
     {
         try
