@@ -87,6 +87,30 @@ public sealed class TestScriptTests : IDisposable
         Assert.Matches(@"1 skipped:\n +1 This test needs unavailable.*\n1 passed, 0 failed\n$", result.StandardOutput);
     }
 
+    [Fact]
+    public async Task A_skipped_test_fails_a_run_that_requires_all_tests()
+    {
+        var result = await RunAsync("REQUIRE_ALL_TESTS=1 ./test unit", needs: "unavailable");
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.Contains("allows no skipped test", result.StandardError, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("./test --help", 0, "Usage: ./test unit")]
+    [InlineData("./test install -h", 0, "Usage: ./test unit")]
+    [InlineData("./test relase", 2, "'relase' is unknown")]
+    [InlineData("./test unit PriceTests", 2, "--filter PriceTests")]
+    [InlineData("./test unit --filter", 2, "--filter needs a value")]
+    public async Task Help_and_mistakes_are_answered_without_a_build(string command, int exitCode, string answer)
+    {
+        var result = await RunAsync(command);
+
+        Assert.Equal(exitCode, result.ExitCode);
+        Assert.Contains(answer, result.StandardOutput + result.StandardError, StringComparison.Ordinal);
+        Assert.False(File.Exists(Path.Combine(_root, "steps")));
+    }
+
     [Theory]
     [InlineData("79.9", 1)]
     [InlineData("80.0", 0)]
