@@ -66,17 +66,43 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         Assert.Equal(Parts, ReadReport().Split("| passed |").Length - 1);
     }
 
-    [Fact]
-    public async Task The_report_names_the_archive_to_publish_unless_another_build_has_replaced_it()
+    [Theory]
+    [InlineData("deploy/archive/build")]
+    [InlineData("rm artifacts/*.tar.gz")]
+    [InlineData("rm artifacts/*.tar.gz && eng/release install")]
+    [InlineData("git tag --delete v9.9.9 && git tag v10.0.0")]
+    [InlineData("git commit -q --allow-empty -m same")]
+    public async Task The_report_passes_only_with_the_tested_archive_and_names_it(string change)
     {
         const string archive = "artifacts/productplatform-v9.9.9-linux-x64.tar.gz";
         await RunAsync("git tag v9.9.9 && eng/release");
 
         Assert.Contains((await RunAsync($"sha256sum {archive}")).StandardOutput, ReadReport(), StringComparison.Ordinal);
 
-        await RunAsync("deploy/archive/build && eng/release report");
+        Assert.Equal(1, (await RunAsync($"{change} && eng/release report")).ExitCode);
+        Assert.DoesNotContain(".tar.gz", ReadReport(), StringComparison.Ordinal);
 
-        Assert.DoesNotContain(archive, ReadReport(), StringComparison.Ordinal);
+        Assert.Equal(0, (await RunAsync("rm artifacts/calls && eng/release")).ExitCode);
+        Assert.Equal(["./test archive"], ReadCalls().Except(["deploy/archive/build "]));
+    }
+
+    [Fact]
+    public async Task An_empty_result_counts_as_not_run()
+    {
+        await RunAsync("eng/release && : >artifacts/release/drill.result; eng/release report");
+
+        Assert.Matches(@"(?s)\| drill \| - \| not run .*\| mutations \| \w+ \| passed", ReadReport());
+    }
+
+    [Fact]
+    public async Task A_second_check_in_the_same_clone_is_refused_but_the_report_is_shown()
+    {
+        var result = await RunAsync(
+            "echo 'eng/release deploy; eng/release report; true' >eng/mutations && git commit -qam second && eng/release mutations"
+        );
+
+        Assert.Matches(@"(?s)Wait for it.*\| mutations \| \w+ \| interrupted", result.StandardOutput);
+        Assert.False(File.Exists(Path.Combine(_root, "artifacts/calls")));
     }
 
     [Fact]
@@ -90,6 +116,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
 
     [Theory]
     [InlineData("docs/guide/products.md", 2)]
+    [InlineData("docs/größe.md", 2)]
     [InlineData("README.md", 2)]
     [InlineData("bench/results/today.json", 2)]
     [InlineData("docs/example.conf", Parts)]
@@ -97,7 +124,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     [InlineData("unknown", Parts)]
     public async Task A_change_voids_only_the_results_that_can_depend_on_it(string file, int voided)
     {
-        Assert.Equal(0, (await RunAsync("eng/release && git commit -q --allow-empty -m same && eng/release report")).ExitCode);
+        Assert.Equal(0, (await RunAsync("eng/release")).ExitCode);
 
         var result = await RunAsync($"install -D recorder {file} && git add . && git commit -qm changed && eng/release report");
 
@@ -132,6 +159,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
 
     [Theory]
     [InlineData("touch new-file; eng/release", "Commit your changes")]
+    [InlineData("git config status.showUntrackedFiles no; touch new-file; eng/release", "Commit your changes")]
     [InlineData("eng/release everything", "The parts are: ci ")]
     public async Task Uncommitted_files_and_unknown_parts_are_refused(string command, string advice)
     {
