@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Fixtures;
 
@@ -16,10 +17,24 @@ internal sealed class SlowReaders : IDisposable
     /// <param name="count">The number of clients.</param>
     /// <param name="cookies">The value of the Cookie header.</param>
     /// <returns>The clients, and the start of each status line.</returns>
+    /// <exception cref="TimeoutException">The service has stopped answering the remaining clients.</exception>
     public static async Task<(SlowReaders Readers, string[] Answers)> StartAsync(Uri address, string path, int count, string cookies = "")
     {
         var readers = new SlowReaders();
-        return (readers, await Task.WhenAll(Enumerable.Range(0, count).Select(_ => readers.RequestAsync(address, path, cookies))));
+        var requests = Enumerable.Range(0, count).Select(_ => readers.RequestAsync(address, path, cookies)).ToList();
+        try
+        {
+            // Each answer has the whole timeout, so a busy machine isn't taken for a blocked service.
+            var waiting = requests.ToHashSet();
+            while (waiting.Count > 0)
+                waiting.Remove(await Task.WhenAny(waiting).WaitAsync(Eventually.Timeout));
+            return (readers, await Task.WhenAll(requests));
+        }
+        catch
+        {
+            readers.Dispose();
+            throw;
+        }
     }
 
     public void Dispose() => _sockets.ForEach(socket => socket.Dispose());
