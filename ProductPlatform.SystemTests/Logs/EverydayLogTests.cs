@@ -8,7 +8,8 @@ namespace ProductPlatform.SystemTests.Logs;
 /// <summary>Tests that normal operation logs no warnings or errors.</summary>
 public sealed class EverydayLogTests : IAsyncLifetime
 {
-    private static readonly string[] Projects = ["Admin.Api", "Admin.Worker", "Main.Worker", "Main.Api"];
+    /// <summary>Each service calls only those before it.</summary>
+    private static readonly string[] Projects = ["Admin.Api", "Main.Worker", "Admin.Worker", "Main.Api"];
     private readonly List<ServiceProcess> _processes = [];
     private Scenario _scenario = null!;
 
@@ -106,7 +107,8 @@ public sealed class EverydayLogTests : IAsyncLifetime
     /// <returns>The output of each service.</returns>
     private async Task<List<string>> StopAsync()
     {
-        await Task.WhenAll(_processes.Select(process => process.DisposeAsync().AsTask()));
+        foreach (var process in Enumerable.Reverse(_processes))
+            await process.DisposeAsync();
         var output = _processes.Select(process => process.Output).ToList();
         _processes.Clear();
         return output;
@@ -120,5 +122,7 @@ public sealed class EverydayLogTests : IAsyncLifetime
             ["ConnectionStrings__maindb"] = _scenario.MainDatabase,
             ["ConnectionStrings__messaging"] = _scenario.Broker,
             ["services__admin-api__http__0"] = _processes.FirstOrDefault()?.Url,
+            ["services__main-worker__http__0"] = _processes.Find(process => process.Project == "Main.Worker")?.Url,
+            ["Internal__Secret"] = "sixteen-or-more-letters",
         };
 }
