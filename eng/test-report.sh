@@ -51,4 +51,9 @@ list_slowest_classes() {
 # Prints the reasons for which tests were skipped, from the result files of a folder.
 list_skip_reasons() {
     sed -n 's/.*<Message>\(This test needs [^<]*\).*/\1/p' "$1"/*.trx | sort | uniq -c
+    # A test with Skip has its own reason, so its name is shown.
+    awk '
+        /<UnitTestResult / { name = /outcome="NotExecuted"/ && match($0, /testName="[^"]*/) ? substr($0, RSTART + 10, RLENGTH - 10) : "" }
+        /<Message>This test needs / { name = "" }
+        name != "" && /<\/UnitTestResult>|<UnitTestResult .*\/>/ { print "        " name; name = "" }' "$1"/*.trx
 }

@@ -87,6 +87,17 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Variables_that_weaken_tests_do_not_reach_a_part()
+    {
+        var result = await RunAsync(
+            "echo env >eng/mutations && git commit -qam second && VSTestTestCaseFilter=weak UPDATE_OPENAPI=weak FUZZ_SECONDS=weak eng/release mutations"
+        );
+
+        Assert.Contains("REQUIRE_ALL_TESTS=1", result.StandardOutput, StringComparison.Ordinal);
+        Assert.DoesNotContain("=weak", result.StandardOutput, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_empty_result_counts_as_not_run()
     {
         await RunAsync("eng/release && : >artifacts/release/drill.result; eng/release report");
@@ -116,7 +127,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
 
     [Theory]
     [InlineData("docs/guide/products.md", 2)]
-    [InlineData("docs/größe.md", 2)]
+    [InlineData("docs/größe.svg", 2)]
     [InlineData("README.md", 2)]
     [InlineData("bench/results/today.json", 2)]
     [InlineData("docs/example.conf", Parts)]
@@ -160,7 +171,10 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     [Theory]
     [InlineData("touch new-file; eng/release", "Commit your changes")]
     [InlineData("git config status.showUntrackedFiles no; touch new-file; eng/release", "Commit your changes")]
+    [InlineData("touch new-file; eng/release report", "?? new-file")]
+    [InlineData("rm -rf .git; eng/release report", "in a Git clone")]
     [InlineData("eng/release everything", "The parts are: ci ")]
+    [InlineData("eng/release 'ci coverage'", "The parts are: ci ")]
     public async Task Uncommitted_files_and_unknown_parts_are_refused(string command, string advice)
     {
         var result = await RunAsync(command);

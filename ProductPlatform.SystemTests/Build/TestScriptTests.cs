@@ -101,6 +101,9 @@ public sealed class TestScriptTests : IDisposable
     [InlineData("./test install -h", 0, "Usage: ./test unit")]
     [InlineData("./test relase", 2, "'relase' is unknown")]
     [InlineData("./test unit PriceTests", 2, "--filter PriceTests")]
+    [InlineData("./test documents", 2, "./test release documents")]
+    [InlineData("./test --servers", 2, "--servers needs a value")]
+    [InlineData("REQUIRE_ALL_TESTS=true ./test unit", 2, "can be 1 or 0")]
     [InlineData("./test unit --filter", 2, "--filter needs a value")]
     public async Task Help_and_mistakes_are_answered_without_a_build(string command, int exitCode, string answer)
     {

@@ -51,7 +51,7 @@ public sealed partial class LinkTests
         ).ToList();
 
         Assert.InRange(links.Count, 50, int.MaxValue);
-        Assert.Empty(links.Where(link => !IsThere(Readme, link.Link)).Select(link => $"{link.File}: {link.Link}"));
+        Assert.All(links, link => Assert.True(IsThere(Readme, link.Link), $"{link.File} names {link.Link}, which doesn't exist."));
     }
 
     [Fact]
