@@ -33,8 +33,10 @@ internal static class PriceMarks
     private static NumberFormatInfo UserFormat => PageCulture.Current.NumberFormat;
 
     internal static bool IsSignOf(string sign, string currency) =>
-        Currencies.GetSigns(currency) is var signs
-        && (signs.Contains(sign) || signs.Contains(sign + ".") || signs.Contains(SignsByName.GetValueOrDefault(sign, sign)));
+        Currencies
+            .GetSigns(currency)
+            .Select(CurrencySigns.Simplify)
+            .Contains(CurrencySigns.Simplify(SignsByName.GetValueOrDefault(sign, sign)), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Asks the currency first, then the user's language.</summary>
     internal static char? Find(string text, string currency) => FindByCurrency(text, currency) ?? FindByLanguage(text);

@@ -11,18 +11,6 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
     /// <summary>What keyboards make of the Swiss separator of thousands.</summary>
     private const string Apostrophes = "'’‘`´′";
 
-    // Other words can change the value, as in "5k" or "2 Mio".
-    private static readonly Lazy<HashSet<string>> CurrencyNames = new(() =>
-        CultureInfo
-            .GetCultures(CultureTypes.SpecificCultures)
-            .SelectMany(culture =>
-                new[] { culture.NumberFormat.CurrencySymbol.TrimEnd('.'), new RegionInfo(culture.Name).ISOCurrencySymbol }
-            )
-            .Where(name => name.Length > 1)
-            .Concat([.. PriceMarks.SignsByName.Keys, "R", "円", "元"])
-            .ToHashSet(StringComparer.OrdinalIgnoreCase)
-    );
-
     /// <summary>The symbol, code or name of the currency in the text; null if it has none.</summary>
     internal string? Currency { get; init; }
 
@@ -39,19 +27,17 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 
     internal static PriceText Parse(string text)
     {
-        text = text.Length > MaxLength ? text : PastedText.Clean(text);
-        if (
-            text.Length > MaxLength
-            || Parts.Match(text) is not { Success: true } parts
-            || !parts.Groups["currency"].Captures.All(name => IsCurrency(name.Value))
-        )
-        {
+        text = text.Length > MaxLength ? text : string.Concat(PastedText.Clean(text).Select(ToAscii));
+        if (text.Length > MaxLength || Parts.Match(text) is not { Success: true } parts)
             return new PriceText(null, null);
-        }
 
-        var currency = parts.Groups["currency"];
+        var (before, after) = (parts.Groups["before"].Value, parts.Groups["after"].Value);
+        var currency = before + after == "" ? null : CurrencySigns.Find(before, after);
+        if (currency is null && before + after != "")
+            return new PriceText(null, null);
+
         var number = CentsAfterCode.Match(text) is { Success: true } cents ? cents.Groups[1].Value : parts.Groups["number"].Value;
-        return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency.Success ? currency.Value : null };
+        return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency };
     }
 
     /// <summary>Writes a price so that it has the same value in every language: no groups, and never three decimal places.</summary>
@@ -68,8 +54,14 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             _ => null,
         };
 
-    private static bool IsCurrency(string name) =>
-        (char.GetUnicodeCategory(name[^1]) == UnicodeCategory.CurrencySymbol && name[^1] != '¢') || CurrencyNames.Value.Contains(name);
+    /// <summary>Japanese and Arabic keyboards have digits and separators of their own.</summary>
+    private static char ToAscii(char sign) =>
+        sign switch
+        {
+            '．' or '٫' => '.',
+            '，' or '٬' or '،' or '⹁' => ',',
+            _ => char.IsDigit(sign) ? (char)('0' + CharUnicodeInfo.GetDecimalDigitValue(sign)) : sign,
+        };
 
     private static decimal? Read(string number, char separator)
     {
@@ -81,9 +73,9 @@ internal sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         return Prices.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
     }
 
-    /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–" and "1’250.—".</summary>
+    /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–", "1’250.—" and "120:-".</summary>
     [GeneratedRegex(
-        $$"""^((?<currency>[A-Z]{0,3}\p{Sc})|(?<currency>\p{L}+)\.?)?\s*(?<number>[0-9.,{{Apostrophes}}\s]*[0-9][.,]?)((?<=[.,])\s?[\p{Pd}−=]{1,2})?\s*((?<currency>[A-Z]{0,3}\p{Sc}|\p{L}+)\.?)?$""",
+        $$"""^(?<before>[^0-9]*(\p{Sc}|[\p{L}\p{M}\p{Cs}/]\.?))?\s*(?<number>[0-9.,{{Apostrophes}}\s]*[0-9][.,]?)(((?<=[.,])\s?|:)[\p{Pd}−=]{1,2})?\s*(?<after>[^0-9]*)$""",
         RegexOptions.None,
         5000
     )]

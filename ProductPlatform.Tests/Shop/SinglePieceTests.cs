@@ -17,8 +17,8 @@ public sealed class SinglePieceTests : IAsyncLifetime
     public Task DisposeAsync() => _main.DisposeAsync();
 
     [Theory]
-    [InlineData(987, "Current price: $765.00 Former price: $987.00")]
-    [InlineData(500, "$765.00")]
+    [InlineData(987, "Current price: $765 Former price: $987")]
+    [InlineData(500, "$765")]
     public async Task The_former_price_is_shown_everywhere_while_it_is_higher(int former, string text)
     {
         await _main.AddProductAsync("Lamp", details: new() { Price = 765, FormerPrice = former }, id: 1);
@@ -49,7 +49,7 @@ public sealed class SinglePieceTests : IAsyncLifetime
         foreach (var path in PublicPages.Append("/feed.xml"))
         {
             var page = await _main.Http.GetStringAsync(path);
-            Assert.All(["765.00", "987.00"], price => Assert.Equal(!areSingle, page.Contains(price, StringComparison.Ordinal)));
+            Assert.All(["$765", "$987"], price => Assert.Equal(!areSingle, page.Contains(price, StringComparison.Ordinal)));
         }
     }
 
@@ -82,7 +82,7 @@ public sealed class SinglePieceTests : IAsyncLifetime
         );
 
         Assert.Equal(
-            ["$5.00", "Reserved", "Buy"],
+            ["$5", "Reserved", "Buy"],
             (await ReadAsync("/products/1")).QuerySelectorAll(".price, .reserved, .buy").Select(part => part.TextContent)
         );
     }

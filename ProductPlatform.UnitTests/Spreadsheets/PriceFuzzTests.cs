@@ -63,7 +63,7 @@ public sealed partial class PriceFuzzTests(ITestOutputHelper output)
                 continue;
 
             var digits = string.Concat(number.Where(character => char.IsDigit(character) || character == separator));
-            var expected = decimal.Parse(digits.Replace(separator, '.'), CultureInfo.InvariantCulture);
+            var expected = decimal.Parse(digits.Replace(separator, '.').Replace('٣', '3').Replace('２', '2'), CultureInfo.InvariantCulture);
             Assert.True(Math.Abs(expected - value.Value) < 0.00005m, $"\"{text}\" is read as {value}.");
             Assert.DoesNotMatch(@"^\s*[-–(]|%", text);
         }

@@ -135,7 +135,7 @@ public sealed partial class MakerJourneyTests : IDisposable
         await visitor.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await visitor.Page.GotoAsync("/products/1", new() { Referer = "http://www.social.example/posts/7" });
         await Expect(visitor.Page.Locator(".thumbnails a")).ToHaveCountAsync(3);
-        await Expect(visitor.Page.Locator(".about :is(.price, .price-note)")).ToHaveTextAsync(["US$10.00", "inkl. MwSt."]);
+        await Expect(visitor.Page.Locator(".about :is(.price, .price-note)")).ToHaveTextAsync(["US$10", "inkl. MwSt."]);
         Assert.Equal(0, await visitor.MeasureLayoutShiftAsync());
         Assert.EndsWith(
             "-small.webp",

@@ -59,11 +59,11 @@ public static class Currencies
     /// <summary>Returns the code and the symbols of a currency, in a set that ignores case. Currencies can share a symbol.</summary>
     public static IReadOnlySet<string> GetSigns(string code) => SignsByCode.GetValueOrDefault(code) ?? FindSigns(code);
 
-    /// <summary>Formats a price in <see cref="PageCulture"/>. It gets more decimal places than usual instead of being rounded.</summary>
+    /// <summary>Formats a price in <see cref="PageCulture"/>. A whole one has no decimal places, and no price is rounded.</summary>
     public static string Format(decimal price, string currency)
     {
         var format = Formats.GetOrAdd((PageCulture.Current, currency), key => CreateFormat(key.Reader, key.Currency));
-        var places = GetDecimals(currency);
+        var places = decimal.IsInteger(price) ? 0 : GetDecimals(currency);
         while (decimal.Round(price, places) != price)
             places++;
         return price.ToString($"C{places}", format).Replace(' ', '\u00a0');

@@ -62,7 +62,7 @@ public static class PageMarkdown
     private static MarkdownPipelineBuilder CreateBuilder()
     {
         // People expect the lines of a postal address to stay apart.
-        var builder = new MarkdownPipelineBuilder().DisableHtml().UseSoftlineBreakAsHardlineBreak();
+        var builder = new MarkdownPipelineBuilder().DisableHtml().UseSoftlineBreakAsHardlineBreak().UseCjkFriendlyEmphasis();
         builder.InlineParsers.Insert(0, new AddressParser());
         builder.InlineParsers.Insert(0, new MarkParser());
         builder.InlineParsers.Insert(0, new RenderDeadline.Parser());

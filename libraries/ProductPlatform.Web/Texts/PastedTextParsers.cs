@@ -42,7 +42,7 @@ internal sealed class MarkParser : InlineParser
         var (before, after) = (slice.PeekCharExtra(-1), slice.PeekChar(count));
         // Several marks can end the bold beginning of a word.
         var endsEmphasis = count > 1 && processor.Inline?.FirstParentOfType<EmphasisDelimiterInline>() is not null;
-        // Scripts without spaces don't count as letters, because their emphasis always stands within a word.
+        // Scripts that join their words don't count as letters, because their emphasis often stands within a word.
         var isText =
             slice.CurrentChar == '*'
                 ? (before, after) is ('(', ')') or ('[', ']')

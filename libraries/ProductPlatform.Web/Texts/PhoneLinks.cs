@@ -15,13 +15,30 @@ public static partial class PhoneLinks
     public static bool IsLocalNumber(string text) =>
         LabeledNumber.Match(PastedText.Clean(text)).Groups["number"].Value is [not '+', ..] and { Length: >= MinLength };
 
-    /// <summary>Finds the valid numbers in a running text. A local one needs the country, and a zero, parentheses or a label.</summary>
+    /// <summary>Writes a number as people in a country do, and a foreign one with its country code. An unknown number stays as it is.</summary>
+    public static string Format(string number, string? country)
+    {
+        var plans = PhoneNumberUtil.GetInstance();
+        return Parse(number, country) is { } parsed
+            ? plans.Format(
+                parsed,
+                plans.IsValidNumberForRegion(parsed, country) ? PhoneNumberFormat.NATIONAL : PhoneNumberFormat.INTERNATIONAL
+            )
+            : number;
+    }
+
+    /// <summary>Finds the valid numbers in a running text. A local one needs the country, and a zero, parentheses, a label or its usual groups.</summary>
     internal static IEnumerable<TypedLink> Find(string text, string? country)
     {
-        foreach (Match number in InText.Matches(text))
+        var end = 0;
+        var numbers = InText.Matches(text).Concat(country is null ? [] : GroupedNumbers.Find(text, country));
+        foreach (var number in numbers.OrderBy(number => number.Index))
         {
-            if (!TypedDates.IsDate(number.Value) && FindValid(number.Value, country) is { } dialed)
+            if (number.Index >= end && !TypedDates.IsDate(number.Value) && FindValid(number.Value, country) is { } dialed)
+            {
+                end = number.Index + number.Length;
                 yield return new TypedLink(number.Index, number.Length, Scheme + dialed);
+            }
         }
     }
 
@@ -50,13 +67,17 @@ public static partial class PhoneLinks
         return withPlus.Contains('+') ? FindValid(withPlus, country: null) : null;
     }
 
-    private static string? FindValid(string number, string? country)
+    private static string? FindValid(string number, string? country) =>
+        Parse(number, country) is { } parsed ? PhoneNumberUtil.GetInstance().Format(parsed, PhoneNumberFormat.E164) : null;
+
+    /// <returns>Null unless the number is valid.</returns>
+    internal static PhoneNumber? Parse(string number, string? country)
     {
         var plans = PhoneNumberUtil.GetInstance();
         try
         {
             var parsed = plans.ParseAndKeepRawInput(number, country);
-            return plans.IsValidNumber(parsed) && !LacksZero(number, parsed) ? plans.Format(parsed, PhoneNumberFormat.E164) : null;
+            return plans.IsValidNumber(parsed) && !LacksZero(number, parsed) ? parsed : null;
         }
         catch (NumberParseException)
         {
@@ -86,8 +107,8 @@ public static partial class PhoneLinks
 
     /// <summary>Doesn't begin within another number, such as an IBAN. Without a label or a plus, a row of digits needs a gap, unlike a barcode.</summary>
     [GeneratedRegex(
-        """
-            (?<![\w+/=\#.,-] | [0-9][ \u00A0])
+        $$"""
+            (?<!{{TypedLinks.Letter}} | {{TypedLinks.Hyphen}} | [_+/=\#.,] | [0-9][ \u00A0])
             ( \+[0-9]{1,3}[ \u00A0]?(\([0-9]{1,5}\))?
             | \([0-9]{2,5}\)
             | 0[0-9]{1,4}(?=[ \u00A0./\p{Pd}])
@@ -95,7 +116,7 @@ public static partial class PhoneLinks
             )
             ([ \u00A0]?[0-9]{0,4}[ \u00A0]?[/\p{Pd}][ \u00A0]?(?=[0-9]{2}))?
             (([.\p{Pd}](?=[0-9]{2})|[ \u00A0\u202F])?[0-9]){5,14}
-            (?![\w@] | [.,:\p{Pd}][0-9] | [ \u00A0]?(uhr|h|am|pm)\b)
+            (?!{{TypedLinks.Letter}} | [_@] | [.,:\p{Pd}][0-9] | [ \u00A0]?(uhr|h|am|pm)\b)
             """,
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture,
         5000

@@ -11,19 +11,28 @@ public readonly record struct TypedLink(int Index, int Length, string Address);
 /// <summary>The rule for the addresses that people type: into a field, as the target of a link, or within a text.</summary>
 public static partial class TypedLinks
 {
-    /// <summary>A character of a word. The scripts of East and Southeast Asia are left out, because an address can follow them directly.</summary>
+    private const string HebrewAndArabic = @"\u0590-\u077F";
+
+    /// <summary>The scripts in which a word can stand directly before or after an address.</summary>
+    private const string JoiningScripts =
+        $@"{HebrewAndArabic}\u0E00-\u109F\u1100-\u11FF\u1780-\u17FF\u2E80-\uD7FF\uF900-\uFEFC\uFF21-\uFFDC";
+
+    /// <summary>A character of a word, except for the <see cref="JoiningScripts"/>.</summary>
     /// <remarks>The class must not ignore case. Otherwise, subtracting the Kelvin and Ångström signs also subtracts k and å.</remarks>
-    private const string Letter = @"(?-i:[\w-[_\u0E00-\u109F\u1100-\u11FF\u1780-\u17FF\u2000-\uFFFF]])";
+    internal const string Letter = $@"(?-i:[\w-[_{HebrewAndArabic}\u0E00-\u109F\u1100-\u11FF\u1780-\u17FF\u2000-\uFFFF]])";
 
     /// <summary>A pasted word can have other hyphens and invisible marks. If they ended it, a part of an address would be linked.</summary>
     private const string Label = $"(?:{Letter}|[{PastedText.Hyphens}{PastedText.BreakMarks}-])";
     private const string Mailbox = $"(?:{Letter}|_)(?:{Label}|[_.+'&]){{0,63}}@(?>{Label}{{1,63}}(?:\\.{Label}{{1,63}}){{1,8}})";
 
     /// <summary>Spaces, quotation marks, East Asian punctuation, symbols and emoji end an address.</summary>
-    private const string End = """\s<>"`“”„‘’«»‹›…©®™\u200B-\u200D\u2022\u2190-\u2BFF\u3000-\u303F\uD800-\uF8FF\uFE0F\uFF01-\uFF20""";
+    private const string End = """\s<>"`“”„‘’«»‹›…©®™،؛؟\u200B-\u200D\u2022\u2190-\u2BFF\u3000-\u303F\uD800-\uF8FF\uFE0F\uFF01-\uFF20""";
+
+    /// <summary>The sentence goes on where the script changes within a word, or where a Japanese particle follows a slash.</summary>
+    private const string NextWord = $@"(?<=[a-z0-9])[{JoiningScripts}]|(?<=/)[\u3041-\u309F]";
 
     /// <summary>A space without width separates Thai words, but also lets a long address break.</summary>
-    private const string Part = $@"(?:[^{End}{PastedText.DirectionMarks}]|\u200B(?={Letter}|[./?-]))";
+    private const string Part = $@"(?:(?!{NextWord})[^{End}{PastedText.DirectionMarks}]|\u200B(?={Letter}|[./?-]))";
 
     private const string UsualEnding =
         "com|org|net|info|shop|store|art|studio|io|me|co|eu|uk|ie|de|at|ch|fr|es|pt|it|nl|be|dk|se|no|fi|pl|cz|sk|ee|us|ca|au|nz|br|mx|jp";
@@ -31,11 +40,14 @@ public static partial class TypedLinks
     /// <summary>Without www, only a path and a usual ending tell a host from two words without a space after the full stop.</summary>
     private const string HostWithPath = $@"(?={Letter})(?:(?>{Label}{{1,63}})\.){{1,4}}(?:{UsualEnding})/";
 
+    /// <summary>A hyphen within a word. Hebrew also puts one between a preposition and a Latin word or a number.</summary>
+    internal const string Hyphen = $"(?<![{HebrewAndArabic}])[{PastedText.Hyphens}-]";
+
     private const string PhoneGap = $@"[ \u00A0\u202F()./{PastedText.Hyphens}-]";
     private const string Punctuation = ".,;:!?'*|" + PastedText.BreakMarks;
 
     private const string Addresses = $$"""
-        (?<!(?:{{Letter}}|[.%+@/{{PastedText.Hyphens}}-])_*|{{Letter}}\u00AD)
+        (?<!(?:{{Letter}}|[.%+@/]|{{Hyphen}})_*|{{Letter}}\u00AD)
         (?:
             (?<mail>(?<!_|{{Letter}}['’&=\#$!~*^])(?:mailto:{{Mailbox}}(?>\?{{Part}}{1,2001})?|{{Mailbox}})(?!_*{{Letter}}|@))
           | (?<phone>(?-i:tel:)[{{PastedText.DirectionMarks}}]?(?>\+?[0-9](?:{{PhoneGap}}{0,3}[0-9]){2,30}))

@@ -7,8 +7,16 @@ public static partial class TypedDates
 {
     public static bool IsDate(string text) => Candidate.Match(text) is { Index: 0 } match && match.Length == text.Length && IsValid(match);
 
-    /// <summary>Replaces each date with a sign that is no part of a phone number.</summary>
-    internal static string Remove(string text) => Candidate.Replace(text, match => IsValid(match) ? "#" : match.Value);
+    /// <summary>Replaces each date and each range of days with a sign that is no part of a phone number.</summary>
+    internal static string Remove(string text) =>
+        DayRange.Replace(
+            Candidate.Replace(text, match => IsValid(match) ? "#" : match.Value),
+            match => IsAscending(match) ? "#" : match.Value
+        );
+
+    private static bool IsAscending(Match days) =>
+        int.Parse(days.Groups["first"].Value, CultureInfo.InvariantCulture)
+        < int.Parse(days.Groups["last"].Value, CultureInfo.InvariantCulture);
 
     private static bool IsValid(Match match)
     {
@@ -33,4 +41,12 @@ public static partial class TypedDates
         matchTimeoutMilliseconds: 5000
     )]
     private static partial Regex Candidate { get; }
+
+    /// <summary>Finds the days and the year in "Jan 14-16 2027".</summary>
+    [GeneratedRegex(
+        @"(?<=\p{L}\.? ?)(?<first>[12]?[0-9]|30) ?[/\p{Pd}] ?(?<last>[12]?[0-9]|3[01]),? 20[2-4][0-9](?![ ./\p{Pd}]?[0-9])",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 5000
+    )]
+    private static partial Regex DayRange { get; }
 }
