@@ -40,6 +40,7 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();
+        builder.Services.AddSingleton<ProductDescriptions>();
     }
 
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>

@@ -101,7 +101,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>Returns the products that the search finds, regardless of the other filters; null without a search.</summary>
     internal async Task<TitleMatches?> FindMatchesAsync(CancellationToken cancellationToken) =>
-        Search.Length == 0 ? null : _matches ??= await GetTitles(Deleted).FindAsync(Query, cancellationToken);
+        Search.Length == 0 ? null : _matches ??= await SearchAsync(cancellationToken);
 
     /// <summary>Returns null if the list has all categories.</summary>
     internal async Task<Category?> FindCategoryAsync(AdminDbContext db, CancellationToken cancellationToken)
@@ -156,6 +156,13 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
             var matches when HasChoices || Sort is not null => await matches.TakeAsync(sorted, skip, take, cancellationToken),
             var matches => [.. matches.Descending().Skip(skip).Take(take)],
         };
+    }
+
+    private async Task<TitleMatches> SearchAsync(CancellationToken cancellationToken)
+    {
+        var named = await GetTitles(Deleted).FindAsync(Query, cancellationToken);
+        var descriptions = context.RequestServices.GetRequiredService<ProductDescriptions>();
+        return Deleted ? named : named.Union(await descriptions.FindAsync(Query, cancellationToken));
     }
 
     private TitleIndex<AdminDbContext> GetTitles(bool deleted) =>

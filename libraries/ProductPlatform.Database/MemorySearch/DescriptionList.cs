@@ -89,32 +89,32 @@ public sealed class DescriptionList
         return $"{words}\n{SeparateWords(SearchKey.From(Umlauts.SpellOut(withUmlauts)))}";
     }
 
-    /// <summary>Thai, Chinese, Japanese and other scripts from U+0E00 have no spaces between words, so they match anywhere.</summary>
+    /// <summary>A word of a script that joins its words matches anywhere.</summary>
     private static string GetPattern(string key) =>
         SeparateWords(key) switch
         {
-            [_, >= '\u0E00', ..] words => words[1..],
+            [_, var first, ..] words when Scripts.JoinsWords(first) => words[1..],
             var words => words,
         };
 
-    /// <summary>Returns the words without punctuation, each after one space. A number, a symbol or an emoji is a word of its own.</summary>
+    /// <summary>Returns the words without punctuation, each after one space. A number, a symbol, an emoji or another script begins a word.</summary>
     private static string SeparateWords(string key)
     {
         var words = new StringBuilder(key.Length + 1);
         Span<char> buffer = stackalloc char[2];
         var isInWord = false;
-        var isInNumber = false;
+        var kind = (IsDigit: false, JoinsWords: false);
         foreach (var rune in key.EnumerateRunes())
         {
             var isGap = rune.Value == ' ' || Rune.IsPunctuation(rune);
             var isSymbol =
                 Rune.IsSymbol(rune) || Rune.GetUnicodeCategory(rune) is UnicodeCategory.PrivateUse or UnicodeCategory.OtherNotAssigned;
-            var continuesWord = isInWord && !isSymbol && isInNumber == Rune.IsDigit(rune);
+            var continuesWord = isInWord && !isSymbol && kind == (Rune.IsDigit(rune), Scripts.JoinsWords(rune.Value));
             if (!isGap)
                 words.Append(continuesWord ? "" : " ").Append(buffer[..rune.EncodeToUtf16(buffer)]);
 
             isInWord = !isGap && !isSymbol;
-            isInNumber = Rune.IsDigit(rune);
+            kind = (Rune.IsDigit(rune), Scripts.JoinsWords(rune.Value));
         }
 
         return words.ToString();

@@ -32,7 +32,7 @@ public static class SearchKey
                 Append(key, letter);
         }
 
-        // Composes Korean syllables again, so that one doesn't match the beginning of another.
+        // Composes Korean and Japanese syllables again, so that one doesn't match the beginning of another.
         return key.ToString().TrimEnd(' ').Normalize(NormalizationForm.FormC);
     }
 
@@ -61,6 +61,10 @@ public static class SearchKey
 
             // The collation ignores this dot, but the decomposition makes it a character of its own.
             'Ŀ' or 'ŀ' => "l",
+
+            // Japanese voicing marks make other syllables: パン is bread, and ハン isn't.
+            '\u3099' or '゛' => "\u3099",
+            '\u309A' or '゜' => "\u309A",
 
             // Normalize rejects this character.
             0xFFFE => "\uFFFD",

@@ -1,11 +1,14 @@
 namespace ProductPlatform.Database.MemorySearch;
 
-/// <summary>Divides the words of a <see cref="SearchKey"/> at punctuation, and between letters and digits: "t-shirt", "50x70".</summary>
+/// <summary>Divides the words of a <see cref="SearchKey"/> at punctuation, between letters and digits, and between scripts: "t-shirt", "50x70", "革iPhone".</summary>
 internal static class WordParts
 {
     /// <summary>Returns whether a word or one of its parts begins with the second of two characters.</summary>
     internal static bool IsStart(char previous, char current) =>
-        IsSeparator(previous) || IsSeparator(current) || char.IsDigit(previous) != char.IsDigit(current);
+        IsSeparator(previous)
+        || IsSeparator(current)
+        || char.IsDigit(previous) != char.IsDigit(current)
+        || Scripts.JoinsWords(previous) != Scripts.JoinsWords(current);
 
     /// <summary>Returns whether the text has the key at the beginning of a word or of one of its parts.</summary>
     internal static bool HasAtStart(ReadOnlySpan<char> text, string key)
