@@ -10,6 +10,7 @@ using Admin.Data.Seeding;
 using Admin.Data.Webhooks;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Primitives;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 
@@ -32,7 +33,6 @@ internal sealed class IndexModel(
     private const int RecentCount = 10;
     private const int TopCount = 5;
     private const int TopDays = 7;
-    private const int ChartDays = 30;
     private static readonly TimeSpan BrokerTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Whether to offer the user, who may have signed in with a link, to choose a password.</summary>
@@ -77,7 +77,6 @@ internal sealed class IndexModel(
 
     /// <summary>Without views, the top products are the most liked ones.</summary>
     internal bool IsTopByViews => Week is { MostViewed.Count: > 0 };
-    internal BarChart Chart { get; private set; } = null!;
 
     internal WeekInsights? Week { get; private set; }
 
@@ -115,12 +114,14 @@ internal sealed class IndexModel(
         if (!SeesProducts)
             return;
 
-        LikesToday = await likes.TodayAsync(HttpContext.Zone(), cancellationToken);
+        // The figures lead to Insights, so they have its days once the shop has a time zone.
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        var zone = calendar == ShopCalendar.Utc ? HttpContext.Zone() : calendar.Zone;
+        LikesToday = await likes.TodayAsync(zone, cancellationToken);
         ProductCount = await products.CountAsync(cancellationToken);
         Steps = await NextSteps.FindAsync(HttpContext, db, OffersSampleRemoval);
-        Chart = await likes.ChartAsync(ChartDays, product: null, HttpContext.Zone(), cancellationToken);
         Week = await WeekInsights.ReadAsync(db, time, cancellationToken);
-        Top = IsTopByViews ? Week!.MostViewed : await likes.TopAsync(TopDays, TopCount, HttpContext.Zone(), cancellationToken);
+        Top = IsTopByViews ? Week!.MostViewed : await likes.TopAsync(TopDays, TopCount, zone, cancellationToken);
     }
 
     /// <summary>The first start creates an account and its link. The list of changes has them, but they aren't actions of the staff.</summary>

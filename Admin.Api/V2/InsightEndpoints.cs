@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Admin.Data.Insights;
 using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Versioned;
 
 namespace Admin.Api.V2;
@@ -30,7 +31,8 @@ internal sealed record CampaignInsightResponse(string? Campaign, long Arrivals);
 internal static class InsightEndpoints
 {
     private const string AboutDays =
-        "`from` and `to` are days in UTC, such as 2026-12-26, and both are included. The default is the last 30.";
+        "`from` and `to` are days such as 2026-12-26, and both are included. The default is the last 30. "
+        + "Days are those of the shop's time zone, which is UTC until the owner chooses one.";
 
     internal static void Map(RouteGroupBuilder api)
     {
@@ -67,11 +69,12 @@ internal static class InsightEndpoints
         CancellationToken cancellationToken = default
     )
     {
-        if (CheckDays(from, to, time, out var days) is { } problem)
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        if (CheckDays(from, to, calendar.GetToday(time), out var days) is { } problem)
             return problem;
 
         var skip = CountSkipped(after);
-        var products = await new VisitReport(db).ByProductAsync(days, cancellationToken);
+        var products = await new VisitReport(db, calendar).ByProductAsync(days, cancellationToken);
         var rows = products.Skip(skip).Take(limit + 1).ToList();
         return TypedResults.Ok(
             rows.ToPage(
@@ -93,7 +96,8 @@ internal static class InsightEndpoints
         CancellationToken cancellationToken = default
     )
     {
-        if (CheckDays(from, to, time, out var days) is { } problem)
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        if (CheckDays(from, to, calendar.GetToday(time), out var days) is { } problem)
             return problem;
 
         var skip = CountSkipped(after);
@@ -117,7 +121,8 @@ internal static class InsightEndpoints
         CancellationToken cancellationToken = default
     )
     {
-        if (CheckDays(from, to, time, out var days) is { } problem)
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        if (CheckDays(from, to, calendar.GetToday(time), out var days) is { } problem)
             return problem;
 
         var skip = CountSkipped(after);
@@ -135,7 +140,8 @@ internal static class InsightEndpoints
         CancellationToken cancellationToken = default
     )
     {
-        if (CheckDays(from, to, time, out var days) is { } problem)
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        if (CheckDays(from, to, calendar.GetToday(time), out var days) is { } problem)
             return problem;
 
         var skip = CountSkipped(after);
@@ -147,11 +153,11 @@ internal static class InsightEndpoints
     private static int CountSkipped(Cursor<int>? after) => Math.Max(0, after?.Position ?? 0);
 
     /// <returns>Null if the arguments are valid.</returns>
-    private static ValidationProblem? CheckDays(string? from, string? to, TimeProvider time, out DayRange days)
+    private static ValidationProblem? CheckDays(string? from, string? to, DateOnly today, out DayRange days)
     {
         var first = DayRange.ParseDay(from);
         var last = DayRange.ParseDay(to);
-        days = DayRange.Complete(first, last, time);
+        days = DayRange.Complete(first, last, today);
         if (from is not null && first is null)
             return RequestProblems.FromField("from", "Use a day such as 2026-12-26.");
         if (to is not null && last is null)

@@ -2,7 +2,7 @@ using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data.Insights;
 
-/// <summary>The visitors who came with the link of one campaign on one day in UTC.</summary>
+/// <summary>The visitors who came with the link of one campaign on one day of the shop.</summary>
 public sealed class CampaignCount
 {
     public DateOnly Day { get; init; }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Admin.Data.Insights;
 
-/// <summary>Days in UTC. Both ends are included.</summary>
+/// <summary>Days of the shop's calendar. Both ends are included.</summary>
 public readonly record struct DayRange(DateOnly From, DateOnly To)
 {
     public const int DefaultLength = 30;
@@ -14,14 +14,12 @@ public readonly record struct DayRange(DateOnly From, DateOnly To)
     /// <summary>The range of the same length that ends on the day before this one.</summary>
     public DayRange Previous => EndingOn(From.AddDays(-1), Length);
 
-    public static DateOnly Today(TimeProvider time) => DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
-
     public static DayRange EndingOn(DateOnly last, int length) => new(last.AddDays(1 - length), last);
 
     /// <summary>Without an end, the range ends today. Without a beginning, it has the default length.</summary>
-    public static DayRange Complete(DateOnly? from, DateOnly? to, TimeProvider time)
+    public static DayRange Complete(DateOnly? from, DateOnly? to, DateOnly today)
     {
-        var last = to ?? Today(time);
+        var last = to ?? today;
         return from is { } first ? new DayRange(first, last) : EndingOn(last, DefaultLength);
     }
 

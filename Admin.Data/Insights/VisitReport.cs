@@ -31,7 +31,7 @@ public sealed record ProductFigures(int Id, string Title, Figures Figures);
 public sealed record TopProduct(int Id, string Title, string Image, long Count);
 
 /// <summary>Adds up the views, likes and clicks of all products, of a category or of one product.</summary>
-public sealed class VisitReport(AdminDbContext db, Category? category = null, int? product = null)
+public sealed class VisitReport(AdminDbContext db, ShopCalendar calendar, Category? category = null, int? product = null)
 {
     /// <summary>Returns the days that have figures. Without a category, they include those of deleted products.</summary>
     public async Task<Dictionary<DateOnly, Figures>> ByDayAsync(DayRange days, CancellationToken cancellationToken)
@@ -45,12 +45,13 @@ public sealed class VisitReport(AdminDbContext db, Category? category = null, in
                 Clicks = day.Sum(row => row.Clicks),
             })
             .ToDictionaryAsync(day => day.Day, day => new Figures(day.Views, Likes: 0, day.Clicks), cancellationToken);
+        // Likes are stored by quarters of an hour, which fit the days of each time zone.
         var likes = await Likes(days)
-            .GroupBy(row => row.Start.Date)
-            .Select(day => new { Day = day.Key, Likes = day.Sum(row => (long)row.Likes) })
+            .GroupBy(row => row.Start)
+            .Select(period => new { Start = period.Key, Likes = period.Sum(row => (long)row.Likes) })
             .ToListAsync(cancellationToken);
-        foreach (var (day, count) in likes.Select(sum => (DateOnly.FromDateTime(sum.Day), sum.Likes)))
-            visits[day] = visits.GetValueOrDefault(day) with { Likes = count };
+        foreach (var day in likes.GroupBy(period => calendar.GetDay(period.Start), period => period.Likes))
+            visits[day.Key] = visits.GetValueOrDefault(day.Key) with { Likes = day.Sum() };
         return visits;
     }
 
@@ -148,7 +149,7 @@ public sealed class VisitReport(AdminDbContext db, Category? category = null, in
     {
         var visits = await db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
         var like = await db.LikePeriods.MinAsync(row => (DateTime?)row.Start, cancellationToken);
-        return new FirstDays(visits, new[] { visits, like is { } start ? DateOnly.FromDateTime(start) : null }.Min());
+        return new FirstDays(visits, new[] { visits, like is { } start ? calendar.GetDay(start) : null }.Min());
     }
 
     private IQueryable<ProductVisits> Visits(DayRange days)
@@ -159,8 +160,8 @@ public sealed class VisitReport(AdminDbContext db, Category? category = null, in
 
     private IQueryable<LikePeriod> Likes(DayRange days)
     {
-        var start = days.From.ToDateTime(TimeOnly.MinValue);
-        var end = days.To.AddDays(1).ToDateTime(TimeOnly.MinValue);
+        var start = calendar.GetStart(days.From);
+        var end = calendar.GetStart(days.To.AddDays(1));
         var rows = db.LikePeriods.Where(row => row.Start >= start && row.Start < end);
         return SelectedIds() is { } ids ? rows.Where(row => ids.Contains(row.ProductId)) : rows;
     }

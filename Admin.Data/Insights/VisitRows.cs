@@ -4,7 +4,7 @@ using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data.Insights;
 
-/// <summary>The views of a product and the clicks on its button on one day in UTC. The product may have been deleted.</summary>
+/// <summary>The views of a product and the clicks on its button on one day of the shop. The product may have been deleted.</summary>
 public sealed class ProductVisits
 {
     public DateOnly Day { get; init; }
@@ -16,7 +16,7 @@ public sealed class ProductVisits
     public long Clicks { get; init; }
 }
 
-/// <summary>The searches for a text with one outcome on one day in UTC.</summary>
+/// <summary>The searches for a text with one outcome on one day of the shop.</summary>
 public sealed class SearchCount
 {
     /// <summary>The key of the searches whose texts exceeded a limit.</summary>
@@ -49,7 +49,7 @@ public sealed class SearchCount
         text is null ? OtherKey : BinaryPrimitives.ReadInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }
 
-/// <summary>The visitors who came from one site on one day in UTC.</summary>
+/// <summary>The visitors who came from one site on one day of the shop.</summary>
 public sealed class ArrivalCount
 {
     /// <summary>The source of the arrivals whose hosts exceeded a limit. No host has this name.</summary>

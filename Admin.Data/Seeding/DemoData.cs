@@ -1,4 +1,5 @@
 using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Seeding;
 
@@ -96,7 +97,8 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
             cancellationToken
         );
         await SampleShop.AddAsync(db, time, cancellationToken);
-        await SampleVisits.AddAsync(db, DayRange.Today(time), cancellationToken);
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        await SampleVisits.AddAsync(db, calendar.GetToday(time), cancellationToken);
         return missing.Count;
     }
 }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Dumps;
 
 namespace Admin.Data.Sending;
@@ -30,7 +31,7 @@ public static class SendingHold
     public static async Task EndAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow().UtcDateTime;
-        var sunday = WeeklySubscription.GetLastWeek(time).To;
+        var sunday = WeeklySubscription.GetLastWeek(await ShopCalendar.ReadAsync(db, cancellationToken), time).To;
         await db
             .Webhooks.Where(row => row.IsHeld)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.IsHeld, false).SetProperty(row => row.ResetAt, now), cancellationToken);

@@ -1,4 +1,5 @@
 using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Sending;
 
@@ -32,10 +33,10 @@ public sealed class WeeklySubscription
     /// <inheritdoc cref="Webhooks.Webhook.IsHeld"/>
     public bool IsHeld { get; init; }
 
-    /// <summary>Returns the last week from Monday to Sunday, in UTC, whose mail is due.</summary>
-    public static DayRange GetLastWeek(TimeProvider time)
+    /// <summary>Returns the last week from Monday to Sunday whose mail is due.</summary>
+    public static DayRange GetLastWeek(ShopCalendar calendar, TimeProvider time)
     {
-        var yesterday = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime - SendingTime).AddDays(-1);
+        var yesterday = DateOnly.FromDateTime(calendar.GetNow(time) - SendingTime).AddDays(-1);
         return DayRange.EndingOn(yesterday.AddDays(-(int)yesterday.DayOfWeek), length: 7);
     }
 

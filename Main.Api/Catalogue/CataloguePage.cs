@@ -3,11 +3,12 @@ namespace Main.Api.Catalogue;
 internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyList<Item> Items)
 {
     internal const int PageSize = 24;
+    internal const int PriceListSize = 1000;
 
     /// <summary>The number of items at the end of the page that have only words similar to those of the search.</summary>
     internal int Similar { get; init; }
 
-    internal int Pages => CountPages(Total);
+    internal int Pages => CountPages(Query, Total);
 
     /// <summary>Returns the pages to link: the first, the last and those next to the current one. Null represents omitted pages.</summary>
     internal IEnumerable<int?> PageNumbers()
@@ -23,5 +24,5 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
         }
     }
 
-    internal static int CountPages(int total) => Math.Max(1, (total + PageSize - 1) / PageSize);
+    internal static int CountPages(CatalogueQuery query, int total) => Math.Max(1, (total + query.PageSize - 1) / query.PageSize);
 }

@@ -61,7 +61,7 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         else if (described.Count > 0)
             exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
 
-        return hasFewTitles
+        return hasFewTitles && !query.IsPriceList
             ? await ReadWithSimilarAsync(
                 catalogue,
                 query,
@@ -110,7 +110,7 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         foreach (var group in groups)
         {
             // A search that has found all its matches needn't read the rest of the list.
-            ids.AddRange(group.From(skip).Take(Math.Min(PageSize - ids.Count, group.Count - skip)));
+            ids.AddRange(group.From(skip).Take(Math.Min(query.PageSize - ids.Count, group.Count - skip)));
             skip = Math.Max(0, skip - group.Count);
         }
 
@@ -131,11 +131,11 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
                 Page = FindPage(query, total),
             },
             total,
-            await reader.ReadAsync(catalogue.Find(ids.Take(PageSize)), cancellationToken)
+            await reader.ReadAsync(catalogue.Find(ids.Take(query.PageSize)), cancellationToken)
         );
 
     /// <summary>A number beyond the last page selects the last one.</summary>
-    private static int FindPage(CatalogueQuery query, int total) => Math.Clamp(query.Page, 1, CountPages(total));
+    private static int FindPage(CatalogueQuery query, int total) => Math.Clamp(query.Page, 1, CountPages(query, total));
 
-    private static int CountSkipped(CatalogueQuery query, int total) => (FindPage(query, total) - 1) * PageSize;
+    private static int CountSkipped(CatalogueQuery query, int total) => (FindPage(query, total) - 1) * query.PageSize;
 }

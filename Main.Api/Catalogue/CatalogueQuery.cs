@@ -20,6 +20,11 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
     /// <summary>The likes that another visitor has shared.</summary>
     internal SharedList? Shared { get; init; }
 
+    /// <summary>Whether the list is for printing, with far more products on a page.</summary>
+    internal bool IsPriceList { get; init; }
+
+    internal int PageSize => IsPriceList ? CataloguePage.PriceListSize : CataloguePage.PageSize;
+
     internal string SortKey => Sort == DefaultSort ? "" : Sort.ToKey();
 
     /// <summary>Creates a query from URL parameters. Text that the list would refuse is dropped, and unknown orders become the default.</summary>
@@ -52,6 +57,7 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
             query.Add("sort", SortKey);
         if (Page > 1)
             query.Add("page", Page.ToString(CultureInfo.InvariantCulture));
-        return (IsMyLikes ? "/likes" : "/") + query.ToQueryString() + (product is { } id ? $"#p{id}" : "");
+        var path = IsPriceList ? "/price-list" : "/";
+        return (IsMyLikes ? "/likes" : path) + query.ToQueryString() + (product is { } id ? $"#p{id}" : "");
     }
 }

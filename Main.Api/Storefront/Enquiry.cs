@@ -14,10 +14,14 @@ internal sealed record Enquiry(string Link)
 
     internal bool IsMail => Link.StartsWith(MailScheme, StringComparison.Ordinal);
 
-    /// <summary>The email address or the phone number.</summary>
-    internal string Address => Uri.UnescapeDataString(Target[(Target.IndexOf(':') + 1)..]);
-
     private string Target => Link.Split('?')[0];
+
+    /// <summary>Returns the email address, or the phone number as the shop's country writes it.</summary>
+    internal string GetAddress(ShopIdentity shop)
+    {
+        var address = Uri.UnescapeDataString(Target[(Target.IndexOf(':') + 1)..]);
+        return IsMail ? address : PhoneLinks.Format(address, shop.Country);
+    }
 
     /// <summary>Returns the way to ask about a product; null if it has none, or if its button opens a web page.</summary>
     internal static Enquiry? ForProduct(Item item, ShopIdentity shop, HttpRequest request)
@@ -55,7 +59,7 @@ internal sealed record Enquiry(string Link)
             .FooterLinks.Select(link => link.Address)
             .Prepend(shop.FindContact([]) ?? shop.FindContact(items.Select(item => item.Content)))
             .Append(shop.DefaultLink)
-            .Select(link => From(link)?.Address)
+            .Select(link => From(link)?.GetAddress(shop))
             .OfType<string>()
             .Where(address => address.Length > 0)
             .Distinct();

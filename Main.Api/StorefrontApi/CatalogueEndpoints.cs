@@ -16,6 +16,7 @@ namespace Main.Api.StorefrontApi;
 /// <param name="Language">The ISO 639-1 code of the language of the shop's texts.</param>
 /// <param name="Country">The ISO 3166 alpha-2 code of the shop's country.</param>
 /// <param name="Announcement">The line above each page.</param>
+/// <param name="TimeZone">The IANA name of the shop's time zone. Null means UTC.</param>
 internal sealed record ShopResponse(
     string Name,
     string Currency,
@@ -23,7 +24,8 @@ internal sealed record ShopResponse(
     string? PriceNote,
     string? Language,
     string? Country,
-    string? Announcement
+    string? Announcement,
+    string? TimeZone
 );
 
 internal static class CatalogueEndpoints
@@ -60,7 +62,8 @@ internal static class CatalogueEndpoints
                 identity.PriceNote,
                 identity.Language,
                 identity.Country,
-                identity.Announcement
+                identity.Announcement,
+                identity.TimeZone
             )
         );
     }

@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Likes;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Web.Visits;
 
@@ -48,7 +49,7 @@ internal static class VisitEndpoints
             && limit.TryAdd(ClientAddress.From(context), visit)
         )
         {
-            tally.Add(visit);
+            tally.Add(visit, ShopCalendar.For(shop.LastKnown.Identity));
         }
 
         return TypedResults.NoContent();

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Main.Data.Visits;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Web.Visits;
 
@@ -21,9 +22,9 @@ internal sealed class VisitTally(TimeProvider time)
     private Dictionary<(DateOnly Day, string? Campaign), int> _campaigns = [];
 
     /// <param name="visit">A search must have a text of <see cref="SearchedText"/>, and an arrival one of <see cref="ArrivalSource"/>.</param>
-    internal void Add(Visit visit)
+    internal void Add(Visit visit, ShopCalendar calendar)
     {
-        var day = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
+        var day = calendar.GetToday(time);
         lock (_lock)
         {
             if (visit.Kind == VisitKind.Search)

@@ -32,6 +32,8 @@ public sealed class SettingSequenceTests(DashboardFixture dashboard) : IClassFix
                 new("tileShape", "Shape of pictures", shop => shop.GetShape() ?? "square", ["square", "portrait", "whole"]),
                 new("showsName", "Show the name", shop => shop.HidesName ? "no" : "yes", Box),
                 new("singlePieces", "single piece", shop => shop.SinglePieces ? "yes" : "no", Box),
+                new("alwaysLight", "Always light", shop => shop.AlwaysLight ? "yes" : "no", Box),
+                new("timeZone", "Time zone", shop => shop.TimeZone, ["", "America/Toronto", "Asia/Kathmandu"]),
                 new("countsVisits", "Count views", shop => shop.CountsVisits ? "yes" : "no", Box),
                 Currency,
                 Link,

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Shared;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Tests.Dashboard;
 

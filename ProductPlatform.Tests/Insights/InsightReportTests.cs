@@ -4,6 +4,7 @@ using Admin.Data.Likes;
 using Admin.Data.Seeding;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 
@@ -39,10 +40,33 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
     }
 
     [Fact]
+    public async Task Likes_belong_to_the_days_of_the_shops_time_zone_once_it_has_one()
+    {
+        var mug = await AddAsync("Opening night");
+        await LikeAsync(mug, new DateTime(2021, 11, 7, 3, 45, 0), 1);
+        await LikeAsync(mug, new DateTime(2021, 11, 7, 4, 0, 0), 10);
+        await LikeAsync(mug, new DateTime(2021, 11, 8, 4, 45, 0), 100);
+        await LikeAsync(mug, new DateTime(2021, 11, 8, 5, 0, 0), 1000);
+        using var api = await CreateApiClientAsync();
+
+        // The clocks go back on this day.
+        foreach (var (zone, likes) in new[] { ("America/Toronto", 110), ("", 11) })
+        {
+            await catalogue.SubmitAsync("/admin/shop/region", ("timeZone", zone));
+
+            var page = await catalogue.ReadTextAsync($"/admin/likes?from=2021-11-07&to=2021-11-07&product={mug}");
+            var answer = await api.ExpectAsync(200, "GET", "/api/v2/insights/products?from=2021-11-07&to=2021-11-07");
+            Assert.Contains($" {likes} likes", page, StringComparison.Ordinal);
+            Assert.Contains(zone == "" ? "midnight UTC" : $"midnight in {zone}", page, StringComparison.Ordinal);
+            Assert.Equal(likes, (int)answer["items"]![0]!["likes"]!);
+        }
+    }
+
+    [Fact]
     public async Task Today_is_not_compared_with_a_whole_day()
     {
         var mug = await AddAsync("Steady");
-        var today = DayRange.Today(TimeProvider.System);
+        var today = ShopCalendar.Utc.GetToday(TimeProvider.System);
         for (var ago = 0; ago <= 14; ago++)
             await CountAsync(DayRange.ToText(today.AddDays(-ago)), [new(mug, ago == 0 ? 2 : 24, 0)]);
 
@@ -50,7 +74,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var day = await catalogue.ReadTextAsync($"/admin/likes?days=1&product={mug}");
 
         // The figures would be others if the day ended meanwhile.
-        if (DayRange.Today(TimeProvider.System) != today)
+        if (ShopCalendar.Utc.GetToday(TimeProvider.System) != today)
             return;
         Assert.Contains("146 views ±0% on the period before", week, StringComparison.Ordinal);
         Assert.Contains("2 views so far; 24 in the whole period before", day, StringComparison.Ordinal);
@@ -219,7 +243,11 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         await catalogue.Dashboard.WithAsync(services => services.GetRequiredService<DemoData>().AddMissingAsync(default));
         var sample = await catalogue.Dashboard.QueryAsync(db => db.Products.SingleAsync(product => product.Title == "Desk lamp"));
         await catalogue.SaveAsync(sample, ("title", "My lamp"));
-        await CountAsync(DayRange.ToText(DayRange.Today(TimeProvider.System)), [new(sample.Id, 2, 1)], [new("gift card", false, 1)]);
+        await CountAsync(
+            DayRange.ToText(ShopCalendar.Utc.GetToday(TimeProvider.System)),
+            [new(sample.Id, 2, 1)],
+            [new("gift card", false, 1)]
+        );
         Assert.Matches("Stoneware mug .* espresso cup", await catalogue.ReadTextAsync("/admin/likes"));
 
         await catalogue.SubmitAsync("/admin/sample-data/remove");

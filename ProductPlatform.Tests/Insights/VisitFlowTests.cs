@@ -167,7 +167,7 @@ public sealed class VisitFlowTests(VersionedApiFixture apis) : IClassFixture<Ver
     public async Task An_event_that_is_stored_again_after_a_lost_answer_counts_once()
     {
         var mug = await AddAsync();
-        var day = DayRange.Today(TimeProvider.System);
+        var day = ShopCalendar.Utc.GetToday(TimeProvider.System);
         await using var main = apis.Scenario.OpenMain();
         var repeated = await CreateAsync(new(mug, Views: 5, Clicks: 0));
 

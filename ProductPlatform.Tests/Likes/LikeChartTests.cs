@@ -5,6 +5,7 @@ using Admin.Data.Likes;
 using Admin.Data.Products;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
 

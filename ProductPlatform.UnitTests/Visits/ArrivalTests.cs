@@ -1,5 +1,6 @@
 using System.Text;
 using Main.Api.Visits;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 using RabbitMQ.Client;
@@ -34,8 +35,8 @@ public sealed class ArrivalTests
     {
         var tally = new VisitTally(TimeProvider.System);
         foreach (var number in Enumerable.Range(0, VisitTally.MaxTexts + 7))
-            tally.Add(new(VisitKind.Arrival, 0, $"{number}".PadRight(ArrivalsCounted.MaxSourceLength, 'a')));
-        tally.Add(new(VisitKind.Arrival, 0, ""));
+            tally.Add(new(VisitKind.Arrival, 0, $"{number}".PadRight(ArrivalsCounted.MaxSourceLength, 'a')), ShopCalendar.Utc);
+        tally.Add(new(VisitKind.Arrival, 0, ""), ShopCalendar.Utc);
 
         var parts = tally.Take().Arrivals.SelectMany(day => day.Split());
         var received = parts.SelectMany(part => Read(OutgoingEvents.ArrivalsCounted(part, default).Body).Sources).ToList();

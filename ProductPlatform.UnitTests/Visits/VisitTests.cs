@@ -2,6 +2,7 @@ using System.Text;
 using Main.Api.Visits;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Web.Visits;
@@ -91,14 +92,28 @@ public sealed class VisitTests
         Assert.True(limit.TryAdd("192.0.2.1", View));
     }
 
+    [Theory]
+    [InlineData("America/Toronto", 26)]
+    [InlineData("Asia/Kathmandu", 27)]
+    [InlineData("Mars/Olympus_Mons", 27)]
+    public void After_midnight_in_UTC_a_visit_belongs_to_the_day_of_the_shop(string zone, int day)
+    {
+        var tally = new VisitTally(_time);
+        _time.Advance(TimeSpan.FromSeconds(3));
+
+        tally.Add(View, ShopCalendar.For(ShopIdentity.Default with { TimeZone = zone }));
+
+        Assert.Equal(day, Assert.Single(tally.Take().Visits).Day.Day);
+    }
+
     [Fact]
     public void A_visit_belongs_to_the_day_on_which_it_was_reported_and_is_taken_once()
     {
         var tally = new VisitTally(_time);
-        tally.Add(View);
+        tally.Add(View, ShopCalendar.Utc);
         _time.Advance(TimeSpan.FromSeconds(3));
-        tally.Add(View);
-        tally.Add(View with { Kind = VisitKind.Click });
+        tally.Add(View, ShopCalendar.Utc);
+        tally.Add(View with { Kind = VisitKind.Click }, ShopCalendar.Utc);
 
         Assert.Equal(
             [(26, new CountedProduct(1, 1, 0)), (27, new CountedProduct(1, 1, 1))],
@@ -113,9 +128,9 @@ public sealed class VisitTests
         var tally = new VisitTally(_time);
         var emoji = string.Concat(Enumerable.Repeat("🏺", 96));
         foreach (var number in Enumerable.Range(0, VisitTally.MaxTexts + 7))
-            tally.Add(new(VisitKind.Search, 0, $"{emoji}{number:0000}"));
+            tally.Add(new(VisitKind.Search, 0, $"{emoji}{number:0000}"), ShopCalendar.Utc);
         foreach (var number in Enumerable.Range(0, VisitTally.MaxProducts + 7))
-            tally.Add(View with { Product = int.MaxValue - number });
+            tally.Add(View with { Product = int.MaxValue - number }, ShopCalendar.Utc);
 
         var day = Assert.Single(tally.Take().Visits);
         var largest = day with { Products = [.. day.Products.Select(sum => sum with { Views = int.MaxValue, Clicks = int.MaxValue })] };

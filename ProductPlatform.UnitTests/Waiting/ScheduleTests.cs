@@ -2,6 +2,7 @@ using System.Globalization;
 using Admin.Data.Sending;
 using Admin.Data.Webhooks;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.Waiting;
 
@@ -17,9 +18,29 @@ public sealed class ScheduleTests
     [InlineData("2027-01-10T23:59Z", "2026-12-28", "2027-01-03")]
     public void The_mail_of_a_week_is_due_on_Monday_at_six(string time, string monday, string sunday)
     {
-        var week = WeeklySubscription.GetLastWeek(new FakeTimeProvider(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture)));
+        var week = WeeklySubscription.GetLastWeek(
+            ShopCalendar.Utc,
+            new FakeTimeProvider(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture))
+        );
 
         Assert.Equal((monday, sunday), ($"{week.From:O}", $"{week.To:O}"));
+    }
+
+    [Theory]
+    [InlineData("America/Toronto", "2027-01-04T11:00Z", "2027-01-03")]
+    [InlineData("America/Toronto", "2027-03-15T10:00Z", "2027-03-14")]
+    [InlineData("America/Toronto", "2027-11-08T11:00Z", "2027-11-07")]
+    [InlineData("Asia/Kathmandu", "2027-01-04T00:15Z", "2027-01-03")]
+    [InlineData("Pacific/Auckland", "2027-01-03T17:00Z", "2027-01-03")]
+    public void Six_is_the_time_in_the_zone_of_the_shop(string zone, string time, string sunday)
+    {
+        var calendar = ShopCalendar.For(ShopIdentity.Default with { TimeZone = zone });
+        var due = DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
+
+        var week = WeeklySubscription.GetLastWeek(calendar, new FakeTimeProvider(due));
+
+        Assert.Equal(sunday, $"{week.To:O}");
+        Assert.Equal(week.Previous, WeeklySubscription.GetLastWeek(calendar, new FakeTimeProvider(due.AddMinutes(-1))));
     }
 
     [Fact]

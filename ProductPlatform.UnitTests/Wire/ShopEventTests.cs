@@ -34,6 +34,8 @@ public sealed class ShopEventTests
             PageOrder = [.. Enumerable.Range(1, TextPage.MaxCount)],
             WholePhotos = true,
             SinglePieces = true,
+            TimeZone = Wide(64),
+            AlwaysLight = true,
         },
         RenamesVersion = 1,
         Renames = [.. Enumerable.Repeat(new CategoryRename(Wide(100), Wide(100)), CategoryRename.MaxCount)],

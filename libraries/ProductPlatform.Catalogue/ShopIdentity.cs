@@ -81,6 +81,12 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>Whether each product is a single piece. A sold-out one is then called sold, has no price and comes last.</summary>
     public bool SinglePieces { get; init; }
 
+    /// <summary>The IANA name of the zone in which the shop's days begin; null for UTC.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>Whether the shop keeps its light colors on a device with a dark theme.</summary>
+    public bool AlwaysLight { get; init; }
+
     /// <summary>Returns the shape of the pictures in lists: <see cref="WholeShape"/>, one of <see cref="TileShapes"/>, or null.</summary>
     public string? GetShape() => WholePhotos ? WholeShape : TileShape;
 

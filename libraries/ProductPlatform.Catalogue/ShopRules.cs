@@ -184,6 +184,21 @@ public static class ShopRules
         _ => true
     );
 
+    /// <summary>Any name is valid, because the sender can know newer zones than the receiver.</summary>
+    public static readonly TextSettingRule TimeZone = new(
+        "timeZone",
+        64,
+        shop => shop.TimeZone,
+        (shop, name) => shop with { TimeZone = name }
+    );
+
+    public static readonly SettingRule<bool> AlwaysLight = new(
+        "alwaysLight",
+        shop => shop.AlwaysLight,
+        (shop, isLight) => shop with { AlwaysLight = isLight },
+        _ => true
+    );
+
     public static readonly IReadOnlyList<SettingRule> All =
     [
         Name,
@@ -207,6 +222,8 @@ public static class ShopRules
         PageOrder,
         WholePhotos,
         SinglePieces,
+        TimeZone,
+        AlwaysLight,
     ];
 
     /// <summary>Whether a text has from 1 to <paramref name="maxLength"/> code points.</summary>

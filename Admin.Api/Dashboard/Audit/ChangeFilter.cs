@@ -1,4 +1,5 @@
 using Admin.Api.Languages;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Audit;
 

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Likes;
+using Admin.Api.Dashboard.Settings;
 using Admin.Data.Insights;
 using ProductPlatform.Catalogue;
 
@@ -44,6 +45,10 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
     /// <summary>The page of the shop on which staff leave their browser out.</summary>
     internal string? OwnVisitsUrl => CountsVisits ? storefront.Value.Find("/own-visits") : null;
 
+    /// <summary>The user's time zone, if the shop has none yet and the user may choose it.</summary>
+    internal string? OfferedZone =>
+        Filter.Shop.TimeZone is null && User.Can(Permissions.ChangeShop) ? TimeZones.Propose(HttpContext) : null;
+
     public async Task<IActionResult> OnGetAsync(int days, int? product, CancellationToken cancellationToken)
     {
         if (ModelState[nameof(product)] is { Errors.Count: > 0 })
@@ -58,7 +63,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
         }
 
         var report = Filter.CreateReport(db);
-        var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
+        var shop = Filter.Shop;
         CountsVisits = shop.CountsVisits;
         await ReadMetricsAsync(report, cancellationToken);
         if (Filter is { Span: 1, Category: null })
@@ -91,7 +96,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
 
     private async Task ReadMetricsAsync(VisitReport report, CancellationToken cancellationToken)
     {
-        var days = await ComparedDays.ReadAsync(report, Filter.Days, DayRange.Today(time), cancellationToken);
+        var days = await ComparedDays.ReadAsync(report, Filter.Days, Filter.Calendar.GetToday(time), cancellationToken);
         Periods = days.Periods;
         Total = days.Total;
         CountedSince = days.CountedSince;

@@ -26,8 +26,9 @@ internal sealed record WeekInsights(
         if (!shop.CountsVisits)
             return null;
 
-        var week = DayRange.EndingOn(DayRange.Today(time), Days);
-        var report = new VisitReport(db);
+        var calendar = ShopCalendar.For(shop);
+        var week = DayRange.EndingOn(calendar.GetToday(time), Days);
+        var report = new VisitReport(db, calendar);
         var days = await ComparedDays.ReadAsync(report, week, today: week.To, cancellationToken);
         return new WeekInsights(
             days.Total,
@@ -47,7 +48,7 @@ internal sealed record WeekInsights(
     )
     {
         var days = DayRange.EndingOn(lastDay, NotableDays);
-        var products = await new VisitReport(db).ByProductAsync(days, cancellationToken);
+        var products = await new VisitReport(db, ShopCalendar.For(shop)).ByProductAsync(days, cancellationToken);
         return Findings.Find(
             await ObservedProduct.ReadAsync(db, [.. products.Take(Findings.MaxCandidates)], shop, cancellationToken),
             await db.SumSearchesAsync(days, found: false, skip: 0, Listed, cancellationToken)

@@ -1,4 +1,5 @@
 using Admin.Data.Insights;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Likes;
 

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Api.Dashboard.Lists;
 
 /// <summary>A year, a month or a day in a URL: <c>on=2026</c>, <c>on=2026-11</c> or <c>on=2026-11-28</c>.</summary>

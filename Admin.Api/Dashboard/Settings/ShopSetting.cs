@@ -20,9 +20,20 @@ internal sealed class ShopSetting
             field => field.ReadChoice(TextLanguages.Contains, T("Choose a language from the list."))
         ),
         Text(ShopRules.Currency, Translatable("Currency"), field => field.ReadRequiredChoice(T("Choose a currency from the list."))),
+        Text(
+            ShopRules.TimeZone,
+            Translatable("Time zone"),
+            field => field.ReadChoice(TimeZones.Contains, T("Choose a time zone from the list."))
+        ),
         Text(ShopRules.Tagline, Translatable("Tagline"), field => field.ReadLine()),
         Picture(ShopRules.Logo, Translatable("Logo")),
         Text(ShopRules.Accent, Translatable("Accent colour"), field => field.ReadColor()),
+        new(
+            ShopRules.AlwaysLight,
+            Translatable("Always light"),
+            shop => [Switch(shop.AlwaysLight)],
+            (form, shop) => form.ApplySwitch(ShopRules.AlwaysLight, shop)
+        ),
         Text(ShopRules.LinkText, Translatable("Text of the link button"), field => field.ReadLine()),
         new(
             ShopRules.HidesName,

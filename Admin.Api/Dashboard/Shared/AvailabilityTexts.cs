@@ -1,3 +1,4 @@
+using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shared;
@@ -15,6 +16,14 @@ internal static class AvailabilityTexts
             Availability.Reserved => T("Reserved"),
             _ => shop.SinglePieces ? T("Sold") : T("Sold out"),
         };
+
+    /// <summary>Returns the settings that decide the labels. A page with many rows reads them once.</summary>
+    internal static async Task<ShopIdentity> ReadShopAsync(this HttpContext context) =>
+        (ShopIdentity)(
+            context.Items[typeof(ShopIdentity)] ??= await context
+                .RequestServices.GetRequiredService<ShopStore>()
+                .ReadAsync(context.RequestAborted)
+        );
 
     internal static Availability? Parse(string? name) =>
         Enum.GetValues<Availability>().Where(state => state.GetName() == name).Cast<Availability?>().FirstOrDefault();

@@ -16,8 +16,11 @@ internal sealed record Flash(string Kind, string Text, string? Name = null, stri
     /// <summary>Whether unsaved forms stay in the tab, because the message isn't about a saved one.</summary>
     public bool KeepsDrafts { get; init; }
 
-    /// <summary>The text before the name and the text after it.</summary>
-    internal string[] Parts => Name is null ? [Text, ""] : Text.Split("{0}", 2);
+    /// <summary>The text before the name and the text after it. A title earlier in the text can contain the placeholder too.</summary>
+    internal string[] Parts =>
+        Name is not null && Text.LastIndexOf("{0}", StringComparison.Ordinal) is >= 0 and var at
+            ? [Text[..at], Text[(at + 3)..]]
+            : [Text, ""];
 
     internal static Flash Done(string text, string? name = null, string? url = null, string? undoUrl = null) =>
         new(Success, text, name, url, undoUrl);

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Api.Dashboard.Shared;
 
 /// <summary>Settings of the pages. They are stored in cookies, because they also apply before the sign-in.</summary>

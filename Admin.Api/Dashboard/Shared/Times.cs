@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Html;
 using Microsoft.AspNetCore.Mvc.Rendering;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shared;
 

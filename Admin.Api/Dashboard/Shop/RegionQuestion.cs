@@ -3,7 +3,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;
 
-/// <summary>The first question to an owner: language, country and currency.</summary>
+/// <summary>The first question to an owner: language, country, currency and time zone.</summary>
 /// <param name="Shop">The stored answer, or a proposal.</param>
 /// <param name="IsCurrencyOpen">Whether the owner has neither answered nor entered a price. Only then may a proposal change the currency.</param>
 internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
@@ -33,6 +33,7 @@ internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
         var language = Preference.ChosenLanguage(request)?.Code ?? (TextLanguages.Contains(spoken) ? spoken : null);
         var country = Countries.Propose(request);
         var currency = IsCurrencyOpen ? Countries.FindCurrency(country) : null;
-        return this with { Shop = Shop with { Language = language, Country = country, Currency = currency ?? Shop.Currency } };
+        var proposal = Shop with { Language = language, Country = country, Currency = currency ?? Shop.Currency };
+        return this with { Shop = proposal with { TimeZone = Shop.TimeZone ?? TimeZones.Propose(request.HttpContext) } };
     }
 }

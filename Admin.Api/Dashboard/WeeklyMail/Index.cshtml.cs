@@ -3,6 +3,7 @@ using Admin.Api.Mail;
 using Admin.Data.Insights;
 using Admin.Data.Sending;
 using Microsoft.AspNetCore.RateLimiting;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
 
@@ -32,8 +33,11 @@ internal sealed class IndexModel(
         if (Dashboard.Length > WeeklySubscription.MaxAddressLength)
             return BadRequest();
 
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
         await (
-            on ? subscriptions.AddAsync(CreateSubscription(), cancellationToken) : subscriptions.RemoveAsync(User.Id(), cancellationToken)
+            on
+                ? subscriptions.AddAsync(CreateSubscription(calendar), cancellationToken)
+                : subscriptions.RemoveAsync(User.Id(), cancellationToken)
         );
         return Return(Flash.Done(on ? T("You get the mail on Mondays.") : T("You no longer get the weekly mail.")));
     }
@@ -52,19 +56,19 @@ internal sealed class IndexModel(
         return Return(failure is null ? Flash.Done(T("The mail was sent to {0}."), user.Email) : Flash.Fail(failure.Reason));
     }
 
-    private WeeklySubscription CreateSubscription() =>
+    private WeeklySubscription CreateSubscription(ShopCalendar calendar) =>
         new()
         {
             UserId = User.Id(),
             Language = Language.Current.Code,
             Culture = PageCulture.Current.Name,
             Dashboard = Dashboard,
-            DoneUntil = WeeklySubscription.GetLastWeek(time).To,
+            DoneUntil = WeeklySubscription.GetLastWeek(calendar, time).To,
         };
 
     private async Task<ReportMail> CreateMailAsync(CancellationToken cancellationToken)
     {
-        var today = DayRange.Today(time);
+        var today = (await ShopCalendar.ReadAsync(db, cancellationToken)).GetToday(time);
         var report = await WeeklyReport.ReadAsync(
             db,
             storefront.Value,

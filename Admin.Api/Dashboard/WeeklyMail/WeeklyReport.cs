@@ -37,7 +37,7 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
     )
     {
         var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
-        var report = new VisitReport(db);
+        var report = new VisitReport(db, ShopCalendar.For(shop));
         var days = await ComparedDays.ReadAsync(report, week, today, cancellationToken);
         var products = await report.ByProductAsync(week, cancellationToken);
         var best = products.OrderByDescending(product => (product.Figures.Views, product.Figures.Likes)).Take(Listed);

@@ -1,6 +1,6 @@
 using Admin.Api.Mail;
-using Admin.Data.Insights;
 using Admin.Data.Sending;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
@@ -24,14 +24,15 @@ internal sealed class WeeklySender(
             return 0;
 
         var db = scope.GetRequiredService<AdminDbContext>();
-        var week = WeeklySubscription.GetLastWeek(time);
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        var week = WeeklySubscription.GetLastWeek(calendar, time);
         var due = await scope.GetRequiredService<WeeklySubscriptions>().ListDueAsync(week.To, cancellationToken);
         foreach (var (subscription, user) in due)
         {
             var claim = new WeekClaim(db, subscription, week.To);
             CultureInfo.CurrentUICulture = (Language.Find(subscription.Language) ?? Language.English).Culture;
             PageCulture.Current = ViewerCulture.Find(subscription.Culture) ?? CultureInfo.CurrentUICulture;
-            var report = await WeeklyReport.ReadAsync(db, storefront.Value, week, DayRange.Today(time), cancellationToken);
+            var report = await WeeklyReport.ReadAsync(db, storefront.Value, week, calendar.GetToday(time), cancellationToken);
             if (!report.HasActivity || !await MayReceiveAsync(db, user, cancellationToken))
             {
                 await claim.TryTakeAsync();

@@ -63,6 +63,10 @@ for (const button of document.querySelectorAll('[data-dismiss]')) {
   button.addEventListener('click', () => button.closest('.flash').remove());
 }
 
+// On a phone, a message lies over the lower edge, and the page needs as much room below its end.
+const messages = document.querySelector('.flashes');
+if (messages) new ResizeObserver(() => document.body.style.setProperty('--message-height', `${messages.offsetHeight}px`)).observe(messages);
+
 // Copies a token, which is shown only once. Without JavaScript, a click selects it.
 for (const secret of document.querySelectorAll('[data-copy]')) {
   const button = secret.querySelector('button');

@@ -110,7 +110,8 @@ export class Gallery {
    * @param {number} button
    */
   #focus(place, button) {
-    const target = this.list.hidden ? this.form.querySelector('#id_photos') : this.list.children[place]?.querySelectorAll('button')[button];
+    const buttons = this.list.children[place]?.querySelectorAll('button');
+    const target = this.list.hidden ? this.form.querySelector('#id_photos') : (buttons?.[button] ?? buttons?.[0]);
     if (target instanceof HTMLElement) target.focus({ preventScroll: true });
   }
 
@@ -145,6 +146,12 @@ export class Gallery {
       return button;
     };
     const item = document.createElement('li');
+    // The form already shows the first picture.
+    if (count === 1) {
+      item.className = 'single';
+      item.append(createButton(T('Remove the picture'), T('Remove the picture'), true, () => this.#remove(place)));
+      return item;
+    }
     item.append(
       picture,
       createButton('←', T('Move picture {0} forward', place + 1), place > 0, () => this.#move(place, place - 1)),

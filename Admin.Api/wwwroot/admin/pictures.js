@@ -43,7 +43,7 @@ if (field && preview) {
   };
   const show = () => {
     const address = input.value.trim();
-    if (uploaded.test(address) && document.activeElement !== input) field.open = false;
+    if (uploaded.test(address) && !field.contains(document.activeElement)) field.open = false;
     preview.classList.toggle('missing', !allowed(address));
     let image = preview.querySelector('img');
     if (!allowed(address)) return image?.remove();

@@ -55,7 +55,9 @@ internal static class BrandFiles
         $$"""
             :root { --accent: {{AccentColor.ForLightPages(color)}}; --fill: {{AccentColor.ForButtons(color)}}; }
             @media screen and (prefers-color-scheme: dark) {
-              :root { --accent: {{AccentColor.ForDarkPages(color)}}; --fill: var(--accent); --on-fill: var(--page); }
+              :root:where(:not([data-theme=light])) { --accent: {{AccentColor.ForDarkPages(
+                color
+            )}}; --fill: var(--accent); --on-fill: var(--page); }
             }
             """;
 

@@ -104,22 +104,6 @@ function followHistory() {
   else if (photo < links.length) enlarge(photo);
 }
 
-/**
- * Limits the light backing to the photo, which can be narrower or lower than its frame.
- * @param {HTMLImageElement} image
- */
-function fitBacking(image) {
-  const ratio = image.naturalWidth / image.naturalHeight / (image.clientWidth / image.clientHeight);
-  // One pixel less on each side leaves no light edge beside an opaque photo.
-  const shares = [ratio, 1 / ratio].map(share => `calc(${100 * Math.min(1, share)}% - 2px)`);
-  if (ratio > 0) image.style.backgroundSize = shares.join(' ');
-}
-
-for (const image of images) {
-  image.addEventListener('load', () => fitBacking(image));
-  fitBacking(image);
-}
-
 for (const [index, link] of links.entries()) {
   link.addEventListener('click', event => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -11,6 +11,18 @@ for (const image of document.querySelectorAll('.picture img')) {
   if (image.complete && image.naturalWidth === 0) broken();
 }
 
+// Limits the light backing to a whole photo, which can be narrower or lower than its frame.
+for (const image of document.querySelectorAll('.slides .picture img, [data-tiles=whole] .products .picture img')) {
+  const fit = () => {
+    const ratio = image.naturalWidth / image.naturalHeight / (image.clientWidth / image.clientHeight);
+    // One pixel less on each side leaves no light edge beside an opaque photo.
+    const shares = [ratio, 1 / ratio].map(share => `calc(${100 * Math.min(1, share)}% - 2px)`);
+    if (ratio > 0) image.style.backgroundSize = shares.join(' ');
+  };
+  image.addEventListener('load', fit);
+  fit();
+}
+
 // On a phone, the categories are one row that scrolls.
 const category = document.querySelector('.categories [aria-current]');
 category?.parentElement.scrollTo(category.offsetLeft - (innerWidth - category.offsetWidth) / 2, 0);

@@ -106,7 +106,7 @@ public sealed class DraftSequenceTests(BrowserFixture dashboard) : IClassFixture
                 if (await title.CountAsync() == 0 || await title.InputValueAsync() == "")
                 {
                     await tab.Page.SetInputFilesAsync("main [type=file]", Uploads.Photo("IMG_1.png", step.Input));
-                    await tab.Page.Locator(".sortable img, .photo-cards img").WaitForAsync();
+                    await tab.Page.Locator(".sortable li, .photo-cards img").WaitForAsync();
                     await title.FillAsync($"{_word} {number}");
                 }
 

@@ -28,6 +28,80 @@ public sealed class ListAppearanceTests(StorefrontFixture storefront) : IClassFi
         }
     }
 
+    [Theory]
+    [InlineData(390)]
+    [InlineData(1280)]
+    public async Task A_whole_photo_is_neither_covered_nor_rounded_and_has_no_white_bars(int width)
+    {
+        await storefront.SetIdentityAsync(new("Patina", "CHF") { WholePhotos = true });
+        var word = BrowserFixture.Word();
+        await storefront.AddAsync(
+            "Shelf",
+            ShopPicture.SampleAddress,
+            details: Reduced with
+            {
+                Category = word,
+            },
+            display: new() { Reserved = true }
+        );
+        await using var tab = await storefront.OpenAsync(new TabOptions { Width = width, Dark = true });
+
+        await tab.GoAsync($"/?category={word}");
+
+        var card = tab.Page.Locator(".products > li");
+        await Expect(card).ToHaveCSSAsync("border-top-left-radius", "0px");
+        await Expect(card.Locator("img")).ToHaveCSSAsync("background-size", "calc(100% - 2px) calc(45% - 2px)");
+        var picture = (await card.Locator(".picture").BoundingBoxAsync())!;
+        foreach (var part in (string[])[".reserved", ".like button"])
+            Assert.True((await card.Locator(part).BoundingBoxAsync())!.Y >= picture.Y + picture.Height, part);
+    }
+
+    [Theory]
+    [InlineData(true, "rgb(247, 246, 243)")]
+    [InlineData(false, "rgb(18, 21, 26)")]
+    public async Task A_shop_can_stay_light_on_a_dark_device_and_shows_no_logo_of_ours(bool isLight, string background)
+    {
+        await storefront.SetIdentityAsync(new("Patina", "CHF") { AlwaysLight = isLight, Accent = "#9a3412" });
+        await storefront.AddAsync("Stool", details: Reduced);
+        await using var tab = await storefront.OpenAsync(new TabOptions { Dark = true });
+
+        await tab.GoAsync("/");
+
+        await Expect(tab.Page.Locator("body")).ToHaveCSSAsync("background-color", background);
+        await Expect(tab.Page.Locator(".brand img")).ToHaveCountAsync(0);
+        await tab.AssertAccessibleAsync();
+    }
+
+    [Fact]
+    public async Task One_link_prints_all_pages_of_a_list_with_the_prices_to_pay_in_one_column()
+    {
+        var word = BrowserFixture.Word();
+        for (var number = 0; number < 30; number++)
+            await storefront.AddAsync(
+                $"Print {number}",
+                details: new()
+                {
+                    Price = 640,
+                    FormerPrice = number * 50,
+                    Category = word,
+                }
+            );
+        await using var tab = await storefront.OpenAsync();
+        await tab.Page.AddInitScriptAsync("window.print = () => { document.body.dataset.printed = 'yes'; }");
+        await tab.GoAsync($"/?category={word}&page=2");
+
+        await tab.Link("Print price list").ClickAsync();
+
+        await Expect(tab.Page.Locator("body")).ToHaveAttributeAsync("data-printed", "yes");
+        await tab.AssertAccessibleAsync();
+        await tab.Page.EmulateMediaAsync(new() { Media = Media.Print });
+        var edges = await tab
+            .Page.Locator(".price > bdi")
+            .EvaluateAllAsync<double[]>("all => all.map(price => price.getBoundingClientRect().right)");
+        Assert.Equal(30, edges.Length);
+        Assert.InRange(edges.Max() - edges.Min(), 0, 1);
+    }
+
     [Fact]
     public async Task A_printed_list_is_a_price_list_that_says_if_it_is_a_part()
     {
@@ -43,7 +117,7 @@ public sealed class ListAppearanceTests(StorefrontFixture storefront) : IClassFi
         await tab.Page.EmulateMediaAsync(new() { Media = Media.Print });
 
         await Expect(tab.Link("Patina")).ToBeVisibleAsync();
-        await Expect(head.GetByText("+41215550123")).ToBeVisibleAsync();
+        await Expect(head.GetByText("+41 21 555 01 23")).ToBeVisibleAsync();
         await Expect(head).ToContainTextAsync("Only a part of the shop’s products: 1 of");
         Assert.InRange((await tab.Page.Locator(".products > li").BoundingBoxAsync())!.Height, 20, 45);
         await tab.AssertAccessibleAsync();

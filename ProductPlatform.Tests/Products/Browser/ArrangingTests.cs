@@ -46,8 +46,29 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(tab.Page.Locator("tbody [aria-pressed=true]")).ToHaveTextAsync(["Sold out"]);
 
         await ApplyToAllAsync(tab, "Mark as available");
-        await Expect(tab.Message).ToContainTextAsync("1 product is now available.");
+        await Expect(tab.Message).ToContainTextAsync($"“{mug.Title}” is now available.");
         Assert.False((await dashboard.FindAsync(mug.Id))!.SoldOut);
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_last_row_can_be_scrolled_above_the_message()
+    {
+        for (var number = 0; number < 10; number++)
+            await dashboard.AddAsync($"{_word} {number} with a title that makes the message longer than one line");
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await tab.GoAsync($"/admin/products?q={_word}");
+
+        await tab.Page.Locator("tbody .reserved").Last.ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync($"“{_word} 0 with");
+        await tab.Page.WaitForFunctionAsync(
+            """
+            () => {
+                scrollTo({ top: 1e6, behavior: 'instant' });
+                return document.querySelector('.list').getBoundingClientRect().bottom <= document.querySelector('.flash').getBoundingClientRect().top;
+            }
+            """
+        );
     }
 
     [Fact]

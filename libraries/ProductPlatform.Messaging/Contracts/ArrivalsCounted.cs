@@ -10,7 +10,7 @@ public sealed record CountedSource(string? Source, int Arrivals);
 /// <param name="Campaign">Null for the campaigns that exceeded a limit.</param>
 public sealed record CountedCampaign(string? Campaign, int Arrivals);
 
-/// <summary>Where the visitors of one process have come from since its last event. The receiver adds it to the sums of the day, in UTC.</summary>
+/// <summary>Where the visitors of one process have come from since its last event. The receiver adds it to the sums of the shop's day.</summary>
 public sealed record ArrivalsCounted(DateOnly Day, IReadOnlyList<CountedSource> Sources) : IIncomingEvent<ArrivalsCounted>
 {
     /// <summary>The longest name that DNS allows.</summary>

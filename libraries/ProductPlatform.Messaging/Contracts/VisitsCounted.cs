@@ -15,7 +15,7 @@ public sealed record CountedSearch(string? Text, bool Found, int Searches)
     public int Similar { get; init; }
 }
 
-/// <summary>What the visitors of one process have done since its last event. The receiver adds it to the sums of the day, in UTC.</summary>
+/// <summary>What the visitors of one process have done since its last event. The receiver adds it to the sums of the shop's day.</summary>
 public sealed record VisitsCounted(DateOnly Day, IReadOnlyList<CountedProduct> Products, IReadOnlyList<CountedSearch> Searches)
     : IIncomingEvent<VisitsCounted>
 {

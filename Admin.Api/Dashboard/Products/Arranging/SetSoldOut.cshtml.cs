@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Api.Spreadsheets;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -27,8 +28,9 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
         var shown = ShownStates.Read(states);
         Dictionary<int, string> conflicts = [];
+        var title = "";
         var result = await batches.ApplyAsync(ids, Mark, User.Name(), cancellationToken);
-        var message = Describe(result.Changed, state, identity);
+        var message = result.Changed == 1 && ids.Count == 1 ? Describe(title, state, identity) : Describe(result.Changed, state, identity);
         if (result.Changed > 0)
             TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
         else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
@@ -46,6 +48,7 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
 
         ProductEdit Mark(ProductEdit product)
         {
+            title = Excerpt.From(product.Content.Title);
             var current = product.Content.Display.GetAvailability();
             if (current == state || current == shown.GetValueOrDefault(product.Id, current))
                 return product with { Content = product.Content.With(state) };
@@ -54,6 +57,16 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
             return product;
         }
     }
+
+    /// <summary>With the title, a tap on the wrong row is noticed.</summary>
+    private static string Describe(string title, Availability state, ShopIdentity identity) =>
+        state switch
+        {
+            Availability.Available => T("“{0}” is now available.", title),
+            Availability.Reserved => T("“{0}” is now reserved.", title),
+            _ when identity.SinglePieces => T("“{0}” is now sold.", title),
+            _ => T("“{0}” is now sold out.", title),
+        };
 
     private static string Describe(int count, Availability state, ShopIdentity identity) =>
         state switch

@@ -132,7 +132,9 @@ internal sealed class ChangeModel(
         Product = product;
         Shop = await shop.FindAsync(product, cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, id, HttpContext.Zone(), cancellationToken);
-        var days = await new VisitReport(db, product: id).ByDayAsync(DayRange.EndingOn(DayRange.Today(time), ChartDays), cancellationToken);
+        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        var recent = DayRange.EndingOn(calendar.GetToday(time), ChartDays);
+        var days = await new VisitReport(db, calendar, product: id).ByDayAsync(recent, cancellationToken);
         Recent = Figures.Sum(days.Values);
         return null;
     }

@@ -1,0 +1,38 @@
+using Main.Api.Catalogue;
+using Main.Api.Storefront.Caching;
+using ProductPlatform.Database.MemorySearch;
+
+namespace Main.Api.Storefront;
+
+/// <summary>All pages of a list in one, so that it prints as one job.</summary>
+[SharedList]
+internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager pager) : ListPage
+{
+    /// <summary>The search or the category; null for the whole shop.</summary>
+    internal string? Selection => Catalogue.Query is { Search.Length: > 0 } query ? query.Search : Catalogue.Query.Category;
+
+    // Bind from the query string explicitly, because Razor Pages use a route value named page.
+    public async Task<IActionResult> OnGetAsync(
+        string? q,
+        string? category,
+        string? sort,
+        [FromQuery(Name = "page")] int page = 1,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
+            return StatusCode(StatusCodes.Status414UriTooLong);
+
+        var state = await catalogue.GetWithIndexesAsync(HttpContext);
+        Snapshot = state.Snapshot;
+        Catalogue = await pager.FindAsync(
+            state,
+            CatalogueQuery.From(q, category, sort, page) with
+            {
+                IsPriceList = true,
+            },
+            cancellationToken
+        );
+        return Page();
+    }
+}
