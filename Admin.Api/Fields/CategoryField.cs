@@ -11,6 +11,7 @@ internal sealed class CategoryField() : TextDetail(ProductRules.Category, Transl
         new(
             "category name, category names, product category name, main category, product categories, product group",
             "Kategoriename, Produktkategorie, Hauptkategorie, nombre de categoría, nombre de la categoría, nom de catégorie, nom de la catégorie",
+            "categorias, categorieën, kategoria, kategori, kategorier, カテゴリー",
             "product type, collection, collections, collection name, Kollektion, colección, Google product category"
         );
 }

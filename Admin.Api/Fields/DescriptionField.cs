@@ -11,5 +11,9 @@ internal sealed class DescriptionField() : TextDetail(ProductRules.Description, 
             "short description, Kurzbeschreibung, descripción corta, description courte"
         );
 
-    internal override Vocabulary LikelyHeadings { get; } = new("item description, plain description");
+    internal override Vocabulary LikelyHeadings { get; } =
+        new(
+            "item description, plain description, descrizione, descrição, beschrijving, omschrijving, opis, beskrivning, 説明",
+            "breve descrizione, descrição curta, korte omschrijving, korte beschrijving, krótki opis, kort beskrivning, 簡単な説明"
+        );
 }

@@ -8,7 +8,8 @@ internal sealed class FeaturedField : DetailField
 {
     private static readonly Vocabulary YesNoHeadings = new(
         "is featured, featured product, featured item, ist hervorgehoben, hervorgehoben, empfohlen",
-        "está destacado, destacado, producto destacado, mis en avant, en vedette"
+        "está destacado, destacado, producto destacado, mis en avant, en vedette, in primo piano, em destaque, uitgelicht",
+        "wyróżniony produkt, オススメですか"
     );
 
     internal override string Name => "featured";

@@ -34,6 +34,9 @@ internal sealed class SoldOutField : FlagField
 
     internal override string Label => T("Sold out");
 
+    /// <summary>The column can also have quantities, or say that a product is in stock.</summary>
+    internal override string ImportLabel => T("Availability");
+
     internal override Vocabulary Headings { get; } = new("sold out, ausverkauft, agotado, épuisé");
 
     protected override bool IsSet(ProductDisplay display) => display.SoldOut;

@@ -21,7 +21,11 @@ internal sealed class ImageField : ContentField
             "variant image, variant image URL"
         );
 
-    internal override Vocabulary LikelyHeadings { get; } = new("image URLs, base image, thumbnail, product thumbnail");
+    internal override Vocabulary LikelyHeadings { get; } =
+        new(
+            "image URLs, base image, thumbnail, product thumbnail",
+            "immagine, immagini, imagem, imagens, afbeelding, afbeeldingen, obrazki, zdjęcie, zdjęcia, 画像"
+        );
 
     /// <summary>Returns a warning for a URL that pages don't show. The form accepts any text, as the API does.</summary>
     internal static string? FindWarning(string address) =>

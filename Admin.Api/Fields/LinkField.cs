@@ -11,6 +11,8 @@ internal sealed class LinkField() : TextDetail(ProductRules.Link, Translatable("
             "externe URL, Produktlink, enlace, URL externa, lien, URL externe"
         );
 
+    internal override Vocabulary LikelyHeadings { get; } = new("URL esterna, zewnętrzny adres URL, extern URL, 外部 URL");
+
     internal override string Read(Cell cell) => cell.Link ?? cell.Text;
 
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>

@@ -49,6 +49,9 @@ internal abstract class ProductField
 
     internal abstract string Label { get; }
 
+    /// <summary>The name of the choice of a column in an import.</summary>
+    internal virtual string ImportLabel => Label;
+
     /// <summary>The headings that people and shop programs use, the most specific first.</summary>
     internal abstract Vocabulary Headings { get; }
 

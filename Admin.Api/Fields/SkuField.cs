@@ -10,7 +10,7 @@ internal sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SK
             "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
         );
 
-    internal override Vocabulary LikelyHeadings { get; } = new("internal reference");
+    internal override Vocabulary LikelyHeadings { get; } = new("internal reference, COD");
 
     internal static string DescribeUse(Product owner) =>
         T("The SKU “{0}” belongs to {1} (#{2}). Choose another one.", owner.Sku, owner.Title, owner.Id);

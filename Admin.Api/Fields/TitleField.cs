@@ -16,6 +16,9 @@ internal sealed class TitleField : ContentField
             "titre, nom, nom du produit, désignation, produit, article"
         );
 
+    internal override Vocabulary LikelyHeadings { get; } =
+        new("nome, titolo, nome do produto, produto, prodotto, naam, productnaam, nazwa, nazwa produktu, namn, produktnamn, 名前, 商品名");
+
     internal override string Format(ProductContent content) => content.Title;
 
     internal override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>

@@ -17,7 +17,12 @@ internal sealed class VisibleField : ProductField
             "visible dans la boutique, visibles dans la boutique, publié, statut, visibilité, visibilité dans le catalogue, actif"
         );
 
-    internal override Vocabulary LikelyHeadings { get; } = new("product status");
+    internal override Vocabulary LikelyHeadings { get; } =
+        new(
+            "product status",
+            "pubblicato, visibilità nel catalogo, visibilidade no catálogo, ativo, gepubliceerd, zichtbaarheid in catalogus",
+            "opublikowano, opublikowany, widoczność w katalogu, publicerad, publicerat, synlighet i katalog, 公開済み, カタログでの表示"
+        );
 
     internal override object Export(Product product) => !product.IsHidden;
 

@@ -4,8 +4,8 @@ namespace Admin.Api.Fields;
 
 internal static class YesNo
 {
-    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui");
-    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non");
+    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui, sim, vero, waar, tak, はい");
+    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non, não, nee, onwaar, nie, nej, いいえ");
 
     /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
     internal static bool? Parse(string text) =>

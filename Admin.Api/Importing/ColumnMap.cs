@@ -13,24 +13,43 @@ internal sealed class ColumnMap
 
     private readonly Dictionary<ProductField, int[]> _columns;
     private readonly HashSet<int> _used;
+    private readonly HashSet<int> _shown;
     private readonly bool _isListOfWrongRows;
 
-    internal ColumnMap(TableLocation table, ImportFormat format, IReadOnlyDictionary<ProductField, int>? chosen)
+    internal ColumnMap(TableLocation table, ImportFormat format, TableChoices choices)
     {
         Table = table;
         Format = format;
-        _columns = ProductField.All.ToDictionary(field => field, field => Assign(field, chosen));
-        _used = [.. _columns.Values.SelectMany(columns => columns)];
+        _columns = ProductField.All.ToDictionary(field => field, field => Assign(field, choices.Columns));
+        Prices = new PriceRule(table, format, choices, Find(ProductField.Price), Find(ProductField.FormerPrice));
+        _columns[ProductField.Price] = Prices.Price is { } price ? [price] : [];
         _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
         IdColumn = Find(ProductField.Id) ?? table.FindColumn(ProductField.Id.Headings);
         FormerSkuColumn = table.FindColumn(FormerSkuHeadings);
-        Ids = chosen is null ? format.Ids : IdOrigin.Own;
+        if (choices.Is(IdColumn, ColumnMeaning.Unused))
+            _columns[ProductField.Id] = [];
+
+        int?[] confirmable = [Find(ProductField.Id), Prices.Price, Prices.Sale];
+        Confirmed = [.. confirmable.Where(column => choices.Is(column, ColumnMeaning.Confirmed)).OfType<int>().Distinct()];
+        Ids = choices.Columns is null && !AreIdsConfirmed ? format.Ids : IdOrigin.Own;
         if (Find(ProductField.Id) is null)
             Ids = IdOrigin.Foreign;
 
-        // The first rows don't have to show that a status can also be "sold out".
-        var states = GetColumns(ProductField.Visible).Except(format.FindColumns(ProductField.SoldOut));
-        Stock = format.Settings.HasPreview ? new StockCells(format.Stock, GetColumns(ProductField.SoldOut), states) : null;
+        if (format.Settings.HasPreview)
+        {
+            // The first rows don't have to show that a status can also be "sold out".
+            var states = GetColumns(ProductField.Visible).Except(format.FindColumns(ProductField.SoldOut));
+            StockReadings = format.Stock.Read(GetColumns(ProductField.SoldOut), choices);
+            Stock = new StockCells(format.Stock, StockReadings, states.Except(GetColumns(ProductField.SoldOut)));
+        }
+
+        _shown = [.. Readings.Select(reading => reading.Column)];
+        var unused = StockReadings.Where(reading => !reading.IsUsed).Select(reading => reading.Column);
+        _used =
+        [
+            .. _columns.SelectMany(field => field.Key == ProductField.SoldOut ? field.Value.Except(unused) : field.Value),
+            .. Prices.FurtherColumns,
+        ];
     }
 
     internal TableLocation Table { get; }
@@ -38,6 +57,18 @@ internal sealed class ColumnMap
     internal ImportFormat Format { get; }
 
     internal IdOrigin Ids { get; }
+
+    /// <summary>The columns of IDs and prices about which the user has answered a question.</summary>
+    internal IReadOnlyList<int> Confirmed { get; }
+
+    internal bool AreIdsConfirmed => Find(ProductField.Id) is { } column && Confirmed.Contains(column);
+
+    internal PriceRule Prices { get; }
+
+    internal IReadOnlyList<ColumnReading> StockReadings { get; } = [];
+
+    /// <summary>The columns whose meaning the user can choose.</summary>
+    internal IEnumerable<ColumnReading> Readings => Prices.Discounts.Concat(Prices.Dates.Readings).Concat(StockReadings);
 
     /// <summary>Null without a preview. Only a column "Sold out" counts then, like that of any other field.</summary>
     internal StockCells? Stock { get; }
@@ -58,38 +89,14 @@ internal sealed class ColumnMap
     internal bool HasKeys =>
         (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
 
-    /// <summary>A column of sale prices already has the discounts in it.</summary>
-    internal bool HasDiscounts =>
-        Format.Discounts.Column is not null && GetColumns(ProductField.Price) is [var only] && !Format.Prices.IsSale(only);
-
-    /// <summary>Whether the file says which products are reduced.</summary>
-    internal bool HasFormerPrices => Find(ProductField.FormerPrice) is not null || HasDiscounts || HasRegularPrices;
-
-    private bool HasRegularPrices => Format.ShowsRegularPrices && GetColumns(ProductField.Price).Count == 2;
-
-    /// <summary>Returns the price that customers pay, and the one that they see struck through.</summary>
-    internal (Cell Current, Cell Former) PickPrices(SheetRow row)
-    {
-        var price = Format.Prices.Pick(row, GetColumns(ProductField.Price));
-        var former = GetCell(row, ProductField.FormerPrice);
-        if (former.IsEmpty && HasRegularPrices)
-            former = row[GetColumns(ProductField.Price)[1]];
-
-        // Other programs write 0 or the price itself for a product that isn't reduced.
-        var amount = PriceColumns.ReadAmount(former);
-        var isFiller = Format.Kind != FormatKind.Export && (amount == 0 || former.Text == price.Text);
-        return (price, isFiller ? Cell.Empty : former);
-    }
-
     internal int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
 
     internal IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
-    internal bool IsUsed(int column) =>
-        _used.Contains(column)
-        || column == Format.HandleColumn
-        || column == Format.PicturePositionColumn
-        || (HasDiscounts && Format.Discounts.Contains(column));
+    internal bool IsUsed(int column) => _used.Contains(column) || column == Format.HandleColumn || column == Format.PicturePositionColumn;
+
+    /// <summary>Whether a row keeps the cell of a column, to find its product or to show it beside a choice.</summary>
+    internal bool IsKept(int column) => IsUsed(column) || column == IdColumn || column == FormerSkuColumn || _shown.Contains(column);
 
     internal bool IsReason(int column) =>
         !IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);
@@ -132,13 +139,6 @@ internal sealed class ColumnMap
     private int[] Assign(ProductField field, IReadOnlyDictionary<ProductField, int>? chosen)
     {
         var recognized = Format.FindColumns(field);
-        if (chosen is null)
-            return recognized;
-
-        if (!chosen.TryGetValue(field, out var column))
-            return [];
-
-        // The form names combined columns by the first of them.
-        return recognized is [var first, ..] && first == column ? recognized : [column];
+        return chosen is null ? recognized : new ColumnChoice(chosen.TryGetValue(field, out var column) ? column : null).Select(recognized);
     }
 }

@@ -1,5 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
+using Admin.Api.Importing.Formats;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
@@ -16,7 +17,7 @@ internal sealed class ColumnWarnings
     private readonly List<string> _warnings = [];
     private int? _openCurrency;
     private bool _hasSale;
-    private bool _hasDiscount;
+    private ColumnReading? _discount;
 
     internal ColumnWarnings(ColumnMap map, string currency)
     {
@@ -30,7 +31,7 @@ internal sealed class ColumnWarnings
             .. from field in ProductField.Content
             where field is not (ImageField or GalleryField) && map.Find(field) is not null
             from column in map.Format.FindCandidates(field)
-            where !map.IsUsed(column)
+            where !map.IsUsed(column) && !map.Readings.Any(reading => reading.Column == column)
             select ((ProductField)field, column),
         ];
         _openStates =
@@ -71,14 +72,14 @@ internal sealed class ColumnWarnings
         if (row[_openCurrency] is { IsEmpty: false } currency && AddCurrency(currency.Column, Excerpt.From(currency.Text.Trim())))
             _openCurrency = null;
 
-        _hasDiscount |= _map.Format.Discounts.Read(row) is not null;
-        _hasSale |= _map.GetColumns(ProductField.Price) is [var sale, _] && !row[sale].IsEmpty && PriceColumns.ReadAmount(row[sale]) != 0;
+        _discount ??= _map.Prices.Discounts.FirstOrDefault(reading => _map.Prices.FindDiscount(row, reading.Column) is not null);
+        _hasSale |= _map.Prices.HasSalePrice(row);
     }
 
     internal List<string> ToList()
     {
         List<string> warnings = [];
-        if (_hasSale && _map.GetColumns(ProductField.Price) is [var sale, var regular])
+        if (_hasSale && _map.Prices is { Sale: { } sale, Price: { } regular })
         {
             warnings.Add(
                 T(
@@ -89,15 +90,13 @@ internal sealed class ColumnWarnings
             );
         }
 
-        if (_hasDiscount && _map.Format.Discounts.Column is { } discounts)
+        if (_discount is { IsChosen: false, Column: var discounts } && _map.Prices.IsDiscountIncluded == false)
         {
             warnings.Add(
-                _map.HasDiscounts
-                    ? T(
-                        "The column “{0}” has discounts. Where one is applied, the price in the file becomes the former price.",
-                        GetHeading(discounts)
-                    )
-                    : T("The column “{0}” has discounts, which aren’t applied. Check the prices.", GetHeading(discounts))
+                T(
+                    "The column “{0}” has discounts. Where one is applied, the price in the file becomes the former price.",
+                    GetHeading(discounts)
+                )
             );
         }
 
@@ -107,14 +106,29 @@ internal sealed class ColumnWarnings
             var used = GetHeading(rivals.Key == ProductField.SoldOut ? columns[0] : columns[^1]);
             var names = rivals.Order().Select(column => GetHeading(column) == used ? T("Column {0}", column + 1) : GetHeading(column));
             var others = string.Join(", ", names.Select(name => T("“{0}”", name)));
-            warnings.Add(T("{0}: The column “{1}” is used, not {2}. Check that it is the right one.", rivals.Key.Label, used, others));
+            warnings.Add(
+                T("{0}: The column “{1}” is used, not {2}. Check that it is the right one.", rivals.Key.ImportLabel, used, others)
+            );
         }
+
+        if (_map.Format.Kind == FormatKind.WooCommerce && _map.Find(ProductField.Visible) is null && HasUnusedSwitches())
+            warnings.Add(
+                T("No column says which products are published, so drafts become visible. Choose it for “{0}”.", ProductField.Visible.Label)
+            );
 
         if (_stock.Find() is { } stock)
             warnings.Add(stock);
 
         return [.. warnings, .. _warnings];
     }
+
+    /// <summary>WooCommerce writes 1 for a published product, 0 for a private one and -1 for a draft.</summary>
+    private bool HasUnusedSwitches() =>
+        _map.Table.Header.Cells.Any(cell =>
+            !_map.IsUsed(cell.Column)
+            && _map.Table.GetSamples(cell.Column).ToList() is [_, ..] texts
+            && texts.TrueForAll(text => text.TrimStart('\'') is "1" or "0" or "-1")
+        );
 
     private bool Differs(SheetRow row, ProductField field, int column) =>
         !row[column].IsEmpty && row[column].Text != _map.GetCell(row, field).Text;

@@ -18,7 +18,12 @@ internal sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> 
     /// <summary>The number of similar products, if the rows are added again. It tells the first confirmation from a repeated one.</summary>
     internal int Originals { get; init; }
 
-    internal IEnumerable<ProductDraft> Drafts => Lines.Where(line => line.IsImported).Select(line => line.Draft);
+    /// <summary>What the user must decide. Until then, the plan has the most likely meanings.</summary>
+    internal IReadOnlyList<Question> Questions { get; init; } = [];
+
+    /// <summary>In the order in which new products are added.</summary>
+    internal IEnumerable<ProductDraft> Drafts =>
+        Table.Products.Join(Lines.Where(line => line.IsImported), row => row.Number, line => line.Number, (_, line) => line.Draft);
 
     /// <summary>Whether the user must choose the column with the titles. A file that changes products by their SKUs needs none.</summary>
     internal bool NeedsTitles => !Table.HasTitles && Existing == 0;

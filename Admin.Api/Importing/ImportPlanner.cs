@@ -56,6 +56,7 @@ internal sealed class ImportPlanner
         return new ImportPlan(_table, lines, matches.Values.Count(match => match.Product is not null))
         {
             UsesIds = _ids.AreOwn,
+            Questions = _ids.Question is { } question ? [question, .. _table.Questions] : _table.Questions,
             Warnings = [.. warnings.OfType<string>()],
             Originals = _existing == ExistingProducts.Add ? _known.Products.Count : 0,
         };

@@ -19,6 +19,9 @@ internal sealed class KnownProducts(IReadOnlyList<Product> products)
     /// <summary>The addresses of uploaded photos by their file names, and of copied ones by their origins.</summary>
     internal IReadOnlyDictionary<string, string> Photos { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>The addresses in the table that lead to uploaded pictures of this shop, although it doesn't have them.</summary>
+    internal IReadOnlySet<string> MissingPhotos { get; init; } = new HashSet<string>();
+
     /// <summary>The keys of the handles by the IDs of their products.</summary>
     internal IReadOnlyDictionary<int, string> Handles { get; init; } = new Dictionary<int, string>();
 

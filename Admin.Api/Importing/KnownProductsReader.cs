@@ -1,12 +1,14 @@
 using System.Text.RegularExpressions;
 using Admin.Api.Fields;
 using Admin.Api.Importing.Values;
+using Admin.Api.Pictures.Copying;
 using Admin.Data.Pictures;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Pictures;
 
 namespace Admin.Api.Importing;
 
-internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads)
+internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, CopyOrders copies)
 {
     /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
     private const int ValuesPerQuery = 500;
@@ -41,9 +43,11 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
             ids => GetIds(db.Products.Where(product => ids.Contains(product.Id)))
         );
 
+        var addresses = ListPictures(table);
         return new KnownProducts([.. found.Values.OrderBy(product => product.Id)])
         {
-            Photos = await ReadPhotosAsync(table, cancellationToken),
+            Photos = await ReadPhotosAsync(addresses, cancellationToken),
+            MissingPhotos = await FindMissingPhotosAsync(addresses, cancellationToken),
             Handles = await ReadHandlesAsync(map.Format.HandleColumn is null ? [] : found.Keys, cancellationToken),
             Categories = await ReadCategoriesAsync(table, cancellationToken),
         };
@@ -89,15 +93,34 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
             .SelectMany(originals => originals.Take(MaxOriginals), (_, product) => product.Id);
     }
 
-    private async Task<Dictionary<string, string>> ReadPhotosAsync(ProductTable table, CancellationToken cancellationToken)
+    private static List<string> ListPictures(ProductTable table) =>
+        [
+            .. table
+                .Products.Select(row => table.Map.ReadText(row.Cells, ProductField.Image))
+                .SelectMany(text => new[] { text, table.Map.Format.SplitPictures(text)[0].Trim() })
+                .Concat(table.Products.SelectMany(row => PictureCells.GetFurther(table.Map, row)))
+                .Where(text => text.Length is > 0 and <= 2 * Product.MaxTextLength)
+                .Distinct(),
+        ];
+
+    private async Task<HashSet<string>> FindMissingPhotosAsync(List<string> addresses, CancellationToken cancellationToken)
     {
-        var fileNames = table
-            .Products.Select(row => table.Map.ReadText(row.Cells, ProductField.Image))
-            .SelectMany(text => new[] { text, table.Map.Format.SplitPictures(text)[0].Trim() })
-            .Concat(table.Products.SelectMany(row => PictureCells.GetFurther(table.Map, row)))
-            // A web address finds the picture that was copied from it. A path of this shop needs no search.
-            .Where(text => text.Length is > 0 and <= 2 * Product.MaxTextLength && text[0] != '/');
-        var photos = await pictures.FindByFileNamesAsync(fileNames.Distinct(), cancellationToken);
+        var own = addresses.Where(address => PictureName.FromAddress(address) is not null && !copies.IsElsewhere(address));
+        var byName = own.ToLookup(address => PictureName.FromAddress(address)!);
+        HashSet<string> missing = [];
+        foreach (var names in byName.Select(same => same.Key).Chunk(ValuesPerQuery))
+        {
+            var stored = db.Pictures.Select(picture => picture.Name).Where(name => names.Contains(name));
+            missing.UnionWith(names.Except(await stored.ToListAsync(cancellationToken)).SelectMany(name => byName[name]));
+        }
+
+        return missing;
+    }
+
+    private async Task<Dictionary<string, string>> ReadPhotosAsync(List<string> addresses, CancellationToken cancellationToken)
+    {
+        // A web address finds the picture that was copied from it. A path of this shop needs no search.
+        var photos = await pictures.FindByFileNamesAsync(addresses.Where(text => text[0] != '/'), cancellationToken);
         return photos.ToDictionary(photo => photo.Key, photo => uploads.GetAddress(photo.Value));
     }
 

@@ -7,8 +7,7 @@ using ProductPlatform.Pictures;
 namespace Admin.Api.Importing;
 
 /// <summary>Reads the pictures of a product. Files list them in one cell, in several columns, or in rows of their own.</summary>
-/// <param name="photos">The addresses of uploaded pictures, by the file name or the address from which they came.</param>
-internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, string> photos)
+internal sealed class PictureCells(ColumnMap map, KnownProducts known)
 {
     /// <summary>Far more than a product can have. It bounds the work for one row.</summary>
     internal const int MaxRead = 50;
@@ -43,16 +42,14 @@ internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, st
             Gallery.MaxCount + 1,
             ProductRules.Image.MaxLength
         );
-        return new CellValue(string.Join('\n', kept))
-        {
-            Warning = kept.Count < pictures.Count ? leftOut : kept.Select(FindWarning).OfType<string>().FirstOrDefault(),
-        };
+        string[] warnings = [.. kept.Count < pictures.Count ? [leftOut] : kept.Select(FindWarning).OfType<string>().Distinct()];
+        return new CellValue(string.Join('\n', kept)) { Warning = warnings.Length == 0 ? null : string.Join(' ', warnings) };
     }
 
     /// <summary>A site can replace the picture at an address, so an address leads to its copy only for a product that has this copy.</summary>
     private string? FindPhoto(string picture, Product? stored)
     {
-        if (!photos.TryGetValue(picture, out var photo) || !ProductDetails.IsWebLink(picture))
+        if (!known.Photos.TryGetValue(picture, out var photo) || !ProductDetails.IsWebLink(picture))
             return photo;
 
         var name = PictureName.FromAddress(photo);
@@ -71,8 +68,11 @@ internal sealed class PictureCells(ColumnMap map, IReadOnlyDictionary<string, st
         }
     }
 
-    private static string? FindWarning(string picture)
+    private string? FindWarning(string picture)
     {
+        if (known.MissingPhotos.Contains(picture))
+            return T("The photo {0} is missing, because it was uploaded to another shop. Upload it here too.", Path.GetFileName(picture));
+
         var warning = ImageField.FindWarning(picture);
         var isFileName = warning is not null && Path.HasExtension(picture) && !picture.Contains('/');
         return isFileName ? warning + " " + T("If it is the name of a photo, upload the photo first.") : warning;

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Formats;
 using Admin.Api.Importing.Values;
 using Admin.Api.Spreadsheets;
 
@@ -21,6 +22,13 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
     private IEnumerable<Product> FreeProducts => known.Products.Where(IsFree);
 
+    /// <summary>If its IDs aren't ours, it is from another shop, where a title such as "Untitled" names another product.</summary>
+    private bool IsExportWithIds =>
+        _map.Format.Kind == FormatKind.Export
+        && table.Settings.HasPreview
+        && _map.IdColumn is not null
+        && _map.Find(ProductField.Image) is not null;
+
     /// <param name="usesIds">Whether the IDs of the file mean products here.</param>
     /// <param name="usesTitles">Whether a title is enough to find a product.</param>
     internal IReadOnlyDictionary<ProductRow, ProductMatch> Match(bool usesIds, bool usesTitles)
@@ -39,7 +47,9 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
         MatchEach(row => FindWithSameTitle(row).Where(product => HadSku(product, row)));
         MatchEach(row => row.Sku.Text is { Length: > 0 } sku ? GetSkuForms(row).Prepend(sku).Select(known.FindBySku) : []);
         MatchEach(row => [known.FindBySku(row.HandleAsSku), known.FindBySku(row.VariantSku)]);
-        if (usesTitles && table.HasTitles)
+        if (usesTitles && table.HasTitles && !usesIds && IsExportWithIds)
+            MatchTitlesAndPictures();
+        else if (usesTitles && table.HasTitles)
             MatchTitles();
 
         MatchDamagedSkus();
@@ -80,7 +90,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private void MatchTitles()
     {
         MatchConfirmedIds();
-        PairUnlessSkusDiffer(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
+        MatchTitlesAndPictures();
         // Beside a handle, both the SKU and the handle of a product can change.
         Pair(
             OpenRows.Where(row => row.Handle.Length > 0).ToLookup(row => (GetTitle(row), GetImage(row))),
@@ -92,6 +102,13 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             GetTitle,
             FreeProducts.Where(product => _map.Format.HandleColumn is null || !known.Handles.ContainsKey(product.Id))
         );
+    }
+
+    private void MatchTitlesAndPictures()
+    {
+        PairUnlessSkusDiffer(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
+        // A product keeps the address of a picture whose copy has failed or is still waiting.
+        PairUnlessSkusDiffer(row => (GetTitle(row), GetWrittenImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
     }
 
     /// <summary>
@@ -187,9 +204,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private string GetTitle(ProductRow row) =>
         KnownProducts.GetTitleKey(FindWithSameTitle(row).FirstOrDefault()?.Title ?? _map.ReadText(row.Cells, ProductField.Title));
 
-    private string GetImage(ProductRow row)
-    {
-        var image = _map.Format.SplitPictures(_map.ReadText(row.Cells, ProductField.Image))[0].Trim();
-        return known.Photos.GetValueOrDefault(image, image);
-    }
+    private string GetImage(ProductRow row) => known.Photos.GetValueOrDefault(GetWrittenImage(row), GetWrittenImage(row));
+
+    private string GetWrittenImage(ProductRow row) => _map.Format.SplitPictures(_map.ReadText(row.Cells, ProductField.Image))[0].Trim();
 }

@@ -12,25 +12,18 @@ internal sealed class ProductRow
 {
     internal ProductRow(SheetRow row, ColumnMap map)
     {
-        Cells = row with
-        {
-            Cells = Array.FindAll(
-                row.Cells,
-                cell => map.IsUsed(cell.Column) || cell.Column == map.IdColumn || cell.Column == map.FormerSkuColumn
-            ),
-        };
+        Cells = row with { Cells = Array.FindAll(row.Cells, cell => map.IsKept(cell.Column)) };
         Error = CheckValueCount(row, map);
         Id = Numbers.ParsePositive(ProductField.Id.Read(row[map.IdColumn]).Trim());
         Handle = row[map.Format.HandleColumn].Text.Trim();
-        (Price, FormerPrice) = map.PickPrices(row);
-        Discount = map.HasDiscounts ? map.Format.Discounts.Read(row) : null;
+        Prices = map.Prices.Read(row);
         var sku = map.Read(map.HasSkus ? map.GetCell(row, ProductField.Sku) : Cell.Empty, ProductField.Sku);
         WrittenSku = sku.Text;
         Sku = SkuCells.Read(sku);
         Stock = map.Stock?.Read(row) ?? default;
     }
 
-    /// <summary>Only the cells that the import uses, so that ignored columns need no memory.</summary>
+    /// <summary>Only the cells that the import uses or shows, so that ignored columns need no memory.</summary>
     internal SheetRow Cells { get; private set; }
 
     internal int Number => Cells.Number;
@@ -44,14 +37,8 @@ internal sealed class ProductRow
     /// <summary>The name by which the other program knows the product; empty if it has none.</summary>
     internal string Handle { get; }
 
-    /// <summary>What customers pay, which can be the price of a variant.</summary>
-    internal Cell Price { get; set; }
-
-    /// <summary>The price that belongs struck through beside <see cref="Price"/>.</summary>
-    internal Cell FormerPrice { get; set; }
-
-    /// <summary>What customers get off <see cref="Price"/>; null for nothing.</summary>
-    internal Discount? Discount { get; }
+    /// <summary>The prices, which can be those of a variant.</summary>
+    internal RowPrices Prices { get; set; }
 
     /// <summary>Whether the product can be bought, which can depend on its variants.</summary>
     internal Stock Stock { get; set; }

@@ -1,22 +1,15 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Formats;
+using Admin.Api.Importing.Questions;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Importing;
 
-/// <summary>What the user has chosen in the preview. A missing choice is recognized from the file.</summary>
-/// <param name="HeaderRow">The row with the names of the columns; 0 if there is none.</param>
-/// <param name="Columns">The column of each field.</param>
-internal sealed record TableChoices(
-    FormatKind? Format = null,
-    int? HeaderRow = null,
-    IReadOnlyDictionary<ProductField, int>? Columns = null
-);
-
 /// <summary>All filled rows of a sheet except its header, before they are compared with the catalogue.</summary>
 /// <param name="Columns">The columns that have a heading or a value.</param>
+/// <param name="Products">In the order in which new ones are added.</param>
 /// <param name="OtherLines">The variants and the rows that don't belong to the table.</param>
 /// <param name="Warnings">What the user should check about whole columns.</param>
 internal sealed record ProductTable(
@@ -29,6 +22,9 @@ internal sealed record ProductTable(
 )
 {
     internal const int MaxProducts = 20_000;
+
+    /// <summary>What the user must decide about whole columns.</summary>
+    internal IReadOnlyList<Question> Questions { get; private init; } = [];
 
     internal TableLocation Location => Map.Table;
 
@@ -43,18 +39,25 @@ internal sealed record ProductTable(
             throw new SpreadsheetException(T("There is nothing to import: the first line names the columns, the others are products."));
 
         var format = (choices.Format ?? FormatKinds.Detect(location, settings)).Create(location, settings);
-        var map = new ColumnMap(location, format, choices.Columns);
+        var map = new ColumnMap(location, format, choices);
         var columns = location.Samples.Append(location.Header).SelectMany(row => row.Cells).Select(cell => cell.Column).ToHashSet();
         var classifier = new RowClassifier(map);
         var variants = new Variants(map);
         var warnings = new ColumnWarnings(map, settings.Currency);
+        var priceQuestions = new PriceQuestions(map);
+        var stockQuestions = new StockQuestions(map);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
         foreach (var row in map.HasKeys ? location.Sheet.Rows.Where(row => row.Number != location.Header.Number) : [])
         {
             var line = classifier.Classify(row);
             if (line?.Outcome != RowOutcome.Skipped)
+            {
                 warnings.Check(row);
+                priceQuestions.Check(row);
+                stockQuestions.Check(row);
+            }
+
             if (line is not null)
             {
                 if (line.Outcome == RowOutcome.Variant)
@@ -71,6 +74,14 @@ internal sealed record ProductTable(
         }
 
         variants.Complete(products);
-        return new ProductTable(map, settings, [.. columns.Order()], products, others, warnings.ToList());
+
+        // An export begins with the newest product. Another shop must add it last to get the same order.
+        if (format.Kind == FormatKind.Export && settings.HasPreview)
+            products = [.. products.OrderBy(row => row.Id ?? int.MaxValue)];
+
+        return new ProductTable(map, settings, [.. columns.Order()], products, others, warnings.ToList())
+        {
+            Questions = [.. priceQuestions.All, .. stockQuestions.All],
+        };
     }
 }

@@ -23,12 +23,12 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     private readonly ColumnMap _map = table.Map;
     private readonly ImportFormat _format = table.Map.Format;
     private readonly PriceCells _prices = new(
-        table.Products.SelectMany(row => new[] { row.Price, row.FormerPrice }),
+        table.Products.SelectMany(row => new[] { row.Prices.Current, row.Prices.Former }),
         table.Map.Format,
         table.Settings.Currency
     );
 
-    private readonly PictureCells _pictures = new(table.Map, known.Photos);
+    private readonly PictureCells _pictures = new(table.Map, known);
 
     internal CategoryCells Categories { get; } = new(table, known);
 
@@ -56,8 +56,8 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     {
         var cell = field switch
         {
-            PriceField => row.Price,
-            FormerPriceField => row.FormerPrice,
+            PriceField => row.Prices.Current,
+            FormerPriceField => row.Prices.Former,
             _ => _map.GetCell(row.Cells, field),
         };
         var current = stored is null ? null : field.Format(stored.Content);
@@ -100,8 +100,14 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         if (_map.Find(ProductField.Price) is not null)
             content = ReadField(ProductField.Price, row, stored, content, notes);
 
+        if (row.Prices.Unreadable is { } unreadable)
+        {
+            var heading = _map.Table.GetHeading(unreadable.Column);
+            notes.Warnings.Add(T("{0}: “{1}” is not understood, so the regular price applies.", heading, Excerpt.From(unreadable.Text)));
+        }
+
         // A former price alone would be half of a change.
-        if (!row.Price.IsEmpty && ReadAlone(ProductField.Price, row).Price is null)
+        if (!row.Prices.Current.IsEmpty && ReadAlone(ProductField.Price, row).Price is null)
             return current;
 
         var read = ReadSale(row, stored, content, notes)?.Details;
@@ -126,20 +132,20 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
     /// <summary>Returns null if the row says nothing about a former price.</summary>
     private ProductContent? ReadSale(ProductRow row, Product? stored, ProductContent content, RowNotes notes)
     {
-        if (!row.FormerPrice.IsEmpty)
+        if (!row.Prices.Former.IsEmpty)
         {
-            if (row.Discount is not null)
+            if (row.Prices.Discount is not null)
                 notes.Warnings.Add(T("The discount isn’t applied, because the row already has a former price."));
             content = ReadField(ProductField.FormerPrice, row, stored, content, notes);
             return ReadAlone(ProductField.FormerPrice, row).FormerPrice is null ? null : content;
         }
 
-        if (row.Discount is { } discount)
+        if (row.Prices.Discount is { } discount)
         {
             if (ReadAlone(ProductField.Price, row).Price is { } former && discount.Apply(former, table.Settings.Currency) is { } price)
                 return content.With(new Pricing(price, former));
 
-            var cell = row.Cells[_format.Discounts.Column];
+            var cell = discount.Cell;
             notes.Warnings.Add(
                 T(
                     "{0}: The discount “{1}” isn’t applied. Write it with % or a currency, and less than the price.",
@@ -150,7 +156,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         }
 
         // A sale that has ended in the other shop must not stay visible here.
-        var hasEnded = _map.HasFormerPrices && (_format.EmptyCellsRemove || !row.Price.IsEmpty);
+        var hasEnded = _map.Prices.HasFormerPrices && (_format.EmptyCellsRemove || !row.Prices.Current.IsEmpty);
         return hasEnded ? ProductField.FormerPrice.Copy(ProductContent.Empty, content) : null;
     }
 

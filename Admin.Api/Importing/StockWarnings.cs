@@ -28,7 +28,7 @@ internal sealed class StockWarnings
         foreach (var column in _table.Header.Cells.Select(cell => cell.Column).Where(column => !map.IsUsed(column)))
         {
             if (candidates.Contains(column) || stock.MentionsStock(column))
-                _unused.Add((column, new StockCells(stock, [column], [])));
+                _unused.Add((column, new StockCells(stock, stock.Read([column], new TableChoices()))));
             else if (_table.GetSamples(column).Any(text => StockWords.IsSoldOut(text) is not null))
                 _unused.Add((column, new StockCells(stock, [], [column])));
         }
@@ -48,7 +48,7 @@ internal sealed class StockWarnings
             "The column “{0}” looks like the stock, with values such as “{1}”. It isn’t used, so no product becomes sold out. To use it, choose it for “{2}”.",
             _table.GetHeading(column),
             Excerpt.From(row[column].Text),
-            ProductField.SoldOut.Label
+            ProductField.SoldOut.ImportLabel
         );
     }
 

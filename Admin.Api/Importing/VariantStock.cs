@@ -38,7 +38,7 @@ internal sealed class VariantStock(ColumnMap map)
 
         // A row without a price and a stock only names the product.
         var variants = found.Aggregate((all, further) => all.And(further));
-        var isVariant = map.Format.BeginsWithVariant && (product.Stock != default || !product.Price.IsEmpty);
+        var isVariant = map.Format.BeginsWithVariant && (product.Stock != default || !product.Prices.Current.IsEmpty);
         product.Stock =
             isVariant ? product.Stock.And(variants)
             : variants.IsSoldOut is null ? product.Stock

@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Values;
 using Admin.Api.Spreadsheets;
 
@@ -9,16 +10,16 @@ internal sealed class Variants(ColumnMap map)
 {
     private readonly HashSet<string> _handles = [];
     private readonly HashSet<ProductRow> _aboveVariants = [];
-    private readonly Dictionary<string, (Cell Current, Cell Former)> _pricesByParent = [];
+    private readonly Dictionary<string, RowPrices> _pricesByParent = [];
     private readonly VariantPictures _pictures = new(map);
     private readonly VariantStock _stock = new(map);
 
     /// <param name="previous">The last product above the variant.</param>
     internal void Add(SheetRow variant, ProductRow? previous)
     {
-        var (price, former) = map.PickPrices(variant);
+        var prices = map.Prices.Read(variant);
         // A row without a price and a SKU only adds a picture.
-        var isOffer = !price.IsEmpty || (map.HasSkus && !map.GetCell(variant, ProductField.Sku).IsEmpty);
+        var isOffer = !prices.Current.IsEmpty || (map.HasSkus && !map.GetCell(variant, ProductField.Sku).IsEmpty);
         if (isOffer)
         {
             _handles.Add(variant[map.Format.HandleColumn].Text.Trim());
@@ -26,8 +27,8 @@ internal sealed class Variants(ColumnMap map)
                 _aboveVariants.Add(previous);
         }
 
-        foreach (var parent in price.IsEmpty ? [] : map.Format.GetParentKeys(variant))
-            _pricesByParent.TryAdd(parent, (price, former));
+        foreach (var parent in prices.Current.IsEmpty ? [] : map.Format.GetParentKeys(variant))
+            _pricesByParent.TryAdd(parent, prices);
 
         _pictures.Add(variant);
         _stock.Add(variant, previous, isOffer);
@@ -38,10 +39,10 @@ internal sealed class Variants(ColumnMap map)
     {
         // This comes first, because it depends on the product's own price.
         products.ForEach(_stock.Complete);
-        foreach (var product in products.Where(product => product.Price.IsEmpty))
+        foreach (var product in products.Where(product => product.Prices.Current.IsEmpty))
         {
             if (Array.Find(map.Format.GetKeys(product.Cells), _pricesByParent.ContainsKey) is { } key)
-                (product.Price, product.FormerPrice) = _pricesByParent[key];
+                product.Prices = _pricesByParent[key];
         }
 
         // Beside a handle, a SKU is optional, can be repeated, and belongs to one variant.

@@ -4,56 +4,106 @@ using Admin.Api.Spreadsheets;
 namespace Admin.Api.Importing.Columns;
 
 /// <param name="IsPercentage">Null if the file doesn't say what the number means.</param>
-internal sealed record Discount(decimal Value, bool? IsPercentage)
+internal sealed record Discount(Cell Cell, decimal Value, bool? IsPercentage)
 {
+    /// <summary>Lists round their percentages, so a price can differ from the calculated one by this share of the higher price.</summary>
+    private const decimal Tolerance = 0.01m;
+
     /// <summary>Returns the lower price; null if the unit is unknown, or if nothing would be left to pay.</summary>
     internal decimal? Apply(decimal price, string currency)
     {
         if (IsPercentage is not { } isPercentage || (isPercentage && Value >= 100))
             return null;
 
-        var exact = price - (isPercentage ? price * Value / 100 : Value);
+        var exact = Subtract(price, isPercentage);
         return decimal.Round(exact, Currencies.GetDecimals(currency), MidpointRounding.AwayFromZero) is > 0 and var lower ? lower : null;
     }
+
+    /// <summary>Whether this discount leads from one price to the other.</summary>
+    internal bool Explains(Cell higher, Cell lower) =>
+        ".,".Any(separator =>
+            PriceColumns.ReadAmount(higher, separator) is { } before
+            && PriceColumns.ReadAmount(lower, separator) is { } after
+            && after < before
+            && ((IsPercentage != false && Leads(before, after, true)) || (IsPercentage != true && Leads(before, after, false)))
+        );
+
+    private bool Leads(decimal before, decimal after, bool isPercentage) =>
+        (!isPercentage || Value < 100) && Math.Abs(Subtract(before, isPercentage) - after) <= Tolerance * before;
+
+    private decimal Subtract(decimal price, bool isPercentage) => price - (isPercentage ? price / 100 * Value : Value);
 }
 
 /// <summary>Reads the discounts of a table. Wix names the unit in a second column, and people write it into the heading or the cell.</summary>
 internal sealed class DiscountColumns(TableLocation table, ImportSettings settings)
 {
-    private static readonly Vocabulary Values = new(
-        "discount, discount value, discount percent, discount percentage, discount amount, discount in",
-        "Rabatt, Rabatt in, Nachlass, descuento, remise, réduction"
-    );
+    private const int ComparedRows = 50;
 
     private static readonly Vocabulary Modes = new("discount mode, discount type");
-    private static readonly Vocabulary Percentages = new("percent, percentage");
+    private static readonly Vocabulary Percentages = new("percent, percentage, rate, Prozent, 割引率");
     private static readonly Vocabulary Amounts = new("amount, fixed");
 
-    private readonly int? _modeColumn = settings.HasPreview ? table.FindColumn(Modes) : null;
+    private List<(SheetRow Row, Discount Discount)>? _firstDiscounts;
 
-    /// <summary>Null without a preview, because no person would check the prices.</summary>
-    internal int? Column { get; } = settings.HasPreview ? table.FindColumn(Values) : null;
+    /// <summary>Empty without a preview, because no person would check the prices.</summary>
+    internal int[] Recognized { get; } = settings.HasPreview ? table.FindColumns(PriceWords.Discount) : [];
 
-    internal bool Contains(int column) => column == Column || (Column is not null && column == _modeColumn);
+    internal int? ModeColumn { get; } = settings.HasPreview ? table.FindColumn(Modes) : null;
 
-    /// <returns>Null if the row has no discount.</returns>
-    internal Discount? Read(SheetRow row)
+    /// <summary>Whether most discounts of the file lead from the prices of one column to those of another.</summary>
+    internal bool Explain(int higher, int lower)
     {
-        if (row[Column] is not { IsEmpty: false } cell)
+        // The first rows don't have to have a discount.
+        _firstDiscounts ??=
+        [
+            .. (
+                from row in Recognized.Length == 0 ? [] : table.Sheet.Rows
+                where row.Number > table.Header.Number
+                from discount in Recognized.Select(column => Read(row, column))
+                where discount is { Value: > 0 }
+                select (row, discount)
+            ).Take(ComparedRows),
+        ];
+        var rows = _firstDiscounts.FindAll(pair => !pair.Row[higher].IsEmpty && !pair.Row[lower].IsEmpty);
+        return 2 * rows.Count(pair => pair.Discount.Explains(pair.Row[higher], pair.Row[lower])) > rows.Count;
+    }
+
+    /// <summary>Returns the unit that a heading names; null if it names none.</summary>
+    internal ColumnMeaning? GuessUnit(int column) =>
+        FindUnit(table.GetHeading(column)) switch
+        {
+            true => ColumnMeaning.Percent,
+            false => ColumnMeaning.Amount,
+            null => null,
+        };
+
+    /// <param name="unit">What a bare number means. The unit of a cell or of its row wins.</param>
+    /// <returns>Null if the row has no discount.</returns>
+    internal Discount? Read(SheetRow row, int column, ColumnMeaning? unit = null)
+    {
+        if (row[column] is not { IsEmpty: false } cell)
             return null;
 
         if (cell.IsPercentage && decimal.TryParse(cell.Number, CultureInfo.InvariantCulture, out var share))
-            return share == 0 ? null : new Discount(Math.Min(Math.Abs(share), 1) * 100, IsPercentage: true);
+            return share == 0 ? null : new Discount(cell, Math.Min(Math.Abs(share), 1) * 100, IsPercentage: true);
 
-        var written = PriceText.Parse(cell.Text.Trim().Trim('-', '−', '%').Trim());
+        var text = cell.Text.Trim();
+        var number = text.EndsWith("off", StringComparison.OrdinalIgnoreCase) ? text[..^3] : text;
+        var written = PriceText.Parse(number.Trim().Trim('-', '−', '%').Trim());
         if (written.GetValue(separator: null) is not { } value)
-            return new Discount(0, IsPercentage: null);
+            return text is "-" or "–" || YesNo.Parse(text) == false ? null : new Discount(cell, 0, IsPercentage: null);
 
-        var unit = $"{table.GetHeading(cell.Column)} {row[_modeColumn].Text}";
         bool? isPercentage =
-            $"{unit}{cell.Text}".Contains('%') || Percentages.OccursIn(unit) ? true
-            : written.Currency is not null || Amounts.OccursIn(unit) || CurrencyColumns.FindInHeading(unit) is not null ? false
-            : null;
-        return value == 0 ? null : new Discount(value, isPercentage);
+            text.Contains('%') ? true
+            : (written.Currency ?? cell.Currency) is not null ? false
+            : FindUnit(row[ModeColumn].Text) ?? IsPercentage(unit ?? GuessUnit(column));
+        return value == 0 ? null : new Discount(cell, value, isPercentage);
     }
+
+    private static bool? IsPercentage(ColumnMeaning? unit) => unit is null ? null : unit == ColumnMeaning.Percent;
+
+    private static bool? FindUnit(string text) =>
+        text.Contains('%') || Percentages.OccursIn(text) ? true
+        : Amounts.OccursIn(text) || CurrencyColumns.FindInHeading(text) is not null ? false
+        : null;
 }

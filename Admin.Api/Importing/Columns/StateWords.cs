@@ -7,14 +7,16 @@ internal static class StateWords
 {
     private static readonly Vocabulary Shown = new(
         "active, enabled, published, publish, public, visible, shown, online, live, catalog, search, catalog search, both",
-        "aktiv, sichtbar, veröffentlicht, activo, publicado, actif, publié"
+        "aktiv, sichtbar, veröffentlicht, activo, publicado, actif, publié",
+        "attivo, pubblicato, ativo, visível, actief, gepubliceerd, zichtbaar, aktywny, opublikowany, publicerad, 公開"
     );
 
     private static readonly Vocabulary Hidden = new(
         "inactive, disabled, unpublished, draft, pending, archived, hidden, private, unlisted, offline, trash, deleted, discontinued",
         "inaktiv, deaktiviert, Entwurf, ausgeblendet, versteckt, privat, archiviert, gelöscht",
         "inactivo, borrador, oculto, privado, archivado",
-        "inactif, brouillon, masqué, privé, archivé"
+        "inactif, brouillon, masqué, privé, archivé",
+        "bozza, nascosto, inativo, rascunho, concept, verborgen, szkic, ukryty, utkast, dold, 下書き, 非公開"
     );
 
     private static readonly Vocabulary Conditions = new(

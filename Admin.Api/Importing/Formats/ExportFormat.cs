@@ -25,7 +25,8 @@ internal sealed class ExportFormat : ImportFormat
         // Programs write the two required columns themselves, without guards. A workbook needs none.
         _hasGuards = table.Header.ValueCount is not null && !names.Order().SequenceEqual(["image", "title"]);
         var isComplete = NeedsAllValues && HasRequiredColumns(names) && (names.Contains("likes") || !names.Exists(IsDetail));
-        Ids = isComplete || (settings.HasPreview && (HasTypicalColumns(names) || !HasOtherKeys(names))) ? IdOrigin.Own : IdOrigin.Unknown;
+        // A person can bring the export of another shop. A program that imports without a preview knows whose IDs it sends.
+        Ids = (settings.HasPreview ? !HasOtherKeys(names) : isComplete) ? IdOrigin.Own : IdOrigin.Unknown;
     }
 
     internal override FormatKind Kind => FormatKind.Export;
@@ -49,6 +50,8 @@ internal sealed class ExportFormat : ImportFormat
 
     internal override int[] FindColumns(ProductField field) =>
         field is PriceField or SoldOutField && Table.Headings.Contains(field.Name) ? FindCandidates(field) : base.FindColumns(field);
+
+    internal override int? FindSaleColumn() => Table.Headings.Contains(ProductField.Price.Name) ? null : base.FindSaleColumn();
 
     internal override string RemoveGuards(string text) => _hasGuards ? Csv.Unescape(text) : base.RemoveGuards(text);
 

@@ -29,9 +29,6 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     internal DiscountColumns Discounts { get; } = new(table, settings);
 
-    /// <summary>Whether the regular price beside a sale price was shown as the former one. In other files, it can be a list price.</summary>
-    internal virtual bool ShowsRegularPrices => false;
-
     internal virtual IdOrigin Ids => IdOrigin.Foreign;
 
     /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
@@ -53,7 +50,7 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
 
     internal ImportSettings Settings => settings;
 
-    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, price, stock and gallery.</summary>
+    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, stock and gallery.</summary>
     internal virtual int[] FindColumns(ProductField field) =>
         field switch
         {
@@ -65,10 +62,17 @@ internal abstract class ImportFormat(TableLocation table, ImportSettings setting
             // Stock lists have the number of reserved pieces under this heading.
             ReservedField when Kind != FormatKind.Export => [.. FindCandidates(field).Where(HasNoNumbers).Take(1)],
             VisibleField => FindCandidates(field),
-            PriceField => Prices.Preselected,
+            PriceField => Prices.Regular is { } price ? [price] : [],
+            FormerPriceField
+                when Kind != FormatKind.Export && FindCandidates(field) is [] && Prices.FindPriceBeforeSale(Discounts) is { } regular =>
+            [
+                regular,
+            ],
             SkuField when FindCandidates(field).Length == 0 && HasReadableHandles && HandleColumn is { } handle => [handle],
             _ => [.. FindCandidates(field).Take(1)],
         };
+
+    internal virtual int? FindSaleColumn() => Prices.Sale;
 
     /// <summary>Returns all columns that can be meant for a field, the best one first.</summary>
     internal virtual int[] FindCandidates(ProductField field) =>

@@ -8,9 +8,12 @@ namespace Admin.Api.Importing.Formats;
 /// <summary>The export of WooCommerce (class-wc-product-csv-exporter.php). It translates the headings, but not the types.</summary>
 internal sealed partial class WooCommerceFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
 {
-    private static readonly Vocabulary Type = new("type, Typ, tipo");
+    private static readonly Vocabulary Type = new("type, Typ, tipo, rodzaj, タイプ");
     private static readonly Vocabulary Types = new("simple, variable, variation, grouped, external");
-    private static readonly Vocabulary Parent = new("parent, übergeordnetes Produkt, übergeordnet, superior, padre, produit parent");
+    private static readonly Vocabulary Parent = new(
+        "parent, übergeordnetes Produkt, übergeordnet, superior, padre, produit parent",
+        "genitore, ascendente, hoofd, element nadrzędny, förälder, 親"
+    );
 
     // Few other programs have these headings.
     private static readonly Vocabulary Specific = new(
@@ -34,12 +37,10 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     private readonly int? _typeColumn = FindTypes(table);
     private readonly int? _parentColumn = table.FindColumn(Parent);
     private readonly int? _idColumn = table.FindColumn(ProductField.Id.Headings);
-    private readonly int? _skuColumn = table.FindColumn(ProductField.Sku.Headings);
-    private readonly int? _titleColumn = table.FindColumn(ProductField.Title.Headings);
+    private readonly int? _skuColumn = FindColumn(table, ProductField.Sku);
+    private readonly int? _titleColumn = FindColumn(table, ProductField.Title);
 
     internal override FormatKind Kind => FormatKind.WooCommerce;
-
-    internal override bool ShowsRegularPrices => Settings.HasPreview;
 
     internal override bool BeginsWithVariant => false;
 
@@ -94,6 +95,9 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
 
     protected override string ToPlainText(ProductField field, string text) =>
         field == ProductField.Description ? ConvertHtml(UnescapeLineBreaks(text), hasOwnLines: true) : base.ToPlainText(field, text);
+
+    private static int? FindColumn(TableLocation table, ProductField field) =>
+        table.FindColumn(field.Headings) ?? table.FindColumn(field.LikelyHeadings);
 
     /// <summary>In a language whose headings aren't known, only the values show which column has the types.</summary>
     private static int? FindTypes(TableLocation table)

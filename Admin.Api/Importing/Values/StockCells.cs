@@ -42,49 +42,65 @@ internal sealed partial class StockCells
     private static readonly Vocabulary BackOrdersAllowed = new("continue, notify, allow, allowed");
     private static readonly Vocabulary Ended = new("discontinued");
 
-    private readonly ILookup<StockKind, int> _columns;
+    private readonly ILookup<ColumnMeaning?, int> _columns;
+    private readonly HashSet<int> _chosenStates;
     private readonly int? _tracking;
     private readonly int? _backOrders;
 
+    /// <summary>Reads only the columns whose meaning the user has chosen, which win over the others. Null if that makes no difference.</summary>
+    private readonly StockCells? _preferred;
+
     /// <param name="states">Further columns in which a word such as "sold out" counts.</param>
-    internal StockCells(StockColumns stock, IEnumerable<int> columns, IEnumerable<int> states)
+    internal StockCells(StockColumns stock, IReadOnlyList<ColumnReading> readings, IEnumerable<int>? states = null)
     {
-        _columns = columns
-            .Select(column => (Kind: stock.GetKind(column), Column: column))
-            .Concat(states.Select(column => (Kind: StockKind.State, Column: column)))
-            .ToLookup(pair => pair.Kind, pair => pair.Column);
-        var hasValues = _columns.Contains(StockKind.Quantity) || _columns.Contains(StockKind.Availability);
-        _tracking = hasValues ? stock.Tracking : null;
-        _backOrders = hasValues ? stock.BackOrders : null;
+        var used = readings.Where(reading => reading.IsUsed).ToList();
+        _columns = used.Select(reading => (reading.Meaning, reading.Column))
+            .Concat((states ?? []).Select(column => (Meaning: (ColumnMeaning?)ColumnMeaning.State, Column: column)))
+            .ToLookup(pair => pair.Meaning, pair => pair.Column);
+        _chosenStates =
+        [
+            .. used.Where(reading => reading is { IsChosen: true, Meaning: ColumnMeaning.State }).Select(reading => reading.Column),
+        ];
+        var hasValues = HasQuantities || _columns.Contains(ColumnMeaning.InStock);
+        var rules = hasValues ? _columns[ColumnMeaning.StockRule].Cast<int?>().ToList() : [];
+        _tracking = rules.Contains(stock.Tracking) ? stock.Tracking : null;
+        _backOrders = rules.Contains(stock.BackOrders) ? stock.BackOrders : null;
+
+        var preferred = used.FindAll(reading => reading.IsChosen || reading.Meaning == ColumnMeaning.StockRule);
+        _preferred = preferred.Count < used.Count && used.Exists(reading => reading.IsChosen) ? new StockCells(stock, preferred) : null;
     }
 
-    internal bool HasQuantities => _columns.Contains(StockKind.Quantity);
+    internal bool HasQuantities => _columns.Contains(ColumnMeaning.Quantity);
 
     internal static bool IsTracked(string text) => text.Length > 0 && YesNo.Parse(text) != false && !Untracked.Contains(text);
 
     internal Stock Read(SheetRow row)
     {
         var words = _columns.SelectMany(columns => columns).Select(column => StockWords.IsReserved(GetText(row[column])));
+        var stock = _preferred?.ReadSoldOut(row) is { IsSoldOut: not null } preferred ? preferred : ReadSoldOut(row);
         // "Reserved" in one column wins over "available" in another.
-        return ReadSoldOut(row) with { IsReserved = words.Max() };
+        return stock with { IsReserved = words.Max() };
     }
 
     /// <summary>A statement such as "in stock" wins over the quantity, which programs also write for products that have none.</summary>
     private Stock ReadSoldOut(SheetRow row)
     {
-        var own = Read(row, StockKind.SoldOut, text => YesNo.Parse(text) ?? StockWords.IsSoldOut(text));
+        var own = Read(row, ColumnMeaning.SoldOut, text => YesNo.Parse(text) ?? StockWords.IsSoldOut(text));
         if (own.IsSoldOut is not null)
             return own with { IsExplicit = true };
 
         if (GetText(row[_backOrders]) is { Length: > 0 } rule && (YesNo.Parse(rule) ?? BackOrdersAllowed.Contains(rule)))
             return new Stock(false);
 
-        var availability = Read(row, StockKind.Availability, IsNoneLeft);
-        var state = Read(row, StockKind.State, StockWords.IsSoldOut);
+        var availability = Read(row, ColumnMeaning.InStock, IsNoneLeft);
+        var state = Read(row, ColumnMeaning.State, StockWords.IsSoldOut);
         var isUntracked = HasQuantities && _tracking is not null && !IsTracked(GetText(row[_tracking]));
-        var quantity = isUntracked ? new Stock(false) : Read(row, StockKind.Quantity, IsNoneLeft);
+        var quantity = isUntracked ? new Stock(false) : Read(row, ColumnMeaning.Quantity, IsNoneLeft);
         var isSoldOut = state.IsSoldOut == true ? true : availability.IsSoldOut ?? state.IsSoldOut ?? quantity.IsSoldOut;
-        return new Stock(isSoldOut) { Unknown = own.Unknown ?? (isSoldOut is null ? availability.Unknown ?? quantity.Unknown : null) };
+        return new Stock(isSoldOut)
+        {
+            Unknown = own.Unknown ?? (isSoldOut is null ? availability.Unknown ?? quantity.Unknown ?? state.Unknown : null),
+        };
     }
 
     /// <summary>Reads the first number of "3", "-1" or "0 (back in 2 weeks)", or a word in its place.</summary>
@@ -101,15 +117,16 @@ internal sealed partial class StockCells
 
     private static string GetText(Cell cell) => (cell.Number ?? cell.Text).Trim();
 
-    private Stock Read(SheetRow row, StockKind kind, Func<string, bool?> isSoldOut)
+    private Stock Read(SheetRow row, ColumnMeaning meaning, Func<string, bool?> isSoldOut)
     {
-        foreach (var column in _columns[kind])
+        foreach (var column in _columns[meaning])
         {
             if (row[column] is not { IsEmpty: false } cell)
                 continue;
 
             var value = cell.IsError ? null : isSoldOut(GetText(cell));
-            if (value is not null || kind != StockKind.State)
+            // A status can also say whether a product is published.
+            if (value is not null || meaning != ColumnMeaning.State || _chosenStates.Contains(column))
                 return new Stock(value) { Unknown = value is null ? cell : null };
         }
 

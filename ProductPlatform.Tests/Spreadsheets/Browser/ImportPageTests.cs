@@ -25,6 +25,27 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task The_preview_asks_before_it_imports_and_shows_each_guess_beside_a_result()
+    {
+        var word = BrowserFixture.Word();
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await tab.GoAsync("/admin/products/import");
+        await tab.Page.FillAsync("textarea", $"Title,Price,Discount,Stock\n{word} rug,200,20,1\n");
+        await tab.Button("Preview").ClickAsync();
+        await Expect(tab.Page.GetByLabel("Meaning of “Stock”").Locator(":checked")).ToHaveTextAsync("Number of pieces in stock");
+        await Expect(tab.Button("Import 1 product")).ToHaveCountAsync(0);
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+
+        await tab.Button("Subtract a percentage").ClickAsync();
+
+        await Expect(tab.Page.Locator(".example")).ToContainTextAsync("$200 $160 Available");
+        await tab.Button("Import 1 product").ClickAsync();
+        await Expect(tab.Page.Locator("tbody tr", new() { HasText = word })).ToContainTextAsync("$160");
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
     public async Task Another_format_suggests_its_columns_and_is_shown_before_it_is_saved()
     {
         var word = BrowserFixture.Word();

@@ -3,6 +3,7 @@ using Admin.Api.Importing.Columns;
 using Admin.Api.Pictures.Copying;
 using Admin.Api.Spreadsheets;
 using Admin.Data.Shop;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 
@@ -32,6 +33,8 @@ internal sealed class ImportModel(
     public ImportForm Form { get; set; } = new();
 
     internal Spreadsheet? Source => file.Source;
+
+    internal ShopIdentity Shop { get; private set; } = ShopIdentity.Default;
 
     internal ImportPlan? Plan { get; private set; }
 
@@ -185,8 +188,8 @@ internal sealed class ImportModel(
         if (Source is null || !ModelState.IsValid)
             return null;
 
-        var currency = (await shop.ReadAsync(cancellationToken)).Currency;
-        var settings = new ImportSettings(hasPreview, currency, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime));
+        Shop = await shop.ReadAsync(cancellationToken);
+        var settings = new ImportSettings(hasPreview, Shop.Currency, ShopCalendar.For(Shop).GetToday(time));
         try
         {
             Form.Sheet ??= TableLocation.FindSheet(Source.Sheets);

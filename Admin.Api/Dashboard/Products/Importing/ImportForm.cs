@@ -1,5 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing;
+using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Formats;
 
 namespace Admin.Api.Dashboard.Products.Importing;
@@ -7,6 +8,13 @@ namespace Admin.Api.Dashboard.Products.Importing;
 /// <summary>The arguments of the import page.</summary>
 internal sealed class ImportForm
 {
+    internal const string SalePriceName = "column-salePrice";
+    internal const string DiscountName = "column-discount";
+    internal const string AnswerName = "answer";
+
+    private const string MeaningPrefix = "meaning-";
+    private const string PriceAnswer = "price";
+
     internal static readonly IReadOnlyList<string> ChoiceNames =
     [
         "format",
@@ -48,18 +56,39 @@ internal sealed class ImportForm
 
     internal static string GetName(ProductField field) => $"column-{field.Name}";
 
+    internal static string GetName(int column) => $"{MeaningPrefix}{column}";
+
+    internal static string GetValue(ColumnMeaning meaning) => JsonNamingPolicy.CamelCase.ConvertName(meaning.ToString());
+
+    internal static string GetValue(Answer answer) => $"{answer.Column}:{(answer.IsPrice ? PriceAnswer : GetValue(answer.Meaning))}";
+
     internal TableChoices ReadChoices(IFormCollection form)
     {
+        // Another format suggests its own columns.
+        if ((Shown ?? Format) != Format)
+            return new TableChoices(Format, Header);
+
         Dictionary<ProductField, int> columns = [];
         foreach (var field in ProductField.All)
         {
-            if (ushort.TryParse(form[GetName(field)], CultureInfo.InvariantCulture, out var column))
+            if (ParseColumn(form[GetName(field)]) is { } column)
                 columns[field] = column;
         }
 
-        // Another format suggests its own columns.
-        var hasColumns = form.ContainsKey(GetName(ProductField.Title)) && (Shown ?? Format) == Format;
-        return new TableChoices(Format, Header, hasColumns ? columns : null);
+        var choices = new TableChoices(Format, Header, form.ContainsKey(GetName(ProductField.Title)) ? columns : null)
+        {
+            SalePrice = ReadColumn(SalePriceName),
+            Discount = ReadColumn(DiscountName),
+        };
+        var meanings = form.Where(choice => choice.Key.StartsWith(MeaningPrefix, StringComparison.Ordinal));
+        return choices.With(
+            meanings
+                .Select(choice => ParseAnswer(choice.Key[MeaningPrefix.Length..], choice.Value[0]))
+                .Append(form[AnswerName].ToString().Split(':') is [var index, var meaning] ? ParseAnswer(index, meaning) : null)
+                .OfType<Answer>()
+        );
+
+        ColumnChoice? ReadColumn(string name) => form.ContainsKey(name) && HasPreview ? new ColumnChoice(ParseColumn(form[name])) : null;
     }
 
     /// <summary>Returns the values that the page's choices have for a plan, in the order of <see cref="ChoiceNames"/>.</summary>
@@ -81,6 +110,21 @@ internal sealed class ImportForm
 
         // A program can confirm an upload with choices of its own. A person gets their preview first.
         return token.Fingerprint == plan.GetFingerprint() || (Shown is null && HasOtherChoices(token, form));
+    }
+
+    private static int? ParseColumn(string? text) => ushort.TryParse(text, CultureInfo.InvariantCulture, out var column) ? column : null;
+
+    private static Answer? ParseAnswer(string index, string? value)
+    {
+        if (ParseColumn(index) is not { } column)
+            return null;
+
+        return value == PriceAnswer
+            ? new Answer(column, ColumnMeaning.Confirmed) { IsPrice = true }
+            : Enum.GetValues<ColumnMeaning>()
+                .Where(meaning => GetValue(meaning) == value)
+                .Select(meaning => new Answer(column, meaning))
+                .FirstOrDefault();
     }
 
     private static bool HasOtherChoices(PreviewToken token, IFormCollection form)

@@ -13,7 +13,7 @@ internal static class ImportReport
         string?[] parts =
         [
             result.Created > 0 ? Counted(result.Created, "{0} product added", "{0} products added") : null,
-            result.Updated > 0 ? Counted(result.Updated, "{0} changed", "{0} changed") : null,
+            result.Updated > 0 ? Counted(result.Updated, "1 changed", "{0} changed") : null,
             result.Unchanged > 0 ? T("{0} unchanged", Numbers.Format(result.Unchanged)) : null,
             skipped > 0 ? Counted(skipped, "{0} row skipped", "{0} rows skipped") : null,
         ];

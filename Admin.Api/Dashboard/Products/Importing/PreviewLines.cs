@@ -1,4 +1,5 @@
 using Admin.Api.Importing;
+using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 
@@ -15,6 +16,15 @@ internal static class PreviewLines
                 plan.Lines.Where(line => line.Outcome == outcome).OrderByDescending(NeedsAttention).Take(MaxOfEachKind)
             ),
         ];
+
+    /// <summary>Returns the row that shows most of what the choices decide: a reduced one, or else one with a price.</summary>
+    internal static (SheetRow Row, ImportLine Line)? FindExample(ImportPlan plan) =>
+        plan
+            .Lines.Where(line => line.IsImported)
+            .MaxBy(line => (line.Draft.Content.Details.GetPricing().IsReduced, line.Draft.Content.Details.Price is not null))
+            is { } example
+            ? (plan.Table.Products.First(row => row.Number == example.Number).Cells, example)
+            : null;
 
     private static bool NeedsAttention(ImportLine line) =>
         line.Warnings.Count > 0 || line.BecomesVisible || line.BecomesHidden || line.FindReversals().Any();

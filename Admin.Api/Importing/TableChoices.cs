@@ -1,0 +1,64 @@
+using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
+using Admin.Api.Importing.Formats;
+
+namespace Admin.Api.Importing;
+
+/// <summary>What the user has chosen in the preview. A missing choice is recognized from the file.</summary>
+/// <param name="HeaderRow">The row with the names of the columns; 0 if there is none.</param>
+/// <param name="Columns">The column of each field.</param>
+internal sealed record TableChoices(
+    FormatKind? Format = null,
+    int? HeaderRow = null,
+    IReadOnlyDictionary<ProductField, int>? Columns = null
+)
+{
+    internal ColumnChoice? SalePrice { get; init; }
+
+    internal ColumnChoice? Discount { get; init; }
+
+    internal IReadOnlyDictionary<int, ColumnMeaning> Meanings { get; init; } = new Dictionary<int, ColumnMeaning>();
+
+    /// <summary>Returns the choices with further meanings. Of two for one column, the later one counts.</summary>
+    internal TableChoices With(params IEnumerable<Answer> answers)
+    {
+        var meanings = Meanings.ToDictionary();
+        var columns = Columns?.ToDictionary();
+        foreach (var answer in answers)
+        {
+            meanings[answer.Column] = answer.Meaning;
+            if (answer.IsPrice && columns is not null)
+                columns[ProductField.Price] = answer.Column;
+        }
+
+        return this with
+        {
+            Meanings = meanings,
+            Columns = columns,
+        };
+    }
+
+    internal bool Is(int? column, ColumnMeaning meaning) =>
+        column is { } index && Meanings.TryGetValue(index, out var chosen) && chosen == meaning;
+
+    /// <summary>Returns the user's meaning of a column if it is one of the options, and otherwise the guess.</summary>
+    internal ColumnReading Read(int column, ColumnMeaning? guess, params ColumnMeaning[] options)
+    {
+        ColumnMeaning[] all = [.. options, ColumnMeaning.Unused];
+        var isChosen = Meanings.TryGetValue(column, out var chosen) && all.Contains(chosen);
+        return new ColumnReading(column, isChosen ? chosen : guess, isChosen, all);
+    }
+}
+
+/// <param name="Column">Null if the user wants none.</param>
+internal sealed record ColumnChoice(int? Column)
+{
+    /// <summary>The form names combined columns by the first of them.</summary>
+    internal int[] Select(int[] recognized) =>
+        Column switch
+        {
+            null => [],
+            { } column when recognized is [var first, ..] && first == column => recognized,
+            { } column => [column],
+        };
+}
