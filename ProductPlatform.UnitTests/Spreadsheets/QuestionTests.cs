@@ -29,6 +29,7 @@ public sealed class QuestionTests
     [Theory]
     [InlineData("Title|Price|Discount\nA|100|20", "80 100,80 100,100 ")]
     [InlineData("Title|Cost price|Discount|Retail price\nA|60|40%|100", "60 100,100 ")]
+    [InlineData("Title|Price|Discount amount|Discount percent\nA|100|15|20", "80 100,85 100")]
     [InlineData("Title|Price|Sale price\nA|100|119", "119 ,100 ")]
     [InlineData("Title|Price London|Price Leeds\nA|5|7", "5 ,7 ")]
     [InlineData("Title|Price|Sale price|Sale ends\nA|100|80|3/9/2026", "80 100,100 ")]

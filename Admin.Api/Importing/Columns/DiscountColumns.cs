@@ -28,6 +28,11 @@ internal sealed record Discount(Cell Cell, decimal Value, bool? IsPercentage)
             && ((IsPercentage != false && Leads(before, after, true)) || (IsPercentage != true && Leads(before, after, false)))
         );
 
+    /// <summary>Whether two discounts give the same price, as far as their units and the price are known.</summary>
+    internal bool AgreesWith(Discount other, Cell price) =>
+        (IsPercentage, other.IsPercentage, PriceColumns.ReadAmount(price)) is not ({ } isPercentage, { } isOtherPercentage, { } amount)
+        || Leads(amount, other.Subtract(amount, isOtherPercentage), isPercentage);
+
     private bool Leads(decimal before, decimal after, bool isPercentage) =>
         (!isPercentage || Value < 100) && Math.Abs(Subtract(before, isPercentage) - after) <= Tolerance * before;
 

@@ -29,6 +29,8 @@ internal sealed class PriceQuestions
             _checks.Add(row => CheckSale(row, price, sale));
         foreach (var discount in _rule.Discounts.Where(reading => !reading.IsChosen))
             _checks.Add(row => CheckDiscount(row, price, discount));
+        if (_rule.Discounts.Where(reading => reading.IsUsed).ToList() is [var one, var other, ..] && !one.IsChosen && !other.IsChosen)
+            _checks.Add(row => CheckTwoDiscounts(row, price, one.Column, other.Column));
         _checks.Add(CheckDates);
     }
 
@@ -100,6 +102,25 @@ internal sealed class PriceQuestions
                 _table.GetHeading(price)
             ),
             [.. units.Select(unit => new Answer(column, unit)), new Answer(column, ColumnMeaning.Unused) { Label = T("Don’t subtract it") }]
+        );
+    }
+
+    private Question? CheckTwoDiscounts(SheetRow row, int price, int one, int other)
+    {
+        if (
+            _rule.FindDiscount(row, one) is not { } first
+            || _rule.FindDiscount(row, other) is not { } second
+            || first.AgreesWith(second, row[price])
+        )
+            return null;
+
+        var (firstHeading, secondHeading) = (_table.GetHeading(one), _table.GetHeading(other));
+        return new Question(
+            T("In line {0}, “{1}” and “{2}” give different prices. Which discount applies?", row.Number, firstHeading, secondHeading),
+            [
+                new Answer(other, ColumnMeaning.Unused) { Label = firstHeading },
+                new Answer(one, ColumnMeaning.Unused) { Label = secondHeading },
+            ]
         );
     }
 

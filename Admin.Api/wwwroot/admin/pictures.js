@@ -13,8 +13,15 @@ const broken = image => {
 };
 // Error events don't bubble, so this listener uses the capture phase. It also handles pictures that are added later.
 document.addEventListener('error', event => { if (event.target instanceof HTMLImageElement) broken(event.target); }, true);
+// Limits the light backing to the photo, which can be narrower or lower than its frame. A frame that isn't shown yet counts as square.
+const fitBacking = image => {
+  const ratio = image.naturalWidth / image.naturalHeight / (image.clientWidth / image.clientHeight || 1);
+  if (ratio > 0) image.style.backgroundSize = [ratio, 1 / ratio].map(share => `calc(${100 * Math.min(1, share)}% - 2px)`).join(' ');
+};
+document.addEventListener('load', event => { if (event.target.matches?.('.picture img')) fitBacking(event.target); }, true);
 for (const image of document.querySelectorAll('.picture img')) {
   if (image.complete && image.naturalWidth === 0) broken(image);
+  else fitBacking(image);
 }
 
 // Shows the length of a text that is near its maximum. The user can shorten a text that is too long.
