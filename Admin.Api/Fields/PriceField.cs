@@ -44,7 +44,8 @@ internal sealed class FormerPriceField : AmountField
             "früherer Preis, alter Preis, Streichpreis, precio anterior, ancien prix, prix barré"
         );
 
-    internal override Vocabulary LikelyHeadings { get; } = new("preço de, preço anterior, prezzo precedente, oude prijs, stara cena");
+    internal override Vocabulary LikelyHeadings { get; } =
+        new("was, statt, avant, antes, preço de, preço anterior, prezzo precedente, oude prijs, stara cena");
 
     protected override decimal? GetAmount(ProductDetails details) => details.FormerPrice;
 

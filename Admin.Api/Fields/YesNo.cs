@@ -12,8 +12,8 @@ internal static class YesNo
         PastedText.RemoveMarks(text).TrimStart('\'') switch
         {
             "" => null,
-            "1" or "1.0" or "✓" or "✔" or "✔\uFE0F" or "✅" => true,
-            "0" or "0.0" or "-1" => false,
+            "1" or "1.0" or "✓" or "✔" or "✔\uFE0F" or "✅" or "○" => true,
+            "0" or "0.0" or "-1" or "✗" or "✘" or "❌" => false,
             _ when Yes.Contains(text) => true,
             _ when No.Contains(text) => false,
             _ => null,

@@ -26,12 +26,12 @@ internal sealed class ColumnMap
         _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
         IdColumn = Find(ProductField.Id) ?? table.FindColumn(ProductField.Id.Headings);
         FormerSkuColumn = table.FindColumn(FormerSkuHeadings);
-        if (choices.Is(IdColumn, ColumnMeaning.Unused))
+        if (choices.Meanings.Is(IdColumn, ColumnMeaning.Unused))
             _columns[ProductField.Id] = [];
 
         int?[] confirmable = [Find(ProductField.Id), Prices.Price, Prices.Sale];
-        Confirmed = [.. confirmable.Where(column => choices.Is(column, ColumnMeaning.Confirmed)).OfType<int>().Distinct()];
-        Ids = choices.Columns is null && !AreIdsConfirmed ? format.Ids : IdOrigin.Own;
+        Confirmed = [.. confirmable.Where(column => choices.Meanings.Is(column, ColumnMeaning.Confirmed)).OfType<int>().Distinct()];
+        Ids = choices.Columns is null && !AreIdsConfirmed ? format.Ids : IdOrigin.Chosen;
         if (Find(ProductField.Id) is null)
             Ids = IdOrigin.Foreign;
 
@@ -39,7 +39,7 @@ internal sealed class ColumnMap
         {
             // The first rows don't have to show that a status can also be "sold out".
             var states = GetColumns(ProductField.Visible).Except(format.FindColumns(ProductField.SoldOut));
-            StockReadings = format.Stock.Read(GetColumns(ProductField.SoldOut), choices);
+            StockReadings = format.Stock.Read(GetColumns(ProductField.SoldOut), choices.Meanings);
             Stock = new StockCells(format.Stock, StockReadings, states.Except(GetColumns(ProductField.SoldOut)));
         }
 

@@ -112,9 +112,11 @@ internal sealed class ColumnWarnings
         }
 
         if (_map.Format.Kind == FormatKind.WooCommerce && _map.Find(ProductField.Visible) is null && HasUnusedSwitches())
+        {
             warnings.Add(
                 T("No column says which products are published, so drafts become visible. Choose it for “{0}”.", ProductField.Visible.Label)
             );
+        }
 
         if (_stock.Find() is { } stock)
             warnings.Add(stock);

@@ -21,7 +21,7 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
     /// <summary>Different products can share these, so they count only in a preview, and only if no other row has the same value.</summary>
     private static readonly ContentField[] Evidence = [ProductField.Image, ProductField.Description];
 
-    /// <summary>Is asked if only a part of the rows confirm their IDs. Two shops can have begun with the same products.</summary>
+    /// <summary>Is asked unless each row confirms its ID. Two shops can have begun with the same products.</summary>
     internal Question? Question { get; private init; }
 
     internal static IdCheck From(ProductTable table, KnownProducts known)
@@ -33,27 +33,19 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
         var rows = table.Products.Where(row => row.Id is not null).ToList();
         var unconfirmed = FindUnconfirmed(table, rows, known);
         var agreeing = rows.Count - unconfirmed.Count;
-        var areConfirmed = agreeing > 0 && 2 * agreeing >= rows.Count;
-        var isDoubtful = !areConfirmed && table.HasTitles && rows.Count(row => known.FindById(row.Id) is not null) > 2 * agreeing;
-        if (!areConfirmed && map.Ids == IdOrigin.Own)
-        {
-            var warning = T(
-                "The products with these IDs have other titles. If the file is from another shop, don’t use its column of IDs."
-            );
-            return new IdCheck(true, isDoubtful ? warning : null);
-        }
-
-        if (!areConfirmed)
+        var existing = rows.Count(row => known.FindById(row.Id) is not null);
+        if (map.Ids == IdOrigin.Unknown && (agreeing == 0 || 2 * agreeing < rows.Count))
         {
             var hint = T(
                 "The IDs aren’t used, because the products with these IDs have other titles. To change them, choose the column of IDs."
             );
-            return new IdCheck(false, isDoubtful ? hint : null);
+            return new IdCheck(false, table.HasTitles && existing > 2 * agreeing ? hint : null);
         }
 
-        return table.Settings.HasPreview && table.HasTitles && !map.AreIdsConfirmed
-            ? CheckEachRow(map, rows, unconfirmed, known)
-            : new IdCheck(true);
+        if (!table.Settings.HasPreview || !table.HasTitles || map.AreIdsConfirmed)
+            return new IdCheck(true);
+
+        return existing == 0 && rows.Count > 0 ? new IdCheck(map.Ids == IdOrigin.Chosen) : CheckEachRow(map, rows, unconfirmed, known);
     }
 
     private static IdCheck CheckEachRow(ColumnMap map, List<ProductRow> rows, List<ProductRow> unconfirmed, KnownProducts known)
@@ -70,7 +62,7 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
         var areMoved = doubtful.TrueForAll(row =>
             known.FindByTitle(map.ReadText(row.Cells, ProductField.Title)).Take(MaxNamesakes).Any(product => HasSkuOrPicture(row, product))
         );
-        return areMoved && map.Ids != IdOrigin.Own ? new IdCheck(false) : new IdCheck(true) { Question = Ask(map, doubtful[0], known) };
+        return areMoved && map.Ids != IdOrigin.Chosen ? new IdCheck(false) : new IdCheck(true) { Question = Ask(map, doubtful[0], known) };
 
         bool HasSkuOrPicture(ProductRow row, Product product)
         {

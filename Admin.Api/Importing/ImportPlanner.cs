@@ -39,12 +39,21 @@ internal sealed class ImportPlanner
         _reader = new RowReader(table, known, IsOptional, _ids.AreOwn);
     }
 
+    /// <summary>Whether the table is an export whose IDs aren't ours.</summary>
+    private bool IsFromOtherShop =>
+        _table is { Settings.HasPreview: true, HasTitles: true, Map: { Format.Kind: FormatKind.Export, IdColumn: not null } map }
+        && map.Find(ProductField.Image) is not null
+        && map.Find(ProductField.Likes) is not null
+        && !_ids.AreOwn;
+
     internal static ImportPlan Plan(ProductTable table, KnownProducts known, ExistingProducts existing) =>
         new ImportPlanner(table, known, existing).CreatePlan();
 
     private ImportPlan CreatePlan()
     {
-        var matches = _matcher.Match(_ids.AreOwn, usesTitles: _existing != ExistingProducts.UpdateById);
+        var matches = IsFromOtherShop
+            ? _matcher.MatchOtherShop()
+            : _matcher.Match(_ids.AreOwn, usesTitles: _existing != ExistingProducts.UpdateById);
         // A product that keeps its SKU has it before a new product can ask for it.
         var lines = _table
             .Products.OrderBy(row => matches.GetValueOrDefault(row)?.Product is null || _existing == ExistingProducts.Add)
@@ -164,7 +173,7 @@ internal sealed class ImportPlanner
         }
         else if (_known.FindBySku(sku) is { } owner && owner.Id != draft.Id)
         {
-            if (_existing == ExistingProducts.Add)
+            if (_existing == ExistingProducts.Add || IsFromOtherShop)
             {
                 notes.Warnings.Add(T("The copy gets no SKU, because #{0} has it.", owner.Id));
                 return withoutSku;

@@ -1,7 +1,8 @@
 using Admin.Api.Fields;
-using Admin.Api.Importing.Formats;
+using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Values;
 using Admin.Api.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Importing;
 
@@ -22,13 +23,6 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
     private IEnumerable<Product> FreeProducts => known.Products.Where(IsFree);
 
-    /// <summary>If its IDs aren't ours, it is from another shop, where a title such as "Untitled" names another product.</summary>
-    private bool IsExportWithIds =>
-        _map.Format.Kind == FormatKind.Export
-        && table.Settings.HasPreview
-        && _map.IdColumn is not null
-        && _map.Find(ProductField.Image) is not null;
-
     /// <param name="usesIds">Whether the IDs of the file mean products here.</param>
     /// <param name="usesTitles">Whether a title is enough to find a product.</param>
     internal IReadOnlyDictionary<ProductRow, ProductMatch> Match(bool usesIds, bool usesTitles)
@@ -47,9 +41,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
         MatchEach(row => FindWithSameTitle(row).Where(product => HadSku(product, row)));
         MatchEach(row => row.Sku.Text is { Length: > 0 } sku ? GetSkuForms(row).Prepend(sku).Select(known.FindBySku) : []);
         MatchEach(row => [known.FindBySku(row.HandleAsSku), known.FindBySku(row.VariantSku)]);
-        if (usesTitles && table.HasTitles && !usesIds && IsExportWithIds)
-            MatchTitlesAndPictures();
-        else if (usesTitles && table.HasTitles)
+        if (usesTitles && table.HasTitles)
             MatchTitles();
 
         MatchDamagedSkus();
@@ -57,6 +49,30 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
 
         IEnumerable<Product> FindByHandle(ProductRow row) =>
             row.Handle.Length > 0 && byHandle.GetValueOrDefault(ProductHandles.GetKey(row.Handle)) is { } product ? [product] : [];
+    }
+
+    /// <summary>Two shops can give one title, such as "Untitled", or one SKU to different products, so neither is enough.</summary>
+    internal IReadOnlyDictionary<ProductRow, ProductMatch> MatchOtherShop()
+    {
+        MatchEach(row => FindWithSameTitle(row).Where(product => HasSku(product, row)));
+        PairUnlessSkusDiffer(row => DescribeRow(row, GetImage(row)), DescribeProduct, FreeProducts);
+        // A product keeps the address of a picture whose copy has failed or is still waiting.
+        PairUnlessSkusDiffer(row => DescribeRow(row, GetWrittenImage(row)), DescribeProduct, FreeProducts);
+        return _matches;
+
+        object DescribeRow(ProductRow row, string image) =>
+            Describe(
+                GetTitle(row),
+                image,
+                TextRule.Clean(_map.ReadText(row.Cells, ProductField.Description)),
+                PriceColumns.ReadAmount(row.Prices.Current)
+            );
+
+        static object DescribeProduct(Product product) => Describe(GetTitle(product), product.Image, product.Description, product.Price);
+
+        // Without a picture, only the description and the price can show that it is the same product.
+        static object Describe(string title, string image, string? description, decimal? price) =>
+            image == ProductContent.NoPicture ? (title, description?.ReplaceLineEndings("\n"), price) : (title, image);
     }
 
     /// <summary>Returns a product that has the title of a row, and that no row has found.</summary>
@@ -90,7 +106,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private void MatchTitles()
     {
         MatchConfirmedIds();
-        MatchTitlesAndPictures();
+        PairUnlessSkusDiffer(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
         // Beside a handle, both the SKU and the handle of a product can change.
         Pair(
             OpenRows.Where(row => row.Handle.Length > 0).ToLookup(row => (GetTitle(row), GetImage(row))),
@@ -102,13 +118,6 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             GetTitle,
             FreeProducts.Where(product => _map.Format.HandleColumn is null || !known.Handles.ContainsKey(product.Id))
         );
-    }
-
-    private void MatchTitlesAndPictures()
-    {
-        PairUnlessSkusDiffer(row => (GetTitle(row), GetImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
-        // A product keeps the address of a picture whose copy has failed or is still waiting.
-        PairUnlessSkusDiffer(row => (GetTitle(row), GetWrittenImage(row)), product => (GetTitle(product), product.Image), FreeProducts);
     }
 
     /// <summary>

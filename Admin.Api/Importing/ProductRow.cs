@@ -1,5 +1,4 @@
 using Admin.Api.Fields;
-using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Values;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;

@@ -1,7 +1,6 @@
 using Admin.Api.Fields;
 using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Formats;
-using Admin.Api.Importing.Questions;
 using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 

@@ -8,7 +8,7 @@ namespace Admin.Api.Importing;
 /// <summary>Warns if a file seems to know the stock, but no column decides whether its products are sold out.</summary>
 internal sealed class StockWarnings
 {
-    private static readonly Vocabulary Limits = new("low, min, minimum, max, maximum, alert, threshold, Mindest");
+    private static readonly Vocabulary Limits = new("low, min, minimum, max, maximum, alert, threshold, Mindest, sold");
 
     private readonly TableLocation _table;
     private readonly List<(int Column, StockCells Cells)> _unused = [];
@@ -28,12 +28,12 @@ internal sealed class StockWarnings
         foreach (var column in _table.Header.Cells.Select(cell => cell.Column).Where(column => !map.IsUsed(column)))
         {
             if (candidates.Contains(column) || stock.MentionsStock(column))
-                _unused.Add((column, new StockCells(stock, stock.Read([column], new TableChoices()))));
+                _unused.Add((column, new StockCells(stock, stock.Read([column], MeaningChoices.None))));
             else if (_table.GetSamples(column).Any(text => StockWords.IsSoldOut(text) is not null))
                 _unused.Add((column, new StockCells(stock, [], [column])));
         }
 
-        // The limit at which another program warns is no stock.
+        // The limit at which another program warns is no stock, nor is the number of pieces sold.
         _unused.RemoveAll(unused => Limits.OccursIn(_table.Header[unused.Column].Text));
     }
 

@@ -17,12 +17,12 @@ internal sealed record TableChoices(
 
     internal ColumnChoice? Discount { get; init; }
 
-    internal IReadOnlyDictionary<int, ColumnMeaning> Meanings { get; init; } = new Dictionary<int, ColumnMeaning>();
+    internal MeaningChoices Meanings { get; init; } = MeaningChoices.None;
 
     /// <summary>Returns the choices with further meanings. Of two for one column, the later one counts.</summary>
     internal TableChoices With(params IEnumerable<Answer> answers)
     {
-        var meanings = Meanings.ToDictionary();
+        var meanings = Meanings.ByColumn.ToDictionary();
         var columns = Columns?.ToDictionary();
         foreach (var answer in answers)
         {
@@ -33,20 +33,9 @@ internal sealed record TableChoices(
 
         return this with
         {
-            Meanings = meanings,
+            Meanings = new MeaningChoices(meanings),
             Columns = columns,
         };
-    }
-
-    internal bool Is(int? column, ColumnMeaning meaning) =>
-        column is { } index && Meanings.TryGetValue(index, out var chosen) && chosen == meaning;
-
-    /// <summary>Returns the user's meaning of a column if it is one of the options, and otherwise the guess.</summary>
-    internal ColumnReading Read(int column, ColumnMeaning? guess, params ColumnMeaning[] options)
-    {
-        ColumnMeaning[] all = [.. options, ColumnMeaning.Unused];
-        var isChosen = Meanings.TryGetValue(column, out var chosen) && all.Contains(chosen);
-        return new ColumnReading(column, isChosen ? chosen : guess, isChosen, all);
     }
 }
 

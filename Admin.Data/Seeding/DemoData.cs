@@ -1,4 +1,3 @@
-using Admin.Data.Insights;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Seeding;

@@ -28,11 +28,14 @@ public sealed class MoveTests : IAsyncLifetime
         );
         using var settings = new SecondShopSettings(_second.Dashboard.App.Services);
         foreach (var seed in (int[])[1, 2, 3])
+        {
             await _first.AddAsync(
                 ("title", "Untitled"),
                 ("price", $"{seed}"),
                 ("image", running.Url.TrimEnd('/') + await UploadAsync(seed))
             );
+        }
+
         var own = await _second.AddAsync(("title", "Untitled"), ("price", "9"));
         var file = await ExportAsync();
 

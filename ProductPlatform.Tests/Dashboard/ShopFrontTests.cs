@@ -60,12 +60,12 @@ public sealed class ShopFrontTests : IAsyncLifetime
     {
         _owner.Http.DefaultRequestHeaders.Add("Accept-Language", "en-IE");
         foreach (var path in (string[])["", "/products", "/products/add", "/products/photos", "/products/import"])
-            Assert.Equal(["English", "Ireland", "Euro (€)"], await ReadAsync("/admin" + path, ".question [selected]"));
+            Assert.Equal(["English", "Ireland", "Euro (€)", "UTC"], await ReadAsync("/admin" + path, ".question [selected]"));
 
         await AddProductAsync(("price", "28"));
 
         Assert.Empty(await ReadAsync("/admin/products/add", ".question"));
-        Assert.Equal(["English", "Ireland", "US Dollar ($)"], await ReadAsync("/admin/shop/region", "[selected]"));
+        Assert.Equal(["English", "Ireland", "US Dollar ($)", "UTC"], await ReadAsync("/admin/shop/region", "[selected]"));
     }
 
     [Fact]

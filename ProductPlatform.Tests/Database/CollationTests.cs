@@ -16,7 +16,7 @@ public sealed partial class CollationTests(AdminApiFixture admin) : IClassFixtur
     [InlineData("CAFE", "café", true)]
     [InlineData("lodz", "Łódź", true)]
     [InlineData("weis", "weiß", true)]
-    [InlineData("か", "が", true)]
+    [InlineData("か", "が", false)]
     [InlineData("ж", "Ж", true)]
     [InlineData("i", "ı", true)]
     [InlineData("men’s", "Men's boots", true)]

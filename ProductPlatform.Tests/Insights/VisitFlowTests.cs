@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Admin.Data.Insights;
 using Admin.Data.Shop;
 using Dapper;
 using Main.Api.Visits;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Admin.Api.Dashboard.Likes;
-using Admin.Api.Dashboard.Shared;
 using Admin.Data.Likes;
 using Admin.Data.Products;
 using Microsoft.Extensions.Logging.Abstractions;

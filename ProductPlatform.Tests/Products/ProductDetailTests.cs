@@ -134,7 +134,7 @@ public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixtu
         );
 
         var list = await catalogue.Staff.ReadAsync($"/admin/products?category={_word}&sort=price");
-        Assert.Matches($"(?s)/products/{cheap.Id}\\b.*9.00.*/products/{dear.Id}\\b.*10.00", list);
+        Assert.Matches($"(?s)/products/{cheap.Id}\\b.*\\$9<.*/products/{dear.Id}\\b.*\\$10<", list);
         Assert.DoesNotMatch($"/products/{other.Id}\\b", list);
     }
 

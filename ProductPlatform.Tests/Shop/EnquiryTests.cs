@@ -36,7 +36,7 @@ public sealed class EnquiryTests : IAsyncLifetime
         "Ask about this",
         "kai@ton.example"
     )]
-    [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+442079460000")]
+    [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+44 20 7946 0000")]
     [InlineData("https://shop.example/", "https://shop.example/", "Buy", null)]
     public async Task A_button_for_a_mail_or_a_call_also_shows_its_address(string defaultLink, string link, string text, string? address)
     {

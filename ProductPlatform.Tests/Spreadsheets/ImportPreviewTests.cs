@@ -21,7 +21,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
 
         Assert.Contains("<del>old lamp</del> <ins>new lamp</ins>", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<del>same lamp", page, StringComparison.Ordinal);
-        foreach (var count in (string[])["1 to add", "1 to change", "1 unchanged", "Import 2 products"])
+        foreach (var count in (string[])["1 to add", "1 to change", "1 unchanged", "Is the file from this shop?"])
             Assert.Contains(count, page, StringComparison.Ordinal);
     }
 
@@ -159,7 +159,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
     [InlineData("title;image;Likes\nt;i;-1\n", "Likes cannot be less than 0.")]
     [InlineData("title;image;Likes\nt;i;x\n", "Likes must be a whole number.")]
     [InlineData("title;image;Likes\nToo popular;i;4294967296\n", "Likes cannot be more than 4,294,967,295.")]
-    [InlineData("ID\ttitle\timage\n999999999\tt\ti\n", "ID: There is no product 999999999.")]
+    [InlineData("id\tprice\n999999999\t5\n", "id: There is no product 999999999.")]
     public async Task An_error_shows_the_column_name_of_the_file(string file, string error)
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();

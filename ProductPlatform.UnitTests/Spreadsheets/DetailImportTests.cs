@@ -81,7 +81,7 @@ public sealed class DetailImportTests
     [InlineData("id|title|image|price\n1|Chair|/c|5", "Added Chair")]
     [InlineData("Handle|Title|Variant SKU\nmug|Cup|M-1\nmug||M-2", "Changed Cup #1, Variant Cup")]
     [InlineData("Handle|Title|Variant SKU|Image Src\nmug|Mug|M-9|/a", "Changed Mug #1")]
-    [InlineData("id|title|image|visible|description|price|link\n1|Cup|/a|yes|d|3|https://a.example", "Changed Cup #1")]
+    [InlineData("id|title|image|visible|description|price|link\n1|Cup|/b|yes|d|3|https://a.example", "Changed Cup #1")]
     [InlineData("Name|Categories\nMug|Uncategorized", "Unchanged Mug #1")]
     [InlineData("Name|Short description|Description|Parent\nMug|Short||", "Changed Mug #1")]
     [InlineData("Name|Link\nA|javascript:alert(1)\nB|/b", "Added A, Added B")]

@@ -78,7 +78,7 @@ public sealed class ImportPlanTests
     }
 
     [Theory]
-    [InlineData("id\ttitle\timage\tlikes\tnotes\n3\tLight\t/lamp\t0\tchecked", "Changed Light #3")]
+    [InlineData("id\ttitle\timage\tlikes\tnotes\n3\tLight\t/new\t0\tchecked", "Changed Light #3")]
     [InlineData("ID\tName\tPhoto\n2\tMug\t/new\n3\tLight\t/lamp", "Changed Mug #2, Changed Light #3")]
     [InlineData("ID\tName\n1\tChair\n2\tLamp", "Added Chair, Unchanged Lamp #3")]
     [InlineData("Title\tPhoto\nMug\t/new\nMug\t/red\nMug\t/third", "Changed Mug #2, Unchanged Mug #1, Added Mug")]

@@ -1,4 +1,3 @@
-using Admin.Api.Fields;
 using Admin.Api.Importing;
 using Admin.Api.Importing.Columns;
 using Admin.Data.Products;
@@ -45,14 +44,32 @@ public sealed class OtherShopTests
     }
 
     [Fact]
-    public void The_user_can_choose_IDs_that_no_row_confirms()
+    public void An_empty_shop_adds_the_products_without_a_question()
     {
-        var known = new KnownProducts([Stored(1, "Bench")]);
-        var table = Export([Create(1, "Chair", "/chair")]);
-        var plan = Plan(table, known, Plans.Preview);
+        var plan = Plan(Export([Create(7, "Chair", "/chair")]));
 
-        Assert.Equal("Added Chair", plan.Describe());
-        Assert.Equal("Changed Chair #1", plan.Choose(table, ProductField.Id, 0, known).Describe());
+        Assert.Equal(("Added Chair", 0), (plan.Describe(), plan.Questions.Count + plan.Warnings.Count));
+    }
+
+    [Theory]
+    [InlineData("Mug|/mug|0|12|001")]
+    [InlineData("Desk|/pictures/no-picture.svg|0|12|")]
+    public void Neither_a_SKU_nor_a_title_alone_replaces_a_product(string cells)
+    {
+        var table = $"id|title|image|likes|price|sku\n7|{cells}";
+        var desk = new Product
+        {
+            Id = 1,
+            Title = "Desk",
+            Image = "/pictures/no-picture.svg",
+            Sku = "001",
+            Price = 900,
+        };
+
+        var line = Assert.Single(Plan(table, desk).Lines);
+
+        Assert.Equal(RowOutcome.Added, line.Outcome);
+        Assert.Equal(RowOutcome.Unchanged, Plan(table, desk, new Product { Id = 2, Content = line.Draft.Content }).Lines[0].Outcome);
     }
 
     [Fact]

@@ -46,6 +46,15 @@ public sealed class QuestionTests
     }
 
     [Fact]
+    public void The_preview_asks_before_a_quantity_makes_everything_sold_out()
+    {
+        const string table = "Title|Qty\nChair|0\nTable|0\nLamp|0";
+        var plan = Plan(table);
+
+        Assert.Equal([3, 0], Assert.Single(plan.Questions).Answers.Select(answer => plan.Answer(table, answer).SoldOut));
+    }
+
+    [Fact]
     public void Another_choice_does_not_answer_a_question()
     {
         const string table = "Title|Price|Discount\nA|100|20";

@@ -11,6 +11,9 @@ internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
     /// <summary>Only the newest products are checked, so that a large catalogue doesn't slow down the pages.</summary>
     private const int CheckedProducts = 200;
 
+    /// <summary>Whether the values are proposed. The first page doesn't know the browser's time zone yet, so a script adds it.</summary>
+    internal bool IsProposal { get; private init; }
+
     internal static bool IsAnswered(ShopIdentity shop) => shop.Country is not null || shop.Language is not null;
 
     internal static async Task<RegionQuestion> ReadAsync(AdminDbContext db, HttpContext context)
@@ -34,6 +37,6 @@ internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
         var country = Countries.Propose(request);
         var currency = IsCurrencyOpen ? Countries.FindCurrency(country) : null;
         var proposal = Shop with { Language = language, Country = country, Currency = currency ?? Shop.Currency };
-        return this with { Shop = proposal with { TimeZone = Shop.TimeZone ?? TimeZones.Propose(request.HttpContext) } };
+        return this with { IsProposal = true, Shop = proposal with { TimeZone = Shop.TimeZone ?? TimeZones.Propose(request.HttpContext) } };
     }
 }

@@ -26,6 +26,9 @@ internal enum ColumnMeaning
     /// <inheritdoc cref="Percent"/>
     Amount,
 
+    /// <summary>A percentage that is written as 0.2 for 20 %.</summary>
+    Fraction,
+
     /// <summary>The start or the end of a sale.</summary>
     DayFirst,
 
@@ -44,6 +47,23 @@ internal sealed record ColumnReading(int Column, ColumnMeaning? Meaning, bool Is
     internal bool IsUsed => Meaning != ColumnMeaning.Unused;
 }
 
+/// <summary>The meanings that the user has chosen.</summary>
+internal sealed record MeaningChoices(IReadOnlyDictionary<int, ColumnMeaning> ByColumn)
+{
+    internal static readonly MeaningChoices None = new(new Dictionary<int, ColumnMeaning>());
+
+    internal bool Is(int? column, ColumnMeaning meaning) =>
+        column is { } index && ByColumn.TryGetValue(index, out var chosen) && chosen == meaning;
+
+    /// <summary>Returns the user's meaning of a column if it is one of the options, and otherwise the guess.</summary>
+    internal ColumnReading Read(int column, ColumnMeaning? guess, params ColumnMeaning[] options)
+    {
+        ColumnMeaning[] all = [.. options, ColumnMeaning.Unused];
+        var isChosen = ByColumn.TryGetValue(column, out var chosen) && all.Contains(chosen);
+        return new ColumnReading(column, isChosen ? chosen : guess, isChosen, all);
+    }
+}
+
 internal static class ColumnMeanings
 {
     internal static string GetLabel(this ColumnMeaning meaning) =>
@@ -56,6 +76,7 @@ internal static class ColumnMeanings
             ColumnMeaning.StockRule => T("Rule for the stock"),
             ColumnMeaning.Percent => T("Subtract a percentage"),
             ColumnMeaning.Amount => T("Subtract an amount"),
+            ColumnMeaning.Fraction => T("Subtract a fraction (0.2 is 20 %)"),
             ColumnMeaning.DayFirst => T("Dates with the day first"),
             ColumnMeaning.MonthFirst => T("Dates with the month first"),
             _ => T("not used"),

@@ -9,6 +9,9 @@ internal sealed record Discount(Cell Cell, decimal Value, bool? IsPercentage)
     /// <summary>Lists round their percentages, so a price can differ from the calculated one by this share of the higher price.</summary>
     private const decimal Tolerance = 0.01m;
 
+    /// <summary>A spreadsheet saves 20 % as 0.2 if its cell has no format.</summary>
+    internal bool CanBeFraction => Value < 1 && IsPercentage != false && !Cell.Text.Contains('%');
+
     /// <summary>Returns the lower price; null if the unit is unknown, or if nothing would be left to pay.</summary>
     internal decimal? Apply(decimal price, string currency)
     {
@@ -55,14 +58,23 @@ internal sealed class DiscountColumns(TableLocation table, ImportSettings settin
 
     internal int? ModeColumn { get; } = settings.HasPreview ? table.FindColumn(Modes) : null;
 
+    private IEnumerable<int> OtherColumns =>
+        Recognized.Length == 0 ? [] : table.Header.Cells.Select(cell => cell.Column).Except(Recognized);
+
+    /// <summary>Finds the columns from which the discounts lead to the prices, whatever their headings are.</summary>
+    internal IEnumerable<int> FindHigher(int price) => OtherColumns.Where(column => Explain(column, price));
+
+    /// <summary>Whether any column has the prices less the discounts.</summary>
+    internal bool HasLower(int price) => OtherColumns.Any(column => Explain(price, column));
+
     /// <summary>Whether most discounts of the file lead from the prices of one column to those of another.</summary>
-    internal bool Explain(int higher, int lower)
+    private bool Explain(int higher, int lower)
     {
         // The first rows don't have to have a discount.
         _firstDiscounts ??=
         [
             .. (
-                from row in Recognized.Length == 0 ? [] : table.Sheet.Rows
+                from row in table.Sheet.Rows
                 where row.Number > table.Header.Number
                 from discount in Recognized.Select(column => Read(row, column))
                 where discount is { Value: > 0 }
@@ -102,10 +114,11 @@ internal sealed class DiscountColumns(TableLocation table, ImportSettings settin
             text.Contains('%') ? true
             : (written.Currency ?? cell.Currency) is not null ? false
             : FindUnit(row[ModeColumn].Text) ?? IsPercentage(unit ?? GuessUnit(column));
-        return value == 0 ? null : new Discount(cell, value, isPercentage);
+        var isFraction = unit == ColumnMeaning.Fraction && isPercentage == true && !text.Contains('%');
+        return value == 0 ? null : new Discount(cell, isFraction ? Math.Min(value, 1) * 100 : value, isPercentage);
     }
 
-    private static bool? IsPercentage(ColumnMeaning? unit) => unit is null ? null : unit == ColumnMeaning.Percent;
+    private static bool? IsPercentage(ColumnMeaning? unit) => unit is null ? null : unit != ColumnMeaning.Amount;
 
     private static bool? FindUnit(string text) =>
         text.Contains('%') || Percentages.OccursIn(text) ? true

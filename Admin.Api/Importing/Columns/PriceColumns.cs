@@ -58,8 +58,10 @@ internal sealed class PriceColumns
     internal int? FindPriceBeforeSale(DiscountColumns discounts) =>
         Regular is { } price && !PriceWords.Regular.OccursIn(GetHeading(price))
             ? Candidates
-                .Where(column => column != price && !IsSale(column) && !IsInternal(column) && HasPrices(column))
-                .Where(column => PriceWords.Regular.OccursIn(GetHeading(column)) || discounts.Explain(column, price))
+                .Where(column =>
+                    column != price && !IsInternal(column) && HasPrices(column) && PriceWords.Regular.OccursIn(GetHeading(column))
+                )
+                .Concat(discounts.FindHigher(price).Where(column => !IsInternal(column)))
                 .Cast<int?>()
                 .FirstOrDefault()
             : null;
@@ -69,7 +71,7 @@ internal sealed class PriceColumns
     private static bool IsDate(string heading) => PriceWords.Start.OccursIn(heading) || PriceWords.End.OccursIn(heading);
 
     private bool IsAmount(Cell heading) =>
-        PriceWords.Price.OccursIn(heading.Text)
+        (PriceWords.Price.OccursIn(heading.Text) || PriceWords.BarePrice.Contains(heading.Text))
         && !PriceWords.NoAmount.OccursIn(heading.Text)
         && (
             IsSale(heading.Column)

@@ -10,11 +10,14 @@ internal static class PriceWords
         "prezzo, preço, prijs, cena, pris, reapris, 価格, 標準価格, 通常価格, 販売価格, セール価格"
     );
 
+    /// <summary>These name a price only as a whole heading.</summary>
+    internal static readonly Vocabulary BarePrice = new("now, jetzt, list, retail");
+
     internal static readonly Vocabulary NoAmount = new("type, measure, view, ID, ratio, percent, date, data, Datum, fecha, currency");
 
     /// <summary>A price that already has its discounts in it.</summary>
     internal static readonly Vocabulary Sale = new(
-        "sale, special, offer, discounted, reduced, promo, final, after discount, with discount, discount price",
+        "sale, special, offer, discounted, reduced, promo, final, now, jetzt, after discount, with discount, discount price",
         "Angebot, Aktion, Sonder, reduziert, Endpreis, nach Rabatt, rebajado, oferta, con descuento, soldé, remisé, après remise, réduit",
         "saldo, scontato, com desconto, actie, aanbieding, po rabacie, reapris, kampanj, セール価格"
     );
@@ -39,7 +42,7 @@ internal static class PriceWords
     internal static readonly Vocabulary Gross = new("gross, inc, incl, includ, with, brutto, inkl, mit, bruto, con, TTC");
 
     internal static readonly Vocabulary Discount = new(
-        "discount, discount value, discount percent, discount percentage, discount amount, discount in, discount rate, off, percent off",
+        "discount, discount value, discount percent, discount percentage, discount amount, discount in, discount rate, off, percent off, disc, save",
         "Rabatt, Rabatt in, Nachlass, descuento, remise, réduction, sconto, desconto, korting, rabat, 割引, 割引率"
     );
 

@@ -24,7 +24,7 @@ internal sealed partial class SaleDates
     private readonly ColumnMeaning? _order;
 
     /// <param name="hasSales">Whether the table has sale prices or discounts. Otherwise, its dates are about something else.</param>
-    internal SaleDates(TableLocation table, DateOnly today, TableChoices choices, bool hasSales)
+    internal SaleDates(TableLocation table, DateOnly today, MeaningChoices choices, bool hasSales)
     {
         _today = today;
         var start = hasSales ? FindColumn(table, PriceWords.Start) ?? table.FindColumn(PlainStart) : null;

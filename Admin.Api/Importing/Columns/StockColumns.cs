@@ -7,6 +7,7 @@ internal sealed class StockColumns(TableLocation table)
 {
     private static readonly Vocabulary SoldOutHeadings = new(
         "out of stock, is sold out, sold, verkauft, vergriffen, vendido, vendu",
+        "unavailable, not available, stock out, en rupture de stock, rupture de stock, indisponible, sin stock",
         "esaurito, venduto, esgotado, uitverkocht, verkocht, wyprzedane, sprzedane, slutsåld, såld, 売り切れ"
     );
 
@@ -20,7 +21,7 @@ internal sealed class StockColumns(TableLocation table)
 
     private static readonly Vocabulary QuantityHeadings = new(
         "variant inventory qty, inventory quantity, inventory qty, stock, stock quantity, stock qty, stock level, current stock level",
-        "inventory, quantity in stock, quantity on hand, on hand, available quantity, current quantity, quantity, qty",
+        "inventory, quantity in stock, quantity on hand, qty on hand, on hand, available quantity, current quantity, quantity, qty",
         "Bestand, Lagerbestand, Lager, Stückzahl, Menge, Anzahl, inventario, existencias, cantidad, quantité en stock, quantité",
         "magazzino, giacenza, quantità, estoque, quantidade, voorraad, aantal, stan magazynowy, ilość, lagersaldo, antal, 在庫, 在庫数"
     );
@@ -62,7 +63,7 @@ internal sealed class StockColumns(TableLocation table)
             : [];
 
     /// <summary>Returns the readings of the columns for the stock. The rules always come with a column of values that needs them.</summary>
-    internal ColumnReading[] Read(IEnumerable<int> columns, TableChoices choices)
+    internal ColumnReading[] Read(IEnumerable<int> columns, MeaningChoices choices)
     {
         ColumnMeaning[] options = [ColumnMeaning.Quantity, ColumnMeaning.InStock, ColumnMeaning.SoldOut, ColumnMeaning.State];
         int[] rules = [.. new[] { Tracking, BackOrders }.OfType<int>()];

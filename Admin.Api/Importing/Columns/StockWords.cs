@@ -10,7 +10,7 @@ internal static class StockWords
     private static readonly Vocabulary InStock = new(
         "in stock, low stock, available, limited availability, auf Lager, vorrätig, lieferbar, sofort lieferbar, verfügbar",
         "en stock, en existencia, hay existencias, disponible, disponibile, disponível, em estoque, em stock",
-        "op voorraad, beschikbaar, dostępny, dostępne, w magazynie, i lager, tillgänglig, 在庫あり"
+        "op voorraad, beschikbaar, dostępny, dostępne, w magazynie, i lager, tillgänglig, 在庫あり, あり"
     );
 
     private static readonly Vocabulary OnOrder = new(
@@ -19,12 +19,12 @@ internal static class StockWords
     );
 
     private static readonly Vocabulary SoldOut = new(
-        "out of stock, sold out, sold, unavailable, not available, not in stock, no stock",
+        "out of stock, sold out, sold, unavailable, not available, no longer available, not in stock, no stock",
         "ausverkauft, verkauft, vergriffen, nicht vorrätig, nicht lieferbar, nicht verfügbar, nicht auf Lager",
         "agotado, agotada, vendido, vendida, sin stock, sin existencias, no disponible",
         "épuisé, épuisée, vendu, vendue, rupture de stock, en rupture de stock, en rupture, indisponible, non disponible",
         "esaurito, venduto, non disponibile, esgotado, indisponível, sem estoque, uitverkocht, verkocht, niet op voorraad",
-        "wyprzedane, sprzedany, sprzedane, niedostępny, slutsåld, såld, slut i lager, 売り切れ, 在庫切れ, 在庫なし"
+        "wyprzedane, sprzedany, sprzedane, niedostępny, slutsåld, såld, slut i lager, 売り切れ, 在庫切れ, 在庫なし, なし"
     );
 
     private static readonly Vocabulary Reserved = new(

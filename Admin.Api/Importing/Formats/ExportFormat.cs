@@ -25,8 +25,7 @@ internal sealed class ExportFormat : ImportFormat
         // Programs write the two required columns themselves, without guards. A workbook needs none.
         _hasGuards = table.Header.ValueCount is not null && !names.Order().SequenceEqual(["image", "title"]);
         var isComplete = NeedsAllValues && HasRequiredColumns(names) && (names.Contains("likes") || !names.Exists(IsDetail));
-        // A person can bring the export of another shop. A program that imports without a preview knows whose IDs it sends.
-        Ids = (settings.HasPreview ? !HasOtherKeys(names) : isComplete) ? IdOrigin.Own : IdOrigin.Unknown;
+        Ids = isComplete || (settings.HasPreview && (HasTypicalColumns(names) || !HasOtherKeys(names))) ? IdOrigin.Own : IdOrigin.Unknown;
     }
 
     internal override FormatKind Kind => FormatKind.Export;

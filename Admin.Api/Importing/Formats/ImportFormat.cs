@@ -12,7 +12,12 @@ internal enum IdOrigin
 
     /// <summary>They do if the products with these IDs resemble the rows.</summary>
     Unknown,
+
+    /// <summary>They do, unless a preview finds that the export is from another shop.</summary>
     Own,
+
+    /// <summary>The user has chosen their column.</summary>
+    Chosen,
 }
 
 /// <summary>The rules for one kind of file. This class has those for the files of all other programs.</summary>

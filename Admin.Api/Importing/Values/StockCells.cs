@@ -133,6 +133,6 @@ internal sealed partial class StockCells
         return default;
     }
 
-    [GeneratedRegex("^(?>0+([.,]0+)?)(?![.,]?[0-9])", RegexOptions.ExplicitCapture, 5000)]
+    [GeneratedRegex(@"^(?>0+([.,]0+)?)(?![.,\p{Pd}]?[0-9])", RegexOptions.ExplicitCapture, 5000)]
     private static partial Regex Zero { get; }
 }

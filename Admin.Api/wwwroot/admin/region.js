@@ -6,3 +6,10 @@ if (country instanceof HTMLSelectElement && currency instanceof HTMLSelectElemen
     currency.value = country.selectedOptions[0]?.dataset.currency || currency.value;
   });
 }
+
+// The server knows the browser's time zone only from the second page on.
+const zone = document.querySelector('[data-proposal=true] select[name=timeZone]');
+const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+if (zone instanceof HTMLSelectElement && zone.value === '' && [...zone.options].some(option => option.value === timeZone)) {
+  zone.value = timeZone;
+}

@@ -9,7 +9,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
 {
     private const string Announcement = "Töpfermarkt am 3. und 4. Mai auf dem Kollwitzplatz";
 
-    private static readonly TabOptions Phone = TabOptions.Usual with { Width = 390, Language = "de-DE" };
+    private static readonly TabOptions Phone = TabOptions.Usual with { Width = 390, Language = "de-DE", Zone = "Europe/Zurich" };
 
     private static readonly (string Title, string Drawing, string Category)[] Pieces =
     [
@@ -60,7 +60,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
 
     private static async Task SetUpAsync(Tab maker)
     {
-        await Expect(maker.Page.Locator(".question :checked")).ToHaveTextAsync(["Deutsch", "Deutschland", "Euro (€)"]);
+        await Expect(maker.Page.Locator(".question :checked")).ToHaveTextAsync(["Deutsch", "Deutschland", "Euro (€)", "Europe/Zurich"]);
         await maker.CheckNewPageAsync("question");
         await maker.Field("Land").SelectOptionAsync("CH");
         await Expect(maker.Field("Währung")).ToHaveValueAsync("CHF");
@@ -126,7 +126,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
         await Expect(maker.Page.Locator("ins").First).ToHaveTextAsync("31,00");
         await maker.CheckNewPageAsync("prices-preview");
         await SubmitAsync(maker, "15 Produkte ändern");
-        await Expect(maker.Page.Locator("tbody tr").Last).ToContainTextAsync("31,00");
+        await Expect(maker.Page.Locator("tbody tr").Last).ToContainTextAsync("31 CHF");
         await SubmitAsync(maker, "Rückgängig machen");
 
         await maker.GoAsync("/admin/products/1");
@@ -179,7 +179,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
 
     private static async Task VisitAsync(Tab visitor)
     {
-        await visitor.GoUntilAsync("/products/1", "28,00");
+        await visitor.GoUntilAsync("/products/1", "28\u00a0CHF");
         await visitor.GoUntilAsync("/pages/ueber-mich", "Remise");
         await visitor.GoUntilAsync("/", Announcement);
         await Expect(visitor.Page.Locator(".opening img[srcset]")).ToBeVisibleAsync();

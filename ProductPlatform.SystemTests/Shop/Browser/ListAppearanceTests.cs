@@ -77,6 +77,7 @@ public sealed class ListAppearanceTests(StorefrontFixture storefront) : IClassFi
     {
         var word = BrowserFixture.Word();
         for (var number = 0; number < 30; number++)
+        {
             await storefront.AddAsync(
                 $"Print {number}",
                 details: new()
@@ -86,6 +87,8 @@ public sealed class ListAppearanceTests(StorefrontFixture storefront) : IClassFi
                     Category = word,
                 }
             );
+        }
+
         await using var tab = await storefront.OpenAsync();
         await tab.Page.AddInitScriptAsync("window.print = () => { document.body.dataset.printed = 'yes'; }");
         await tab.GoAsync($"/?category={word}&page=2");

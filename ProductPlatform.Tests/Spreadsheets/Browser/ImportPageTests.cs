@@ -39,7 +39,7 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
 
         await tab.Button("Subtract a percentage").ClickAsync();
 
-        await Expect(tab.Page.Locator(".example")).ToContainTextAsync("$200 $160 Available");
+        await Expect(tab.Page.Locator(".example")).ToContainTextAsync("US$200 US$160 Available");
         await tab.Button("Import 1 product").ClickAsync();
         await Expect(tab.Page.Locator("tbody tr", new() { HasText = word })).ToContainTextAsync("$160");
         tab.AssertNoErrors();

@@ -30,6 +30,8 @@ public static partial class PhoneLinks
     /// <summary>Finds the valid numbers in a running text. A local one needs the country, and a zero, parentheses, a label or its usual groups.</summary>
     internal static IEnumerable<TypedLink> Find(string text, string? country)
     {
+        // Japanese and Arabic keyboards have digits of their own.
+        text = string.Concat(text.Select(sign => char.IsDigit(sign) ? (char)('0' + CharUnicodeInfo.GetDecimalDigitValue(sign)) : sign));
         var end = 0;
         var numbers = InText.Matches(text).Concat(country is null ? [] : GroupedNumbers.Find(text, country));
         foreach (var number in numbers.OrderBy(number => number.Index))

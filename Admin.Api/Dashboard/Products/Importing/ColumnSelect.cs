@@ -48,7 +48,11 @@ internal sealed record ColumnSelect(string Name, string Label, IReadOnlyList<int
         foreach (var option in reading.Options)
         {
             var isSelected = option == reading.Meaning;
-            yield return (isSelected && !reading.IsChosen ? "" : ImportForm.GetValue(option), option.GetLabel(), isSelected);
+            var label =
+                option == ColumnMeaning.Unused && reading.Options.Contains(ColumnMeaning.Percent)
+                    ? T("Don’t subtract it")
+                    : option.GetLabel();
+            yield return (isSelected && !reading.IsChosen ? "" : ImportForm.GetValue(option), label, isSelected);
         }
     }
 

@@ -2,7 +2,7 @@ using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Formats;
 using Admin.Api.Spreadsheets;
 
-namespace Admin.Api.Importing.Questions;
+namespace Admin.Api.Importing;
 
 /// <summary>Asks what customers pay, wherever the columns of prices, discounts and dates allow two results.</summary>
 internal sealed class PriceQuestions
@@ -83,7 +83,7 @@ internal sealed class PriceQuestions
         if (_rule.FindDiscount(row, column) is not { Value: > 0 } discount)
             return null;
 
-        var isUnitMissing = discount.IsPercentage is null && reading.IsUsed;
+        var isUnitMissing = (discount.IsPercentage is null || discount.CanBeFraction) && reading.IsUsed;
         if (!isUnitMissing && _rule.IsDiscountIncluded is not null)
             return null;
 
@@ -93,6 +93,9 @@ internal sealed class PriceQuestions
             false => [ColumnMeaning.Amount],
             null => [ColumnMeaning.Percent, ColumnMeaning.Amount],
         };
+        if (discount.CanBeFraction)
+            units = [ColumnMeaning.Fraction, .. units];
+
         return new Question(
             T(
                 "In line {0}, “{1}” is “{2}”. Is this discount still to be subtracted from “{3}”?",
@@ -112,7 +115,9 @@ internal sealed class PriceQuestions
             || _rule.FindDiscount(row, other) is not { } second
             || first.AgreesWith(second, row[price])
         )
+        {
             return null;
+        }
 
         var (firstHeading, secondHeading) = (_table.GetHeading(one), _table.GetHeading(other));
         return new Question(

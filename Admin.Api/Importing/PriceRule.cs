@@ -1,8 +1,9 @@
 using Admin.Api.Fields;
+using Admin.Api.Importing.Columns;
 using Admin.Api.Importing.Formats;
 using Admin.Api.Spreadsheets;
 
-namespace Admin.Api.Importing.Columns;
+namespace Admin.Api.Importing;
 
 /// <summary>What a row says about its prices today.</summary>
 /// <param name="Former">The price that belongs struck through beside <paramref name="Current"/>.</param>
@@ -46,9 +47,16 @@ internal sealed class PriceRule
         IsDiscountIncluded = discounts.Length > 0 && discounts == recognized ? FindWhetherDiscountIsIncluded(Price!.Value) : false;
         Discounts =
         [
-            .. discounts.Select(column => choices.Read(column, GuessMeaning(column), ColumnMeaning.Percent, ColumnMeaning.Amount)),
+            .. discounts.Select(column =>
+                choices.Meanings.Read(column, GuessMeaning(column), ColumnMeaning.Percent, ColumnMeaning.Fraction, ColumnMeaning.Amount)
+            ),
         ];
-        Dates = new SaleDates(table, format.Settings.Today, choices, hasSales: Sale is not null || _isPriceReduced || SubtractsDiscounts);
+        Dates = new SaleDates(
+            table,
+            format.Settings.Today,
+            choices.Meanings,
+            hasSales: Sale is not null || _isPriceReduced || SubtractsDiscounts
+        );
 
         ColumnMeaning? GuessMeaning(int column) => IsDiscountIncluded == false ? format.Discounts.GuessUnit(column) : ColumnMeaning.Unused;
     }
@@ -146,17 +154,18 @@ internal sealed class PriceRule
             _ when price is not null && price == recognized => (_format.Prices.Regular, recognized),
             _ => (price, null),
         };
-        return (regular, choices.Is(sale, ColumnMeaning.Unused) ? null : sale);
+        return (regular, choices.Meanings.Is(sale, ColumnMeaning.Unused) ? null : sale);
     }
 
     private bool? FindWhetherDiscountIsIncluded(int price)
     {
         var (prices, discounts) = (_format.Prices, _format.Discounts);
-        var others = prices.Candidates.Where(column => column != price && column != Sale && prices.HasPrices(column)).ToList();
-        if (_isPriceReduced || others.Append(Former ?? price).Any(other => discounts.Explain(other, price)))
+        if (_isPriceReduced || discounts.FindHigher(price).Any())
             return true;
 
         // A supplier's list has the dealer's discount. Beside a further price, a discount can belong to either.
-        return others.Exists(other => discounts.Explain(price, other) || (other != Former && !prices.IsInternal(other))) ? null : false;
+        var others = prices.Candidates.Where(column => column != price && column != Sale && column != Former);
+        var hasLower = Sale is null && discounts.HasLower(price);
+        return hasLower || others.Any(other => prices.HasPrices(other) && !prices.IsInternal(other)) ? null : false;
     }
 }

@@ -3,19 +3,28 @@ using Admin.Api.Importing.Formats;
 using Admin.Api.Importing.Values;
 using Admin.Api.Spreadsheets;
 
-namespace Admin.Api.Importing.Questions;
+namespace Admin.Api.Importing;
 
 /// <summary>Asks what a column of the stock means, and which of two columns decides if they disagree.</summary>
 internal sealed class StockQuestions
 {
+    /// <summary>From this many rows, it is unlikely that all are sold out. An order form also has only zeros under "Quantity".</summary>
+    private const int MinSoldOutRows = 3;
+
     private readonly TableLocation _table;
+    private readonly StockCells? _stock;
     private readonly List<ColumnReading> _unknown;
     private readonly List<(ColumnReading Reading, StockCells Cells)> _compared = [];
     private readonly List<Question> _questions = [];
 
+    /// <summary>The column of quantities, while each row is sold out.</summary>
+    private ColumnReading? _emptyStock;
+    private int _soldOutRows;
+
     internal StockQuestions(ColumnMap map)
     {
         _table = map.Table;
+        _stock = map.Stock;
         var stock = map.Format.Stock;
         var used = map.StockReadings.Where(reading => reading.IsUsed).ToList();
         _unknown = used.FindAll(reading => !reading.IsChosen && !stock.Guess(reading.Column).IsCertain);
@@ -23,14 +32,24 @@ internal sealed class StockQuestions
         // Other shop programs have a rule for their columns. A chosen meaning wins over a guessed one.
         var rules = used.FindAll(reading => reading.Meaning == ColumnMeaning.StockRule);
         var values = used.Except(rules).ToList();
-        if (map.Format.Kind == FormatKind.Plain && values.Count > 1 && !values.Exists(reading => reading.IsChosen))
+        if (map.Format.Kind != FormatKind.Plain || values.Exists(reading => reading.IsChosen))
+            return;
+
+        _emptyStock = values is [{ Meaning: ColumnMeaning.Quantity } only] ? only : null;
+        if (values.Count > 1)
             _compared = values.ConvertAll(reading => (reading, new StockCells(stock, [reading, .. rules])));
     }
 
-    internal IReadOnlyList<Question> All => _questions;
+    internal IReadOnlyList<Question> All =>
+        _questions is [] && _soldOutRows >= MinSoldOutRows && _emptyStock is { } column ? [AskAboutAll(column)] : _questions;
 
     internal void Check(SheetRow row)
     {
+        if (_emptyStock is not null && _stock!.Read(row).IsSoldOut == true)
+            _soldOutRows++;
+        else
+            _emptyStock = null;
+
         foreach (var reading in _unknown.FindAll(reading => !row[reading.Column].IsEmpty))
         {
             _unknown.Remove(reading);
@@ -54,6 +73,12 @@ internal sealed class StockQuestions
     }
 
     private static string GetText(SheetRow row, ColumnReading reading) => Excerpt.From(row[reading.Column].Text.Trim());
+
+    private Question AskAboutAll(ColumnReading reading) =>
+        new(
+            T("The column “{0}” makes all products sold out. What does it mean?", _table.GetHeading(reading.Column)),
+            [new Answer(reading.Column, ColumnMeaning.Quantity), new Answer(reading.Column, ColumnMeaning.Unused)]
+        );
 
     private Answer Prefer(ColumnReading reading) =>
         new(reading.Column, reading.Meaning!.Value) { Label = _table.GetHeading(reading.Column) };
