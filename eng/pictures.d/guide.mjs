@@ -102,7 +102,7 @@ async function products(page, take) {
   await page.goto('/admin/products/featured');
   await take('featured', 'main');
   await page.goto('/admin/products?category=Living');
-  await page.getByText('Discard it').click();
+  await page.getByText(/^Discard \d+ photos/).click();
   await take('sold-out', 'main', page.locator('.availability').first());
   await page.getByLabel('Select this page').check();
   await take('hide', 'main .list', control(page, 'Hide in shop'));
@@ -111,8 +111,8 @@ async function products(page, take) {
   await take('category', '.field:has([name=category])');
   await page.locator('[name=priceBy]').fill('10');
   await control(page, 'Preview').click();
-  await take('prices', 'main', control(page, 'Change 3 products'), 585);
-  await control(page, 'Change 3 products').click();
+  await take('prices', 'main', control(page, /^Change \d products/), 585);
+  await control(page, /^Change \d products/).click();
   await control(page, 'Undo').waitFor();
   await page.goto('/admin/products/3/history');
   await take('history', 'main', control(page, /^Revert to this/));
