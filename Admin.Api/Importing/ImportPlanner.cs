@@ -43,7 +43,7 @@ internal sealed class ImportPlanner
     private bool IsFromOtherShop =>
         _table is { Settings.HasPreview: true, HasTitles: true, Map: { Format.Kind: FormatKind.Export, IdColumn: not null } map }
         && map.Find(ProductField.Image) is not null
-        && map.Find(ProductField.Likes) is not null
+        && map.Table.Headings.Contains(ProductField.Likes.Name)
         && !_ids.AreOwn;
 
     internal static ImportPlan Plan(ProductTable table, KnownProducts known, ExistingProducts existing) =>

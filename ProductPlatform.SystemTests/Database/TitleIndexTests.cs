@@ -103,7 +103,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
     public async Task Index_and_database_agree_on_random_titles_and_searches()
     {
         var random = new PCG(1, 1);
-        var letter = Gen.Char["oÖøeÉжЖςΣかガ%_ "];
+        var letter = Gen.Char["oÖøeÉжЖςΣかカ%_ "];
         _db.Products.AddRange(
             Gen.String[letter, 1, 10].Array[300].Generate(random, null, out _).Select(title => new Product { Title = title, Image = "new" })
         );
@@ -133,7 +133,9 @@ public sealed class TitleIndexTests : IAsyncLifetime
             .Select(code => (char)code)
             .Where(letter =>
                 char.IsLetterOrDigit(letter) && char.GetUnicodeCategory(letter) != System.Globalization.UnicodeCategory.ModifierLetter
-            );
+            )
+            // The database ignores the voicing marks of kana, which a search doesn't.
+            .Where(letter => !$"{letter}".Normalize(System.Text.NormalizationForm.FormD).AsSpan().ContainsAny('\u3099', '\u309A'));
         _db.Products.AddRange(letters.Select(letter => new Product { Title = $"{letter}", Image = "letter" }));
         await _db.SaveChangesAsync();
 

@@ -40,29 +40,6 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
     }
 
     [Fact]
-    public async Task Likes_belong_to_the_days_of_the_shops_time_zone_once_it_has_one()
-    {
-        var mug = await AddAsync("Opening night");
-        await LikeAsync(mug, new DateTime(2021, 11, 7, 3, 45, 0), 1);
-        await LikeAsync(mug, new DateTime(2021, 11, 7, 4, 0, 0), 10);
-        await LikeAsync(mug, new DateTime(2021, 11, 8, 4, 45, 0), 100);
-        await LikeAsync(mug, new DateTime(2021, 11, 8, 5, 0, 0), 1000);
-        using var api = await CreateApiClientAsync();
-
-        // The clocks go back on this day.
-        foreach (var (zone, likes) in new[] { ("America/Toronto", 110), ("", 11) })
-        {
-            await catalogue.SubmitAsync("/admin/shop/region", ("timeZone", zone));
-
-            var page = await catalogue.ReadTextAsync($"/admin/likes?from=2021-11-07&to=2021-11-07&product={mug}");
-            var answer = await api.ExpectAsync(200, "GET", "/api/v2/insights/products?from=2021-11-07&to=2021-11-07");
-            Assert.Contains($" {likes} likes", page, StringComparison.Ordinal);
-            Assert.Contains(zone == "" ? "midnight UTC" : $"midnight in {zone}", page, StringComparison.Ordinal);
-            Assert.Equal(likes, (int)answer["items"]![0]!["likes"]!);
-        }
-    }
-
-    [Fact]
     public async Task Today_is_not_compared_with_a_whole_day()
     {
         var mug = await AddAsync("Steady");

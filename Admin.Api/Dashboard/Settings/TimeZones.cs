@@ -16,13 +16,7 @@ internal static class TimeZones
 
     /// <param name="current">The stored zone, which can have an older name.</param>
     internal static IEnumerable<(string Value, string Label)> List(string? current) =>
-        Names
-            .Value.Union(current is null ? [] : [current])
-            .Order(StringComparer.Ordinal)
-            .Select(name => (name, GetLabel(name)))
-            .Prepend(("", "UTC"));
-
-    internal static string GetLabel(string name) => name.Replace('_', ' ');
+        Names.Value.Union(current is null ? [] : [current]).Order(StringComparer.Ordinal).Select(name => (name, name)).Prepend(("", "UTC"));
 
     /// <summary>Returns the user's zone under its name in the list; null for UTC.</summary>
     internal static string? Propose(HttpContext context) => ZoneTime.GetNames(context.Zone().Id).FirstOrDefault(Names.Value.Contains);

@@ -126,7 +126,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
         await Expect(maker.Page.Locator("ins").First).ToHaveTextAsync("31,00");
         await maker.CheckNewPageAsync("prices-preview");
         await SubmitAsync(maker, "15 Produkte ändern");
-        await Expect(maker.Page.Locator("tbody tr").Last).ToContainTextAsync("31 CHF");
+        await Expect(maker.Page.Locator("tbody tr").Last).ToContainTextAsync("31 €");
         await SubmitAsync(maker, "Rückgängig machen");
 
         await maker.GoAsync("/admin/products/1");
@@ -179,7 +179,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
 
     private static async Task VisitAsync(Tab visitor)
     {
-        await visitor.GoUntilAsync("/products/1", "28\u00a0CHF");
+        await visitor.GoUntilAsync("/products/1", "28\u00a0€");
         await visitor.GoUntilAsync("/pages/ueber-mich", "Remise");
         await visitor.GoUntilAsync("/", Announcement);
         await Expect(visitor.Page.Locator(".opening img[srcset]")).ToBeVisibleAsync();
@@ -210,7 +210,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
     {
         using var http = new HttpClient { BaseAddress = _shop };
         Assert.EndsWith(
-            $$"""["Wohnen","Geschirr"],"priceNote":null,"language":"de","country":"DE","announcement":"{{Announcement}}"}""",
+            $$"""["Wohnen","Geschirr"],"priceNote":null,"language":"de","country":"DE","announcement":"{{Announcement}}","timeZone":"Europe/Zurich"}""",
             Regex.Unescape(await http.GetStringAsync("/storefront/v1/shop")),
             StringComparison.Ordinal
         );

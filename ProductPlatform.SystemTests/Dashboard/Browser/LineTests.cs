@@ -49,7 +49,7 @@ public sealed class LineTests(BrowserFixture dashboard) : IClassFixture<BrowserF
     [Theory]
     [InlineData("/admin/likes?days=30", 1280)]
     [InlineData("/admin/likes?days=30", 390)]
-    [InlineData("/admin", 1280)]
+    [InlineData("/admin/likes?days=90", 1280)]
     public async Task The_scale_of_a_chart_is_readable(string path, int width)
     {
         await dashboard.LikeAsync(await dashboard.AddAsync(BrowserFixture.Word()), 3);
