@@ -59,9 +59,17 @@ public static class ProxyExtensions
         if (settings.PublicAddress is { } address)
         {
             var host = new HostString(address.Authority);
+            // In a row of proxies, only the first knows the scheme for certain, so that one must redirect.
+            var origin = address.Scheme == Uri.UriSchemeHttps && settings.Hops == 1 ? $"https://{host.ToUriComponent()}" : null;
             app.Use(
                 (context, next) =>
                 {
+                    if (origin is not null && PlainHttp.FindTarget(context.Request, origin) is { } target)
+                    {
+                        context.Response.Redirect(target, permanent: false, preserveMethod: true);
+                        return Task.CompletedTask;
+                    }
+
                     (context.Request.Scheme, context.Request.Host) = (address.Scheme, host);
                     return next(context);
                 }
