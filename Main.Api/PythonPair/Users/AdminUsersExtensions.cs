@@ -45,12 +45,15 @@ internal static partial class AdminUsersExtensions
             // The package validates the other values.
             .Validate(options => options.RateLimiter.DefaultRateLimiterOptions.PermitLimit > 0, "PermitLimit must be at least 1.");
         client.ConfigureAdditionalHttpMessageHandlers(
-            (handlers, _) =>
+            (handlers, services) =>
             {
                 // Run before service discovery, so that each retry can use another replica.
                 var handler = handlers.OfType<ResilienceHandler>().Single();
                 handlers.Remove(handler);
-                handlers.Insert(0, handler);
+                var options = services.GetRequiredService<IOptionsMonitor<HttpStandardResilienceOptions>>().Get(pipeline.PipelineName);
+                handlers.Insert(0, new SlowAttempts.RequestHandler(options.TotalRequestTimeout.Timeout));
+                handlers.Insert(1, handler);
+                handlers.Insert(2, new SlowAttempts.AttemptHandler(MaxResponseBytes));
             }
         );
     }

@@ -79,7 +79,7 @@ internal sealed class UserPool(IServiceScopeFactory scopes, IOptions<AdminUsersO
         {
             lock (_lock)
             {
-                // Only the last attempt picked users, and it took a second at most (AttemptTimeout).
+                // The users of a slow answer must not expire before the waiting likes have taken them.
                 var pickedAt = Math.Max(started, time.GetTimestamp() - time.TimestampFrequency);
                 // After a failure, request only one user.
                 (_pickedAt, _fetchSize) = users.Count > 0 ? (pickedAt, _fetchSize) : (Expired, 1);
