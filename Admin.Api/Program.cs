@@ -27,6 +27,7 @@ builder.AddAdminPublishing();
 builder.AddConsistencyHealth();
 builder.AddProductSearch();
 builder.AddHttpDefaults();
+builder.AddWarmUp();
 
 // The current API
 builder.AddPictures();
@@ -50,6 +51,7 @@ builder.AddProducts();
 var app = builder.Build();
 
 // Every request
+app.UseInnerRequests();
 app.UseProxies();
 app.UseRepeatedSlashes("/api");
 app.UseSecurityHeaders();

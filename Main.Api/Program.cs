@@ -49,7 +49,7 @@ builder.AddLikes();
 var app = builder.Build();
 
 // Every request
-app.UsePageWarmUp();
+app.UseInnerRequests();
 app.UseProxies();
 app.UseRepeatedSlashes("/flask", redirect: true);
 app.UseStrictTransport();

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Products;
 
 /// <summary>
@@ -64,6 +66,24 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
         string actor,
         CancellationToken cancellationToken
     ) => ChangeAsync(key, condition, product => new ProductJournal(db, actor, Now).Delete(product), cancellationToken);
+
+    /// <summary>Runs most of the code of a change, so that .NET and EF Core compile it. It changes no row, and uses no ID.</summary>
+    public Task RehearseAsync(CancellationToken cancellationToken) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                // No product has the ID 0.
+                await UpdateAsync(0, new ProductUpdate(content => content, Actor: ""), condition: null, token);
+                var product = Product.Create(ProductContent.Empty, initialLikes: 0, Now);
+                db.Entry(product).State = EntityState.Added;
+                var journal = new ProductJournal(db, actor: "", Now);
+                journal.AddCreated(product);
+                journal.Update(product, product.Content with { Title = "Rehearsal" });
+                return db.ChangeTracker.HasChanges();
+            },
+            cancellationToken,
+            commitsIf: _ => false
+        );
 
     /// <summary>A product that is alone in its transaction can wait for a lock as long as any other change.</summary>
     private static TransactionOptions? GetCreationOptions(int products) => products > 1 ? TransactionOptions.Group : null;

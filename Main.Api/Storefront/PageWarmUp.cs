@@ -4,14 +4,11 @@ using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 
-/// <summary>
-/// Reads the catalogue at startup and renders one page of each kind, so that no visitor waits for that. The requests pass the middleware
-/// without a connection, so they depend on no address or certificate, and aren't part of the metrics of requests.
-/// </summary>
+/// <summary>Reads the catalogue at startup and renders one page of each kind, so that no visitor waits for that.</summary>
 internal sealed partial class PageWarmUp(
     LiveCatalogue catalogue,
     CurrentShop shop,
-    IServiceScopeFactory scopes,
+    InnerRequests requests,
     IOptions<CatalogueOptions> options,
     IHostEnvironment environment,
     TimeProvider time,
@@ -21,14 +18,6 @@ internal sealed partial class PageWarmUp(
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource<RequestDelegate> _pipeline = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>Use it as the first middleware. It only keeps the others.</summary>
-    internal RequestDelegate Capture(RequestDelegate pipeline)
-    {
-        _pipeline.SetResult(pipeline);
-        return pipeline;
-    }
 
     internal Task WaitAsync(CancellationToken cancellationToken) => Task.WhenAny(_ready.Task, ExecuteTask!).WaitAsync(cancellationToken);
 
@@ -44,8 +33,8 @@ internal sealed partial class PageWarmUp(
             for (var number = 0; number < options.Value.WarmUpViews && !environment.IsDevelopment(); number++)
             {
                 await Task.Delay(RepeatInterval, time, stoppingToken);
-                await RenderAsync(number % 2 == 0 ? "/" : "/?q=e", stoppingToken);
-                await RenderAsync(productPage, stoppingToken);
+                await requests.GetAsync(number % 2 == 0 ? "/" : "/?q=e", stoppingToken);
+                await requests.GetAsync(productPage, stoppingToken);
             }
         }
         catch (Exception exception)
@@ -79,38 +68,9 @@ internal sealed partial class PageWarmUp(
 
         // .NET compiles the constructors of services after their second use.
         foreach (var address in addresses.Concat(addresses))
-            await RenderAsync(address, cancellationToken);
+            await requests.GetAsync(address, cancellationToken);
         return productPage;
     }
-
-    /// <summary>Each request has another host, so that the page cache doesn't answer it.</summary>
-    private async Task RenderAsync(string address, CancellationToken cancellationToken)
-    {
-        var pipeline = await _pipeline.Task;
-        await using var scope = scopes.CreateAsyncScope();
-        await pipeline(CreateRequest(new Uri($"https://{Guid.NewGuid():n}.invalid{address}"), scope.ServiceProvider, cancellationToken));
-    }
-
-    private static DefaultHttpContext CreateRequest(Uri address, IServiceProvider services, CancellationToken cancellationToken) =>
-        new()
-        {
-            RequestServices = services,
-            RequestAborted = cancellationToken,
-            Request =
-            {
-                Method = HttpMethods.Get,
-                Scheme = address.Scheme,
-                Host = new HostString(address.Host),
-                Path = PathString.FromUriComponent(address),
-                QueryString = QueryString.FromUriComponent(address),
-                Headers =
-                {
-                    Accept = "text/html,*/*;q=0.8",
-                    AcceptEncoding = "gzip, br",
-                    AcceptLanguage = "en-US,en;q=0.9",
-                },
-            },
-        };
 
     private static partial class Log
     {

@@ -31,8 +31,6 @@ internal static class StorefrontExtensions
         builder.Services.AddSingleton<ReadyCondition>(services => services.GetRequiredService<PageWarmUp>().WaitAsync);
     }
 
-    internal static void UsePageWarmUp(this WebApplication app) => app.Use(app.Services.GetRequiredService<PageWarmUp>().Capture);
-
     /// <summary>Adds cookies and headers for pages, and error pages for browsers.</summary>
     internal static void UseStorefront(this WebApplication app)
     {

@@ -39,10 +39,14 @@ public static class HttpDefaults
         builder.Services.AddHsts(hsts => hsts.MaxAge = TimeSpan.FromDays(365));
         // It must precede the host's filter for AllowedHosts, which responds without calling the next middleware.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, CacheRules>());
+        builder.Services.AddSingleton<InnerRequests>();
         builder.AddInheritedSocket();
         builder.AddProxies(isShop);
         builder.AddCrossOriginAccess();
     }
+
+    /// <inheritdoc cref="InnerRequests.Capture"/>
+    public static void UseInnerRequests(this WebApplication app) => app.Use(app.Services.GetRequiredService<InnerRequests>().Capture);
 
     public static void UseStrictTransport(this WebApplication app)
     {
