@@ -75,7 +75,7 @@ services:
 
   admin-migrate:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/admin-worker:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}admin-worker:${VERSION:-latest}
     restart: on-failure
     command: [migrate]
     environment: *environment
@@ -88,7 +88,7 @@ services:
 
   main-migrate:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/main-worker:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}main-worker:${VERSION:-latest}
     restart: on-failure
     command: [migrate]
     environment: *environment
@@ -100,7 +100,7 @@ services:
 
   admin-api:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/admin-api:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}admin-api:${VERSION:-latest}
     networks: [platform, public]
     ports: ["${LISTEN:-127.0.0.1}:${ADMIN_API_PORT:-8000}:8080"]
     environment:
@@ -122,7 +122,7 @@ services:
 
   main-worker:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/main-worker:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}main-worker:${VERSION:-latest}
     environment: *environment
     secrets: &main-secrets
       - keys.pem
@@ -136,7 +136,7 @@ services:
 
   admin-worker:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/admin-worker:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}admin-worker:${VERSION:-latest}
     networks: [platform, outbound]
     environment:
       <<: *environment
@@ -152,7 +152,7 @@ services:
 
   main-api:
     <<: *service
-    image: ${REGISTRY:-localhost}/productplatform/main-api:${VERSION:-latest}
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}main-api:${VERSION:-latest}
     networks: [platform, public]
     ports: ["${LISTEN:-127.0.0.1}:${MAIN_API_PORT:-5000}:8080"]
     environment:

@@ -103,7 +103,7 @@ internal static class Deployments
             let secrets = service.Value["secrets"]!.AsArray().OfType<JsonObject>().Select(secret => $"{secret["target"]}").ToList()
             select new DeployedProcess(
                 service.Key,
-                Regex.Match($"{service.Value["image"]}", @"productplatform/[a-z-]+").Value,
+                Regex.Replace($"{service.Value["image"]}", @"^.*\$\{IMAGE_PREFIX-(.*?)\}([a-z-]+):.*$", "$1$2"),
                 $"{environment["HTTP_PORTS"]}, {environment["Management__Port"]}",
                 string.Join(
                     ", ",
