@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Admin.Data.Insights;
-using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Sending;
@@ -9,7 +8,6 @@ using Admin.Worker.Pictures;
 using Admin.Worker.Webhooks;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Pictures;
 using ProductPlatform.ServiceDefaults.InternalApi;
 
 namespace Admin.Worker;
@@ -36,13 +34,17 @@ internal sealed class AdminWorker : IWorker
         builder.AddConsistency();
         builder.Services.AddHostedService<LikeTotals>();
         builder.Services.AddHostedService<HiddenProductAnnouncer>();
-        builder.AddPictureStorage();
-        builder.Services.AddScoped<StoredPictures>();
+        PictureInventory.Add(builder);
         builder.Services.AddHostedService<UnusedPictures>();
         builder.AddWebhooks();
     }
 
-    public static void Map(WebApplication app) => app.MapInternal().MapSending();
+    public static void Map(WebApplication app)
+    {
+        var internals = app.MapInternal();
+        internals.MapSending();
+        PictureInventory.Map(internals);
+    }
 
     public static Task AdaptRestoredAsync(DbConnection connection, CancellationToken cancellationToken) =>
         SendingHold.BeginAsync(connection, cancellationToken);

@@ -1,4 +1,5 @@
 using Admin.Worker.Import;
+using Admin.Worker.Pictures;
 using Admin.Worker.Reconcile;
 using Admin.Worker.Resync;
 using Admin.Worker.Users;
@@ -25,6 +26,8 @@ internal static class Program
             RemoveSecondFactorCommand.Create(),
             ResyncCommand.Create(),
             ReconcileCommand.Create(),
+            PictureInventory.CreateCommand(),
+            ResumeSendingCommand.Create(),
             ImportCommand.Create()
         );
 }

@@ -27,6 +27,14 @@ public static class SendingHold
         await db.Webhooks.AnyAsync(row => row.IsHeld, cancellationToken)
         || await db.WeeklySubscriptions.AnyAsync(row => row.IsHeld, cancellationToken);
 
+    /// <summary>Treats all webhooks and weekly mails as held, and ends that.</summary>
+    public static async Task RestartAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
+    {
+        await db.Webhooks.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsHeld, true), cancellationToken);
+        await db.WeeklySubscriptions.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsHeld, true), cancellationToken);
+        await EndAsync(db, time, cancellationToken);
+    }
+
     /// <summary>Endpoints can know changes that the backup lacks, and users can have received the mail of the last week.</summary>
     public static async Task EndAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Admin.Data.Sending;
 using Admin.Data.Webhooks;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.ServiceDefaults.Outbound;
@@ -19,6 +20,7 @@ internal static class WebhookExtensions
     internal static void AddWebhooks(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<WebhookOptions>(WebhookOptions.SectionName);
+        builder.AddSettings<SendingOptions>(SendingOptions.SectionName);
         builder.Services.AddSingleton<WebhookMetrics>();
         builder.Services.AddSingleton<ShopAddresses>();
         builder.Services.AddSingleton<WebhookSender>();

@@ -1,11 +1,13 @@
+using Admin.Data.Sending;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Options;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Jobs;
 
 namespace Admin.Worker.Webhooks;
 
 /// <summary>Watches the endpoints and the version of the products. Each endpoint with work gets a task, so it delays only itself.</summary>
-internal sealed class WebhookService(IServiceProvider services, WebhookMetrics metrics)
+internal sealed class WebhookService(IServiceProvider services, WebhookMetrics metrics, IOptions<SendingOptions> sending)
     : PeriodicJob(services, "webhooks", firstRun: TimeSpan.Zero, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -39,7 +41,7 @@ internal sealed class WebhookService(IServiceProvider services, WebhookMetrics m
                 _deliveries.Remove(id);
         }
 
-        if (webhooks.Count == 0)
+        if (webhooks.Count == 0 || sending.Value.IsHeld())
             return;
 
         var version = await db.ReadTotalVersionAsync(stopping);

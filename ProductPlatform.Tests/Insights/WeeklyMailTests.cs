@@ -17,6 +17,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
 {
     private const string Page = "/admin/weekly-mail";
 
+    private readonly string _holdFile = Path.Combine(Path.GetTempPath(), $"replaced-{Guid.NewGuid():n}");
     private AdminApp _app = null!;
 
     private MailServer Server { get; } = new();
@@ -24,7 +25,7 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
     public async Task InitializeAsync()
     {
         await dashboard.QueryAsync(db => db.WeeklySubscriptions.ExecuteDeleteAsync());
-        _app = dashboard.Start([.. Server.Settings, ("Storefront:Address", "https://shop.example")]);
+        _app = dashboard.Start([.. Server.Settings, ("Storefront:Address", "https://shop.example"), ("Sending:HoldFile", _holdFile)]);
         await _app.Services.GetServices<IHostedService>().OfType<WeeklySender>().Single().StopAsync(default);
     }
 
@@ -134,6 +135,22 @@ public sealed class WeeklyMailTests(DashboardFixture dashboard) : IClassFixture<
         await first.SignInAsync(first.User!.UserName!, TestPassword.Text);
 
         Assert.Contains("admin@localhost is only a placeholder", await first.ReadAsync("/admin/likes"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_replaced_server_sends_no_mail_while_its_file_exists()
+    {
+        var monday = new DateOnly(2079, 3, 6);
+        using var reader = await SubscribeAsync();
+        await CountAsync(monday.AddDays(-1), views: 10);
+        await File.WriteAllTextAsync(_holdFile, "");
+
+        await SendDueAsync(monday);
+        File.Delete(_holdFile);
+        Assert.Empty(ListMails(reader));
+
+        await SendDueAsync(monday);
+        Assert.Single(ListMails(reader));
     }
 
     private List<MimeMessage> ListMails(Visitor reader) => Server.SentTo(reader.User!.Email!);

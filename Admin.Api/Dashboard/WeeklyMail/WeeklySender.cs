@@ -10,6 +10,7 @@ internal sealed class WeeklySender(
     IServiceProvider services,
     Mailer mailer,
     IOptions<StorefrontOptions> storefront,
+    IOptions<SendingOptions> sending,
     IConfiguration settings,
     TimeProvider time
 ) : PeriodicJob(services, "weekly-mail", firstRun: TimeSpan.Zero, Interval)
@@ -20,7 +21,7 @@ internal sealed class WeeklySender(
     /// <summary>A mail that has begun is finished, because a cancellation would leave its claim without it.</summary>
     protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
-        if (!mailer.IsConfigured)
+        if (!mailer.IsConfigured || sending.Value.IsHeld())
             return 0;
 
         var db = scope.GetRequiredService<AdminDbContext>();
@@ -59,6 +60,7 @@ internal static class WeeklyMailExtensions
 {
     internal static void AddWeeklyMail(this WebApplicationBuilder builder)
     {
+        builder.AddSettings<SendingOptions>(SendingOptions.SectionName);
         builder.Services.AddScoped<WeeklySubscriptions>();
         builder.Services.AddHostedService<WeeklySender>();
     }
