@@ -58,6 +58,9 @@ internal static class ServerCommands
             ),
             CopyCommands.Create(),
             RestoreCommand.Create(),
+            new Command(LiveShop.ConfirmCommand, "Makes this server the live shop, although another one has replaced it.").Changing(
+                (_, token) => LiveConfirmation.RunAsync(token)
+            ),
             CreateUpgrade(),
             new Command("rollback", "Returns to the version before the last upgrade, and keeps all data.").Changing(
                 (_, token) => Upgrade.RollBackAsync(token)
@@ -77,6 +80,10 @@ internal static class ServerCommands
             new Command(AppliedSettings.Command, "Lets the services read the settings, if these are valid.") { Hidden = true }.Reading(
                 AppliedSettings.TakeOverAsync
             ),
+            new Command(ServiceUnit.SuccessorCommand, "Looks in the copies for a server that has replaced this one.")
+            {
+                Hidden = true,
+            }.Reading(LiveShop.WatchAsync),
             CreateWriteUnits(),
         };
         foreach (var worker in Workers)

@@ -90,7 +90,7 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
             await LocalPlatform.FindRunningAsync(data) ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
         var backup = await CreateAsync(platform, new DirectoryAccess(data, builder.Configuration), folder, cancellationToken);
         await Console.Out.WriteLineAsync(backup.Folder);
-        await PictureLoss.CheckAsync(platform, backup, cancellationToken);
+        PictureLoss.Check(platform, backup, backup.ReadInventory());
     }
 
     private async Task RestoreAsync(RestoreOptions options, CancellationToken cancellationToken)
@@ -111,5 +111,7 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
             await Console.Out.WriteLineAsync($"The data of the backup needs this access rule outside Development: {file}");
         await restoration.RunAsync(cancellationToken);
         restoration.Complete();
+        if (restoration.PictureWarning is { } warning)
+            await Console.Out.WriteLineAsync(warning);
     }
 }

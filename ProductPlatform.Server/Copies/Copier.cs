@@ -1,5 +1,4 @@
 using ProductPlatform.Server.Platform;
-using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Copies;
 
@@ -19,7 +18,13 @@ internal static class Copier
             if (await FindActiveAsync(platform.Site, cancellationToken) is not { } settings)
                 return;
 
-            var (repository, series) = (new CopyRepository(settings.Keys), CopySeries.Open(platform.Site.Host));
+            var repository = new CopyRepository(settings.Keys);
+            if (await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) is not { } series)
+            {
+                await Console.Error.WriteLineAsync($"The backup was not copied. {LiveShop.Refusal}");
+                return;
+            }
+
             await repository.AddAsync(backup, series, cancellationToken);
             (CopyStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
             await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.");
@@ -44,14 +49,9 @@ internal static class Copier
         }
     }
 
-    /// <summary>Whether this server was restored from a copy, and the shop's name doesn't lead to it. It can then be a trial.</summary>
-    public static async Task<bool> IsWaitingAsync(Site site, CancellationToken cancellationToken) =>
-        CopySettings.Find() is { WaitsFor: { } host }
-        && (host != site.Host || await Certificates.FindAsync(host, cancellationToken) is null);
-
     private static async Task<CopySettings?> FindActiveAsync(Site site, CancellationToken cancellationToken)
     {
-        if (await IsWaitingAsync(site, cancellationToken) || CopySettings.Find() is not { } settings)
+        if (await LiveShop.IsWaitingAsync(site, cancellationToken) || CopySettings.Find() is not { } settings)
             return null;
         if (settings.WaitsFor is not null)
             (settings with { WaitsFor = null }).Save();

@@ -3,6 +3,9 @@ namespace ProductPlatform.Server.Copies;
 /// <summary>Chooses the copy for a restore. The latest one can be that of an empty shop or of a trial, so it never guesses between series.</summary>
 internal static class CopyChoice
 {
+    /// <summary>After a shop has gone on for this long without the data of a copy, that copy is only named.</summary>
+    private static readonly TimeSpan SettlingTime = TimeSpan.FromDays(2);
+
     /// <param name="copies">All copies, the oldest first.</param>
     /// <param name="id">The beginning of the ID that the owner has chosen.</param>
     /// <exception cref="OperationException">No copy fits, or the owner must choose.</exception>
@@ -10,30 +13,67 @@ internal static class CopyChoice
     {
         if (copies is [])
             throw new OperationException("The repository has no copy of a shop. Check its address.");
+
+        var succession = new Succession(copies);
         if (id is not null)
         {
             return copies.FindAll(copy => copy.Id.StartsWith(id.Trim(), StringComparison.OrdinalIgnoreCase)) is [var chosen]
                 ? chosen
-                : throw new OperationException(
-                    $"'{id}' is not the ID of one copy. Choose one of these:{List(copies, copy => copy.Describe())}"
-                );
+                : throw new OperationException($"'{id}' is not the ID of one copy. Choose one of these:{List(copies, copies)}");
         }
 
-        var current = copies.GroupBy(copy => copy.Series).Where(series => !IsReplaced(series.Last(), copies)).ToList();
-        return current is [var only]
-            ? only.Last()
-            : throw new OperationException(
+        var latest = copies.GroupBy(copy => copy.Series, (_, series) => series.Last()).ToList();
+        var current = latest.FindAll(copy => succession.FindSuccessor(copy.Series) is null);
+        if (current is not [var only])
+        {
+            throw new OperationException(
                 "The repository has the copies of several servers. These are their latest ones. Repeat the command with --copy <ID>."
-                    + List(
-                        current,
-                        series => $"{series.Last().Describe()}  (copies since {series.First().Time.UtcDateTime:yyyy-MM-dd HH:mm})"
-                    )
+                    + List(current is [] ? latest : current, copies)
+            );
+        }
+
+        var restored = copies.First(copy => (copy.Series, copy.Origin) == (only.Series, only.Origin)).Time;
+        var rivals = FindPassedOver(copies, only)
+            .FindAll(copy => only.Time - copy.Time < SettlingTime || only.Time - restored < SettlingTime);
+        return rivals is []
+            ? only
+            : throw new OperationException(
+                "The first of these copies is the latest of the live shop. That shop was restored from an earlier copy, so it lacks "
+                    + $"the changes in the others. Repeat the command with --copy <ID>.{List([only, .. rivals], copies)}"
             );
     }
 
-    /// <summary>Whether another server was restored from this series, and this one has made no copy since that server's first.</summary>
-    private static bool IsReplaced(Copy latest, List<Copy> copies) =>
-        copies.Find(copy => copy.Continues == latest.Series)?.Time > latest.Time;
+    /// <summary>Returns the copies of the same shop whose changes no later copy has, except the chosen one.</summary>
+    public static List<Copy> FindPassedOver(List<Copy> copies, Copy chosen)
+    {
+        var family = new Succession(copies).FindFamily(new CopySeries(chosen.Series));
+        var continued = copies
+            .GroupBy(copy => copy.Series)
+            .SelectMany(series => series.Zip(series.Prepend(null), (copy, previous) => FindParent(copy, previous, copies)))
+            .ToHashSet();
+        return copies.FindAll(copy => copy != chosen && family.Contains(copy.Series) && !continued.Contains(copy));
+    }
 
-    private static string List<T>(List<T> items, Func<T, string> describe) => string.Concat(items.Select(item => $"\n  {describe(item)}"));
+    /// <summary>Returns one line for each shown copy.</summary>
+    /// <param name="own">The series of this server.</param>
+    public static IEnumerable<string> Describe(IEnumerable<Copy> shown, List<Copy> copies, string? own = null)
+    {
+        var succession = new Succession(copies);
+        var successors = copies.Select(copy => copy.Series).Distinct().ToDictionary(series => series, succession.FindSuccessor);
+        return shown.Select(copy =>
+            copy.Describe()
+            + (successors[copy.Series] is { } successor ? $"  (replaced by {successor.Series})" : "")
+            + (copy.Series == own ? "  (this server)" : "")
+        );
+    }
+
+    /// <summary>Returns the copy whose data this one continues: the restored one, or else the previous one of its server.</summary>
+    private static Copy? FindParent(Copy copy, Copy? previous, List<Copy> copies)
+    {
+        if (copy.Origin is not null && copy.Origin != previous?.Origin)
+            return copies.Find(other => other.ShortId == copy.Origin) ?? previous;
+        return previous ?? copies.FindLast(other => other.Series == copy.Continues && other.Time < copy.Time);
+    }
+
+    private static string List(List<Copy> shown, List<Copy> copies) => string.Concat(Describe(shown, copies).Select(line => $"\n  {line}"));
 }

@@ -35,9 +35,8 @@ internal static class CopyCommands
             throw new OperationException("This server makes no copies. To begin, run: sudo productplatform copies set <repository>");
 
         var (_, copies) = await CopyListing.ReadAsync(address, cancellationToken);
-        var own = CopySeries.Find()?.Name;
-        foreach (var copy in copies)
-            Console.WriteLine(copy.Series == own ? $"{copy.Describe()}  (this server)" : copy.Describe());
+        foreach (var line in CopyChoice.Describe(copies, copies, own: CopySeries.Find()?.Name))
+            Console.WriteLine(line);
         Console.WriteLine($"Copies in {address.Text}: {copies.Count}");
         return 0;
     }

@@ -5,6 +5,9 @@ namespace ProductPlatform.Server.Copies;
 /// <summary>The first part of <c>restore --from</c>: it makes a copy a backup of this server.</summary>
 internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
 {
+    /// <summary>Names the copies whose changes the chosen one lacks; null if there are none, or if the owner has chosen it.</summary>
+    public string? Warning { get; private init; }
+
     /// <param name="id">The copy that the owner has chosen; null for the latest.</param>
     public static async Task<CopyDownload> RunAsync(RepositoryAddress address, string? id, CancellationToken cancellationToken)
     {
@@ -13,7 +16,13 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
 
         Progress.Step($"Downloading the copy {copy.Describe()}");
         var folder = SettingsFile.Read().Bind<ServerOptions>(ServerOptions.SectionName).BackupFolder;
-        return new(await FetchAsync(new CopyRepository(keys), copy, folder, cancellationToken), copy, keys);
+        var passedOver = CopyChoice.Describe(id is null ? CopyChoice.FindPassedOver(copies, copy) : [], copies).ToList();
+        return new(await FetchAsync(new CopyRepository(keys), copy, folder, cancellationToken), copy, keys)
+        {
+            Warning = passedOver is []
+                ? null
+                : $"The shop has gone on without the changes in these copies. --copy <ID> restores one:\n  {string.Join("\n  ", passedOver)}",
+        };
     }
 
     /// <summary>Stores a copy among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
@@ -58,10 +67,17 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
     /// <summary>After the restore, a server with the name of the shop replaces the one of the copy, and uses the same repository.</summary>
     public async Task ContinueSeriesAsync(Site site, CancellationToken cancellationToken)
     {
-        if (BackupSecrets.FindSite(Backup)?.Host != site.Host || CopySeries.Find()?.Name == Copy.Series)
+        if (BackupSecrets.FindSite(Backup)?.Host != site.Host)
             return;
 
-        (CopySeries.Open(site.Host) with { Continues = Copy.Series }).Save();
+        var series = CopySeries.Open(site.Host) with { Origin = Copy.ShortId };
+        if (series.Name == Copy.Series)
+        {
+            series.Save();
+            return;
+        }
+
+        (series with { Continues = Copy.Series }).Save();
         await KeepKeysAsync(cancellationToken);
     }
 

@@ -8,6 +8,8 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
     /// <summary>Beyond the days of the local backups, the last copy of each month stays for this many months.</summary>
     public const int KeptMonths = 12;
 
+    private const string ProbeTag = $"{Copy.Tag}-probe";
+
     private readonly Restic _restic = new(keys, stateFolder);
 
     /// <summary>For the commands that transfer little.</summary>
@@ -34,11 +36,30 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
     public Task CreateAsync(CancellationToken cancellationToken) => Quick.RunAsync(["init"], cancellationToken);
 
     /// <summary>Returns the copies of all shops, the oldest first.</summary>
-    public async Task<List<Copy>> ListAsync(CancellationToken cancellationToken)
+    public Task<List<Copy>> ListAsync(CancellationToken cancellationToken) => ListWithinAsync(timeout: null, cancellationToken);
+
+    /// <inheritdoc cref="ListAsync"/>
+    public Task<List<Copy>> ListWithinAsync(TimeSpan? timeout, CancellationToken cancellationToken) =>
+        ListTaggedAsync(Quick with { Timeout = timeout ?? Quick.Timeout }, Copy.Tag, cancellationToken);
+
+    /// <summary>Adds a small snapshot and deletes it. Its data stays until <see cref="DeleteUnusedAsync"/>.</summary>
+    /// <exception cref="ResticException">The key may not write or delete.</exception>
+    public async Task ProveDeletionAsync(CancellationToken cancellationToken)
     {
-        var json = await Quick.RunAsync(["snapshots", "--json", "--no-lock", $"--tag={Copy.Tag}"], cancellationToken);
-        return [.. (JsonSerializer.Deserialize<List<Copy>>(json, JsonSerializerOptions.Web) ?? []).OrderBy(copy => copy.Time)];
+        await Quick.RunAsync(["unlock"], cancellationToken);
+        // Known data wouldn't be written again.
+        await (Quick with { Input = $"{Guid.NewGuid()}" }).RunAsync(
+            ["backup", "--stdin", "--quiet", $"--tag={ProbeTag}"],
+            cancellationToken
+        );
+        var probes = await ListTaggedAsync(Quick, ProbeTag, cancellationToken);
+        await Quick.RunAsync(["forget", "--quiet", .. probes.Select(probe => probe.Id)], cancellationToken);
+        if (await ListTaggedAsync(Quick, ProbeTag, cancellationToken) is [_, ..])
+            throw new ResticException(ResticCause.Undeletable, keys.Address, "A deleted snapshot still exists.");
     }
+
+    /// <summary>Deletes the data that no snapshot needs.</summary>
+    public Task DeleteUnusedAsync(CancellationToken cancellationToken) => _restic.RunAsync(["prune", "--quiet"], cancellationToken);
 
     /// <summary>Sends the parts of a backup that the repository doesn't have yet.</summary>
     public async Task AddAsync(Backup backup, CopySeries series, CancellationToken cancellationToken)
@@ -46,7 +67,7 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
         // This removes only the locks of runs that have ended.
         await Quick.RunAsync(["unlock"], cancellationToken);
         var time = backup.Time!.Value.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
-        var tags = Copy.CreateTags(backup.Version, series.Continues);
+        var tags = Copy.CreateTags(backup, series);
         await (_restic with { WorkingFolder = backup.Folder }).RunAsync(
             ["backup", ".", "--quiet", $"--host={series.Name}", $"--time={time}", $"--tag={tags}"],
             cancellationToken
@@ -90,5 +111,18 @@ internal sealed class CopyRepository(CopyKeys keys, string stateFolder = Paths.S
     }
 
     public Task DownloadAsync(Copy copy, string folder, CancellationToken cancellationToken) =>
-        _restic.RunAsync(["restore", copy.Id, $"--target={folder}", "--quiet", "--no-lock"], cancellationToken);
+        DownloadPartsAsync(copy, patterns: [], folder, cancellationToken);
+
+    /// <param name="patterns">Paths in the copy, which can have wildcards; none for all files.</param>
+    public Task DownloadPartsAsync(Copy copy, IEnumerable<string> patterns, string folder, CancellationToken cancellationToken) =>
+        _restic.RunAsync(
+            ["restore", copy.Id, $"--target={folder}", "--quiet", "--no-lock", .. patterns.Select(pattern => $"--include={pattern}")],
+            cancellationToken
+        );
+
+    private static async Task<List<Copy>> ListTaggedAsync(Restic restic, string tag, CancellationToken cancellationToken)
+    {
+        var json = await restic.RunAsync(["snapshots", "--json", "--no-lock", $"--tag={tag}"], cancellationToken);
+        return [.. (JsonSerializer.Deserialize<List<Copy>>(json, JsonSerializerOptions.Web) ?? []).OrderBy(copy => copy.Time)];
+    }
 }

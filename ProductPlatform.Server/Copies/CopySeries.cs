@@ -13,6 +13,15 @@ internal sealed record CopySeries(string Name)
     /// <summary>The series from which this server was restored.</summary>
     public string? Continues { get; init; }
 
+    /// <summary>The short ID of the copy that this server has last restored.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>When this server has become the live shop in place of another one, by a restore or by the owner's confirmation.</summary>
+    public DateTimeOffset? LiveSince { get; init; }
+
+    /// <summary>The other series at that confirmation.</summary>
+    public IReadOnlyList<string> Overruled { get; init; } = [];
+
     public static CopySeries? Find() => Files.ReadJson<CopySeries>(File);
 
     /// <summary>Returns the series of this server, and begins it if there is none.</summary>

@@ -3,7 +3,7 @@ namespace ProductPlatform.Server.Copies;
 /// <summary>Where this server sends its copies. The keys have a file of their own, so neither the services nor a backup get them.</summary>
 internal sealed record CopySettings(CopyKeys Keys)
 {
-    public const string File = $"{Paths.Configuration}/copies.json";
+    public const string File = Paths.CopySettings;
 
     /// <summary>After a restore, the name of the shop. No copy is made until this server has a certificate for it, which a trial lacks.</summary>
     public string? WaitsFor { get; init; }

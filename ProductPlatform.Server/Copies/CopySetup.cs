@@ -16,10 +16,17 @@ internal static class CopySetup
         if (address.Kind == RepositoryKind.Folder && !Directory.Exists(Path.GetDirectoryName(address.Text)))
             throw new OperationException($"{Path.GetDirectoryName(address.Text)} doesn't exist. Mount the disk for the copies first.");
 
+        if (LiveShop.IsReplaced)
+            throw new OperationException(LiveShop.Refusal);
+
         var access = await CopyKeys.AskAccessAsync(address, CopySettings.FindKeys(address)?.WithoutSignIn().Access, cancellationToken);
         await CopyRepository.InstallProgramsAsync(address, cancellationToken);
         var keys = await OpenOrCreateAsync(address, access, cancellationToken);
-        var (repository, series) = (new CopyRepository(keys), CopySeries.Open(platform.Site.Host));
+        var repository = new CopyRepository(keys);
+        var series =
+            await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) ?? throw new OperationException(LiveShop.Refusal);
+        Progress.Step("Writing and deleting a test copy");
+        await repository.ProveDeletionAsync(cancellationToken);
 
         Progress.Step("Making a backup");
         var backup = await ServerBackup.CreateIfWholeAsync(platform, cancellationToken);
@@ -27,6 +34,8 @@ internal static class CopySetup
         await repository.AddAsync(backup, series, cancellationToken);
         Progress.Step("Reading the copy back");
         await repository.ReadBackAsync(series, cancellationToken);
+        Progress.Step("Deleting the data of the test copy");
+        await repository.DeleteUnusedAsync(cancellationToken);
         var hasOthers = (await repository.ListAsync(cancellationToken)).Exists(copy => copy.Series != series.Name);
         Progress.End();
 
@@ -37,6 +46,8 @@ internal static class CopySetup
         (status with { LastCopy = backup.Time, LastCheck = status.LastCheck ?? backup.Time, Problem = null }).Save();
 
         Console.WriteLine("The first copy is complete. From now on, each nightly backup is copied.");
+        if (backup.ReadInventory()?.ListLost() is [_, ..] lost)
+            Console.WriteLine($"Warning: it lacks photos, because this server does: {lost.Count}. Run: sudo productplatform status");
         if (settings.IsOnSameDisk)
             Console.WriteLine("Warning: this folder is on the disk of the backups, so it would be lost with them.");
         if (former is not null && former.Password != keys.Password)
@@ -51,6 +62,7 @@ internal static class CopySetup
     public static void BeginNewShop()
     {
         CopySeries.Forget();
+        LiveShop.EndHold();
         new CopyStatus().Save();
         // These are the keys of a restore that didn't happen. Others stay, because they can be the only way to the copies of that shop.
         if (CopySettings.Find() is { WaitsFor: not null })

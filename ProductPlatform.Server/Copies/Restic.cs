@@ -7,8 +7,6 @@ namespace ProductPlatform.Server.Copies;
 /// <param name="StateFolder">The folder for the script that gives ssh its password.</param>
 internal sealed record Restic(CopyKeys Keys, string StateFolder)
 {
-    private const int KeptLines = 8;
-
     /// <summary>restic repeats a failed request for up to 15 minutes, also if the cause is one that lasts.</summary>
     private const int MaxRetries = 3;
 
@@ -22,6 +20,8 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
 
     public string WorkingFolder { get; init; } = "/";
 
+    public string Input { get; init; } = "";
+
     /// <summary>Whether the standard output is read and discarded, because it is as large as a backup.</summary>
     public bool DiscardsOutput { get; init; }
 
@@ -33,41 +33,39 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var registration = stopping.Token.Register(() => killing.CancelAfter(CleanupTime));
         stopping.CancelAfter(Timeout);
-        var (output, errors, retries) = (new StringBuilder(), new Queue<string>(), 0);
+        var (output, errors, retries) = (new StringBuilder(), new ResticErrors(), 0);
         try
         {
             var result = await Create(arguments)
+                .WithStandardInputPipe(PipeSource.FromString(Input))
                 .WithStandardOutputPipe(DiscardsOutput ? PipeTarget.ToStream(Stream.Null) : PipeTarget.ToStringBuilder(output))
                 .WithStandardErrorPipe(PipeTarget.ToDelegate(ReadError))
                 .ExecuteAsync(killing.Token, stopping.Token);
             cancellationToken.ThrowIfCancellationRequested();
-            if (result.IsSuccess)
+            // restic 0.18 ends with 0 although it has not deleted its lock or a copy.
+            if (result.IsSuccess && errors.Cause != ResticCause.Undeletable)
                 return output.ToString();
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             if (retries < MaxRetries)
-                errors.Enqueue($"Timed out after {Timeout.TotalMinutes:0} min.");
+                errors.Add($"Timed out after {Timeout.TotalMinutes:0.#} min.");
         }
         catch (Win32Exception exception)
         {
             throw new OperationException("restic is missing. Install it: sudo apt-get install --yes restic", exception);
         }
 
-        var text = Mask(string.Join('\n', errors));
-        var cause = ResticException.FindCause(text);
         // A download writes only to this server.
-        var isLocal = cause == ResticCause.Full && arguments is ["restore", ..];
-        throw new ResticException(isLocal ? ResticCause.LocalDiskFull : cause, Keys.Address, text);
+        var cause = errors.Cause == ResticCause.Full && arguments is ["restore", ..] ? ResticCause.LocalDiskFull : errors.Cause;
+        throw new ResticException(cause, Keys.Address, Mask(errors.Reason), Mask(errors.Rest));
 
         void ReadError(string line)
         {
             if (stopping.IsCancellationRequested)
                 return;
 
-            errors.Enqueue(line);
-            if (errors.Count > KeptLines)
-                errors.Dequeue();
+            errors.Add(line);
             if (IsUselessRetry(line) && ++retries == MaxRetries)
                 stopping.Cancel();
         }
@@ -132,6 +130,7 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
         new[]
         {
             Keys.Password,
+            Keys.Access.GetValueOrDefault(CopyKeys.KeyVariable),
             Keys.Access.GetValueOrDefault(CopyKeys.SecretVariable),
             Keys.Access.GetValueOrDefault(CopyKeys.SftpVariable),
         }

@@ -9,14 +9,15 @@ internal enum ResticCause
     Locked,
     LocalDiskFull,
     Full,
+    Undeletable,
     Denied,
     Missing,
     Unreachable,
 }
 
-/// <summary>A failure of restic. The first line of the message has the cause and the remedy, and the further ones have restic's output.</summary>
-internal sealed partial class ResticException(ResticCause cause, RepositoryAddress address, string output)
-    : OperationException($"{Explain(cause, address)}\n{Programs.GetEnd(output)}".TrimEnd())
+/// <summary>A failure of restic. The first line of the message, which <c>status</c> shows, has the cause, the remedy and restic's reason.</summary>
+internal sealed partial class ResticException(ResticCause cause, RepositoryAddress address, string reason, string rest = "")
+    : OperationException($"{Explain(cause, address)}{(reason is "" ? "" : $" (restic: {reason})")}\n{Programs.GetEnd(rest)}".TrimEnd())
 {
     public ResticCause Cause => cause;
 
@@ -24,7 +25,6 @@ internal sealed partial class ResticException(ResticCause cause, RepositoryAddre
     public static ResticCause FindCause(string output)
     {
         var found = Causes().Matches(output).SelectMany(match => match.Groups.Values.Skip(1).Where(group => group.Success));
-        // An earlier line can be about an attempt that was repeated with success, so the most specific cause counts.
         return found.Select(group => Enum.Parse<ResticCause>(group.Name)).DefaultIfEmpty().Min();
     }
 
@@ -37,6 +37,8 @@ internal sealed partial class ResticException(ResticCause cause, RepositoryAddre
                 $"Another run has locked {address.Text}. If that run was killed, its lock ends after 30 minutes. Repeat the command then.",
             (ResticCause.LocalDiskFull, _) => "The disk of this server is full. Make room on it.",
             (ResticCause.Full, _) => $"{address.Text} is full. Raise its limit, or make room there.",
+            (ResticCause.Undeletable, _) =>
+                $"{address.Text} refuses to delete files. Allow the key or the account to delete there, and turn off a lock of its files.",
             (ResticCause.Denied, RepositoryKind.Folder) => $"root can't use {address.Text}. Check how it is mounted.",
             (ResticCause.Denied, _) =>
                 $"{address.Text} refuses the key or the account. Check its spelling, and that it may read, write and delete there.",
@@ -54,6 +56,7 @@ internal sealed partial class ResticException(ResticCause cause, RepositoryAddre
             | (?<Locked>already\ locked)
             | (?<LocalDiskFull>restic-temp.*no\ space\ left)
             | (?<Full>no\ space\ left|quota|minimum\ free|cap\ exceeded|insufficient\ storage)
+            | (?<Undeletable>Remove\(<.*(denied|forbidden|not\ permitted|not\ authorized|not\ entitled|unauthorized)|unable\ to\ remove\ \S+\ from)
             | (?<Denied>access\ ?key|signature\ we\ calculated|access\ ?denied|permission\ denied|forbidden|read-only\ file\ system)
             | (?<Missing>(<config/>|open\ config\ file).*((bucket|key|file)\ does\ not\ exist|no\ such\ file))
             | (?<Unreachable>dial\ tcp|timeout|timed\ out|connection\ re|sftp\ session|x509:|tls:|response\ to\ https)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ProductPlatform.Server.Servers;
 using Command = System.CommandLine.Command;
 
 namespace ProductPlatform.Server.Installing;

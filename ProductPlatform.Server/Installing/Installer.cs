@@ -19,7 +19,7 @@ internal static class Installer
         var platform = await SiteChange.FindPublishedAsync(cancellationToken) is { } published
             ? await new SiteChange(published, site).RunAsync(() => ApplyAsync(site, cancellationToken), cancellationToken)
             : await ApplyAsync(site, cancellationToken);
-        await CompleteAsync(platform, cancellationToken);
+        PrintSummary(platform, await SaveAsync(platform, cancellationToken));
     }
 
     /// <summary>Checks the server, and provides the programs, the settings, the databases and the broker.</summary>
@@ -33,11 +33,13 @@ internal static class Installer
         await Files.LinkAsync(Paths.Current, platform.Release.Folder);
     }
 
-    /// <summary>Makes the running services public, makes a backup, and says how to sign in.</summary>
+    /// <summary>Makes a backup, makes the running services public, and says how to sign in.</summary>
     public static async Task PublishAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
+        // The names can lead here much later, and the alerts begin meanwhile.
+        var link = await SaveAsync(platform, cancellationToken);
         await ConfigureWebServerAsync(platform.Site, cancellationToken);
-        await CompleteAsync(platform, cancellationToken);
+        PrintSummary(platform, link);
     }
 
     public static async Task<bool> IsPublishedAsync(Site site, CancellationToken cancellationToken) =>
@@ -174,12 +176,26 @@ internal static class Installer
         OwnersWebServer.Publish(site, await KeepsPicturesAsync(site, cancellationToken));
     }
 
-    private static async Task CompleteAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    /// <returns>The link with which the first administrator chooses a password; empty if one can sign in.</returns>
+    private static async Task<string> SaveAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        Progress.Step("Making a backup");
+        var link = await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", platform.Site.Email], cancellationToken);
+        await ServerBackup.CreateAsync(platform, cancellationToken);
+        return link;
+    }
+
+    internal static string DescribeAlerts(SettingsFile settings, string email)
+    {
+        string[] names = ["Smtp__Host", "Server__HeartbeatUrl"];
+        return names.Where(name => string.IsNullOrEmpty(settings[name])).ToList() is [_, ..] missing
+            ? $"set {string.Join(" and ", missing)} in {Paths.Settings}"
+            : $"by mail to {email}, and with a heartbeat";
+    }
+
+    private static void PrintSummary(InstalledPlatform platform, string link)
     {
         var site = platform.Site;
-        Progress.Step("Making a backup");
-        var link = await platform.RunAsync(Service.AdminWorker, ["invite-superuser", "--email", site.Email], cancellationToken);
-        await ServerBackup.CreateAsync(platform, cancellationToken);
         Progress.End();
         if (ServerUnits.FindPublicPorts(site, platform.Settings) is [_, ..] open)
             Console.WriteLine($"Servers that were in use keep their public ports {string.Join(", ", open)}. Close them in a firewall.");
@@ -191,7 +207,7 @@ internal static class Installer
               Dashboard  {site.Dashboard}/admin{DescribeAliases(site.AdminAliases)}
               Status     sudo productplatform status
               Copies     {(CopySettings.Find()?.Keys.Repository ?? CopyAdvice)}
-              Alerts     set Smtp__Host and Server__HeartbeatUrl in {Paths.Settings}
+              Alerts     {DescribeAlerts(platform.Settings, site.Email)}
               Steps      {site.Dashboard}/admin/help/server
 
             {(

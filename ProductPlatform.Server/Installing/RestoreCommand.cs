@@ -50,9 +50,26 @@ internal static class RestoreCommand
                 }
 
                 await ServerRestore.CheckServerAsync(backup, token);
-                Console.WriteLine($"The backup {backup.Folder} is complete.");
+                Console.WriteLine(DescribeContent(backup));
+                if (download?.Warning is { } warning)
+                    Console.WriteLine(warning);
             }
         );
+    }
+
+    /// <summary>A backup without an inventory doesn't say which photos its shop had. Only a restore finds that out.</summary>
+    private static string DescribeContent(Backup backup)
+    {
+        var photos = backup.ListPictureNames().Count;
+        return backup.ReadInventory() switch
+        {
+            null =>
+                $"The backup {backup.Folder} is complete as it was made. Photos: {photos}. It doesn't record whether the shop had more.",
+            var inventory when inventory.ListLost() is [_, ..] lost =>
+                $"Warning: the backup {backup.Folder} is intact, but lacks photos: {lost.Count}. {inventory.DescribeUses()} "
+                    + "A restore looks for them in the other backups and copies.",
+            var inventory => $"The backup {backup.Folder} is complete. Products: {inventory.Products}. Photos: {photos}.",
+        };
     }
 
     /// <summary>A later backup isn't refused, because it is the usual one after a rollback.</summary>

@@ -20,7 +20,11 @@ internal static class ServerRestore
             : await Installer.PrepareAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
 
         Progress.Step("Checking the current data");
-        var restoration = new Restoration(platform, backup, Console.Out) { RestartsAfterFailure = isInstalled };
+        var restoration = new Restoration(platform, backup, Console.Out)
+        {
+            RestartsAfterFailure = isInstalled,
+            SearchPicturesAsync = (search, token) => SearchPicturesAsync(platform, download, search, token),
+        };
         await restoration.PrepareAsync(options, () => ServerBackup.CreateAsync(platform, cancellationToken), cancellationToken);
         var target = await FindTargetAsync(platform, backup, isInstalled, found, cancellationToken);
         var undo = await RestoredSettings.WriteAsync(backup, platform, target, cancellationToken);
@@ -73,7 +77,8 @@ internal static class ServerRestore
             new BackupStatus((await ServerBackup.CreateAsync(platform, cancellationToken)).Time, Problem: null).Save();
         }
 
-        if (CopySettings.Find() is { WaitsFor: not null })
+        // The copy tells the repository what this server was restored from.
+        if (CopySettings.Find() is { } copies && (copies.WaitsFor is not null || copies.Keys.Repository == download?.Keys.Repository))
             await ContinueCopiesAsync(platform, cancellationToken);
 
         Progress.End();
@@ -81,6 +86,8 @@ internal static class ServerRestore
         if (!isFromServer && await ClaimAdminAsync(platform, cancellationToken) is { Length: > 0 } instructions)
             Console.WriteLine($"\n{instructions}");
         restoration.Complete();
+        foreach (var warning in new[] { download?.Warning, restoration.PictureWarning }.OfType<string>())
+            Console.WriteLine(warning);
     }
 
     /// <summary>Runs the checks of <c>install</c> if the restore would install this server.</summary>
@@ -88,6 +95,18 @@ internal static class ServerRestore
     {
         if (Release.Current is null)
             await Preflight.RunAsync(Site.Find() ?? ReadSite(backup), skipsDns: true, cancellationToken);
+    }
+
+    private static async Task SearchPicturesAsync(
+        InstalledPlatform platform,
+        CopyDownload? download,
+        PictureSearch search,
+        CancellationToken cancellationToken
+    )
+    {
+        await search.TakeFromFolderAsync(platform.Options.BackupFolder, cancellationToken);
+        if ((download?.Keys ?? CopySettings.Find()?.Keys) is { } keys)
+            await CopiedPictures.SearchAsync(new CopyRepository(keys), search, platform.Options.BackupFolder, cancellationToken);
     }
 
     private static async Task<RestoreTarget> FindTargetAsync(

@@ -38,6 +38,15 @@ internal static class Paths
     /// <summary>Exists until a repair has brought both services into agreement. It has the notes on what was lost.</summary>
     public const string RepairMarker = $"{State}/repair-unfinished";
 
+    /// <summary>Exists while another server has replaced this one. The services read it too (<c>Sending:HoldFile</c>).</summary>
+    public const string Replaced = $"{State}/replaced.json";
+
+    /// <summary>Where the copies go, with the keys.</summary>
+    public const string CopySettings = $"{Configuration}/copies.json";
+
+    /// <summary>Has the time of the next search for a successor. It is missing after a boot.</summary>
+    public const string SuccessorCheck = $"{Runtime}/successor-check";
+
     public const string Backups = "/var/backups/productplatform";
 
     /// <summary>This folder is in memory, so it is writable while the disk is full.</summary>

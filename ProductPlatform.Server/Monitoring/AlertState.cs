@@ -15,8 +15,8 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
 {
     public static readonly AlertState Empty = new(new Dictionary<Alert, OpenAlert>(), null);
 
-    /// <summary>Version 1.2.0 has a file of its own, because it can't read this one after a rollback.</summary>
-    private const string File = $"{Paths.Runtime}/open-alerts.json";
+    /// <summary>Earlier versions have files of their own, because they can't read this one after a rollback.</summary>
+    private const string File = $"{Paths.Runtime}/open-alerts-2.json";
 
     private static readonly TimeSpan ReminderInterval = TimeSpan.FromDays(7);
 
@@ -61,7 +61,9 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
             return [];
 
         var unsent = Open.Where(alert => NeedsMail(alert.Value, now) && alert.Value.LastSeen == now);
-        var due = unsent.Where(alert => alert.Key is Alert.Backup or Alert.Copy or Alert.Disk || now - alert.Value.Since >= healthDelay);
+        var due = unsent.Where(alert =>
+            alert.Key is Alert.Backup or Alert.Copy or Alert.Disk or Alert.Replaced || now - alert.Value.Since >= healthDelay
+        );
         return [.. due.Select(alert => alert.Key).Order()];
     }
 

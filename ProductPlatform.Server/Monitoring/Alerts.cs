@@ -1,3 +1,4 @@
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
@@ -11,6 +12,7 @@ internal static class Alerts
         if (!OperationLock.IsHeld())
             await AppliedSettings.WatchAsync(InstalledPlatform.Open(), cancellationToken);
 
+        await LiveShop.WatchAsync(cancellationToken);
         var platform = InstalledPlatform.OpenRunning();
         var findings = await StatusReport.CollectAsync(platform, cancellationToken);
         await DashboardReport.SaveAsync(findings, cancellationToken);
@@ -59,6 +61,8 @@ internal static class Alerts
         {
             Alert.Backup => "the backup has failed",
             Alert.Copy => "the copy of the backup has failed",
+            Alert.Photos => "photos are missing",
+            Alert.Replaced => "a server that was replaced is still running",
             Alert.Disk => "the disk is nearly full",
             Alert.Certificate => "a certificate is missing or ends soon",
             Alert.Degraded => "the shop is degraded",

@@ -12,9 +12,12 @@ internal static class BackupFindings
     private static readonly TimeSpan MaxAge = TimeSpan.FromHours(36);
     private static readonly TimeSpan MaxCheckAge = TimeSpan.FromDays(21);
 
-    public static Finding DescribeBackup(BackupStatus status, ServerOptions options, DateTimeOffset now)
+    public static Finding DescribeBackup(BackupStatus status, ServerOptions options, DateTimeOffset now, bool isInstalling = false)
     {
         const string subject = "Backup";
+        if (status is { LastGood: null, Problem: null } && isInstalling)
+            return new(subject, "The running command makes the first one.");
+
         var last = Describe(now - status.LastGood, options.BackupFolder);
         return status.Problem is null && now - status.LastGood < MaxAge
             ? new(subject, last)

@@ -12,6 +12,10 @@ internal enum Alert
     Backup,
     Disk,
     Copy,
+    Photos,
+
+    /// <summary>Another server is the live shop.</summary>
+    Replaced,
 }
 
 /// <summary>One line of <c>status</c>.</summary>

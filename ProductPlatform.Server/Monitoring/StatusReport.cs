@@ -1,5 +1,6 @@
 using ProductPlatform.Mail;
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
@@ -13,7 +14,9 @@ internal static class StatusReport
 
     public static async Task<int> PrintAsync(CancellationToken cancellationToken)
     {
-        var findings = await CollectAsync(InstalledPlatform.OpenRunning(), cancellationToken);
+        var platform = InstalledPlatform.OpenRunning();
+        await LiveShop.WatchAsync(cancellationToken);
+        var findings = await CollectAsync(platform, cancellationToken);
         await DashboardReport.SaveAsync(findings, cancellationToken);
         var problems = findings.Count(finding => finding.Alert is not null);
         findings.ForEach(Console.WriteLine);
@@ -39,20 +42,31 @@ internal static class StatusReport
         var hasTimer = await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken);
         using var health = new Health(platform.Site, platform.Settings);
         var failures = await health.FindFailuresAsync(Service.All, cancellationToken);
-        var sending = failures.Exists(failure => failure.IsOutage) ? null : await health.FindSendingAsync(cancellationToken);
+        var hasOutage = failures.Exists(failure => failure.IsOutage);
+        var sending = hasOutage ? null : await health.FindSendingAsync(cancellationToken);
+        Finding[] photos =
+            !hasOutage && platform.PictureFolder is { } pictures
+                ? [ShopFindings.DescribePhotos(await health.FindInventoryAsync(cancellationToken), pictures)]
+                : [];
         return
         [
             DescribeVersion(platform.Release),
             new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
             DescribeServices(failures.FindAll(failure => !failure.IsAboutData)),
             .. DescribeData(failures),
+            .. photos,
             await ServerStatus.DescribeAsync(platform, failures, cancellationToken),
             await DescribeCertificatesAsync(platform.Site, now, cancellationToken),
             DescribePorts(platform),
             hasTimer
-                ? BackupFindings.DescribeBackup(mistake is null ? backup : backup with { Problem = mistake }, options, now)
+                ? BackupFindings.DescribeBackup(
+                    mistake is null ? backup : backup with { Problem = mistake },
+                    options,
+                    now,
+                    isInstalling: backup.LastGood is null && OperationLock.IsHeld()
+                )
                 : new("Backup", "Its timer is stopped. Run: sudo productplatform restart", Alert.Backup),
-            BackupFindings.DescribeCopy(options, now),
+            LiveShop.IsReplaced ? ShopFindings.DescribeReplacement() : BackupFindings.DescribeCopy(options, now),
             disks.Find(disk => disk.Alert is not null) ?? disks[0],
             DescribeAlerts(platform, failures),
             Heartbeat.Describe(options),

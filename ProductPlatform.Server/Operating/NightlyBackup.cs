@@ -21,7 +21,8 @@ internal static class NightlyBackup
             Console.WriteLine(backup.Folder);
             try
             {
-                await PictureLoss.CheckAsync(platform, backup, cancellationToken);
+                // If the comparison has failed, its repetition has the reason.
+                PictureLoss.Check(platform, backup, backup.ReadInventory() ?? await Inventory.TakeAsync(platform, cancellationToken));
                 // A refused file can be an attempt to keep the backups longer.
                 mayDelete = !platform.HasRefusedFile;
                 var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
@@ -31,7 +32,7 @@ internal static class NightlyBackup
             finally
             {
                 // A backup with missing pictures still has the latest databases.
-                if (options.CopyCommand is { Length: > 0 } command && !await Copier.IsWaitingAsync(platform.Site, cancellationToken))
+                if (options.CopyCommand is { Length: > 0 } command && await LiveShop.MayCopyAsync(platform.Site, cancellationToken))
                     await CopyAsync(command, backup, cancellationToken);
             }
 

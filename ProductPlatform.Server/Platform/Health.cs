@@ -22,7 +22,7 @@ internal sealed record SendingState(bool IsHeld, int PausedWebhooks);
 internal sealed class Health(Site site, SettingsFile settings) : IDisposable
 {
     private const string HealthPath = "/health";
-    private const string SendingPath = "/internal/sending";
+    private const string InternalPrefix = "/internal/";
     private const string Healthy = "healthy";
     private const string NoAnswer = "does not answer";
 
@@ -88,18 +88,12 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
     }
 
     /// <summary>Returns null if Admin.Worker doesn't say it.</summary>
-    public async Task<SendingState?> FindSendingAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var response = await GetAsync(Service.AdminWorker, SendingPath, cancellationToken);
-            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<SendingState>(cancellationToken) : null;
-        }
-        catch (Exception exception) when (IsMissingAnswer(exception, cancellationToken))
-        {
-            return null;
-        }
-    }
+    public Task<SendingState?> FindSendingAsync(CancellationToken cancellationToken) =>
+        AskWorkerAsync<SendingState>("sending", cancellationToken);
+
+    /// <inheritdoc cref="FindSendingAsync"/>
+    public Task<Inventory?> FindInventoryAsync(CancellationToken cancellationToken) =>
+        AskWorkerAsync<Inventory>("inventory", cancellationToken);
 
     public void Dispose() => _http.Dispose();
 
@@ -113,6 +107,20 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
 
     private static bool IsMissingAnswer(Exception exception, CancellationToken cancellationToken) =>
         exception is HttpRequestException or JsonException or OperationCanceledException && !cancellationToken.IsCancellationRequested;
+
+    private async Task<T?> AskWorkerAsync<T>(string name, CancellationToken cancellationToken)
+        where T : class
+    {
+        try
+        {
+            using var response = await GetAsync(Service.AdminWorker, InternalPrefix + name, cancellationToken);
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<T>(cancellationToken) : null;
+        }
+        catch (Exception exception) when (IsMissingAnswer(exception, cancellationToken))
+        {
+            return null;
+        }
+    }
 
     private async Task<OperationException> ExplainAsync(HealthFailure failure, CancellationToken cancellationToken)
     {
@@ -162,7 +170,8 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
         using var request = new HttpRequestMessage(HttpMethod.Get, site.GetLocalAddress(service) + path);
         // The setting AllowedHosts also applies to these requests.
         request.Headers.Host = service == Service.AdminApi ? site.AdminHost : site.Host;
-        if (settings[path == SendingPath ? "Internal__Secret" : "Management__Key"] is { } key && path is HealthPath or SendingPath)
+        var isInternal = path.StartsWith(InternalPrefix, StringComparison.Ordinal);
+        if ((isInternal || path == HealthPath) && settings[isInternal ? "Internal__Secret" : "Management__Key"] is { } key)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
         return await _http.SendAsync(request, cancellationToken);
     }

@@ -68,6 +68,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
                 }
             });
 
+    public Task HandOverPicturesAsync(CancellationToken cancellationToken) => PrepareFoldersAsync(cancellationToken);
+
     public async Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken)
     {
         await PrepareFoldersAsync(cancellationToken);

@@ -6,6 +6,9 @@ namespace ProductPlatform.Server.Platform;
 /// <param name="Ports">The loopback port of each service, by its name.</param>
 internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, int> Ports)
 {
+    /// <summary>The services that send webhooks and mails run this command before their first start after a boot.</summary>
+    public const string SuccessorCommand = "find-successor";
+
     public static IReadOnlyDictionary<string, int> DefaultPorts { get; } =
         new Dictionary<string, int>
         {
@@ -60,11 +63,18 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
 
             """;
 
+    private string SendingLines =>
+        $"""
+            Environment=Sending__HoldFile={Paths.Replaced}
+            ExecStartPre=-+/bin/sh -c 'test -e {Paths.SuccessorCheck} || test ! -e {Paths.CopySettings} || exec {Release.Launcher} {SuccessorCommand}'
+
+            """;
+
     public string Create(Service service) =>
         $"""
             [Unit]
             Description=ProductPlatform {service.Name}
-            After=network-online.target mysql.service mariadb.service rabbitmq-server.service
+            After=network-online.target remote-fs.target mysql.service mariadb.service rabbitmq-server.service
             Wants=network-online.target
             RequiresMountsFor={WritableFolder}
             StartLimitIntervalSec=0
@@ -82,7 +92,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
             # Otherwise, .NET keeps its compiler's buffers, compiles methods again that only the start uses, and profiles the first load.
             Environment={RuntimeSettings.Compiler}
             WorkingDirectory={Escape(Path.GetDirectoryName(Release.GetProgram(service))!)}
-            {(IsOfInstallation ? InstallationLines : "")}{CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
+            {CreateChecks(service)}{CreateMigration(service)}ExecStart={Quote(Release.GetProgram(service))}
             {(WithSocket.Contains(service) ? $"Sockets={SocketUnit.GetName(service)}\n" : "")}StateDirectory=productplatform
             Restart=always
             RestartSec=2
@@ -103,9 +113,13 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
 
     private string GetAddress(Service service) => Site.GetLocalAddress(Ports[service.Name]);
 
+    private static bool IsOfAdmin(Service service) => service == Service.AdminApi || service == Service.AdminWorker;
+
+    private string CreateChecks(Service service) => IsOfInstallation ? InstallationLines + (IsOfAdmin(service) ? SendingLines : "") : "";
+
     private string CreateMigration(Service service)
     {
-        var worker = service == Service.AdminApi || service == Service.AdminWorker ? Service.AdminWorker : Service.MainWorker;
+        var worker = IsOfAdmin(service) ? Service.AdminWorker : Service.MainWorker;
         return MigratesAtStart ? $"TimeoutStartSec=30min\nExecStartPre={Quote(Release.GetProgram(worker))} migrate\n" : "";
     }
 }

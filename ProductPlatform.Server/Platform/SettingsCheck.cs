@@ -22,8 +22,8 @@ internal static class SettingsCheck
     {
         Progress.Step("Checking the settings");
         var verdict = await ExamineAsync(platform.Settings, platform.GetProgram, cancellationToken);
-        // The problems of another version aren't those of the installed one.
-        if (verdict.Problems is [] || platform.Release == Release.Current)
+        // The findings of another version aren't those of this one, and its problems aren't those of the installed one.
+        if (platform.Release.Version == Release.Own.Version && (verdict.Problems is [] || platform.Release == Release.Current))
             verdict.Save();
         foreach (var warning in verdict.Warnings)
             Console.WriteLine($"  Warning: {warning}");

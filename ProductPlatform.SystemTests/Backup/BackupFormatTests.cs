@@ -65,27 +65,6 @@ public sealed class BackupFormatTests
     }
 
     [Fact]
-    public async Task A_lost_picture_is_reported_but_one_that_was_deleted_as_unused_is_not()
-    {
-        await using var scenario = await Scenario.CreateAsync();
-        await using var platform = new ScenarioPlatform(scenario);
-        platform.Files.Add("pictures/a.webp", "picture");
-        await ExecuteAsync(
-            scenario.AdminDatabase,
-            "INSERT INTO pictures (name, width, height, size, actor, uploaded_at) VALUES ('a', 1, 1, 7, '', NOW())"
-        );
-        var whole = await platform.BackUpAsync();
-        platform.Files.Add("pictures/a.webp", "");
-        var later = await platform.BackUpAsync();
-
-        var error = await Assert.ThrowsAsync<OperationException>(() => PictureLoss.CheckAsync(platform, later, CancellationToken.None));
-
-        Assert.Contains($"Copy them from {whole.Folder}.", error.Message, StringComparison.Ordinal);
-        await ExecuteAsync(scenario.AdminDatabase, "DELETE FROM pictures");
-        await PictureLoss.CheckAsync(platform, later, CancellationToken.None);
-    }
-
-    [Fact]
     public async Task Data_that_cannot_be_saved_is_replaced_only_with_the_option_for_that()
     {
         await using var scenario = await Scenario.CreateAsync();

@@ -102,6 +102,21 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
         Assert.Equal(ResticCause.Other, (await Assert.ThrowsAsync<ResticException>(() => Copies.CheckAsync(readsAll: true, None))).Cause);
     }
 
+    [Fact]
+    public async Task The_test_of_a_new_key_leaves_nothing_behind_and_keeps_the_copies()
+    {
+        await Copies.AddAsync(CreateBackup(daysAgo: 0), Shop, None);
+        var before = ListNames();
+
+        await Copies.ProveDeletionAsync(None);
+        Assert.NotEqual(before, ListNames());
+        await Copies.DeleteUnusedAsync(None);
+
+        Assert.Equal(before, ListNames());
+
+        string[] ListNames() => [.. ListFiles("data").Concat(ListFiles("snapshots")).Select(file => file.Name).Order()];
+    }
+
     private FileInfo[] ListFiles(string folder = "") =>
         new DirectoryInfo(Path.Combine(Keys.Repository, folder)).GetFiles("*", SearchOption.AllDirectories);
 

@@ -17,6 +17,10 @@ internal static partial class CopySteps
     public const string Key = "owners-key";
     public const string Secret = "owners-secret-4711";
 
+    /// <summary>The repository of the last release, and the variables that open it.</summary>
+    public const string EarlierBucket = $"{Bucket}-earlier";
+    public const string EarlierKeys = $"AWS_ACCESS_KEY_ID={Key} AWS_SECRET_ACCESS_KEY={Secret} RESTIC_PASSWORD=Ofen-und-Glasur";
+
     private const string Bucket = $"s3:https://{TestNetwork.OwnAddress}:9000/pottery";
     private const string SetBucket = $"printf '%s\\n' {Key} {Secret} | productplatform copies set {Bucket}";
     private const string Backups = "ls /var/backups/productplatform | wc --lines";
@@ -28,6 +32,12 @@ internal static partial class CopySteps
         await host.InstallPackagesAsync("openssh-server");
         await host.RunAsync("useradd --create-home storage && echo 'storage:Lager $4711' | chpasswd");
         Assert.Contains("refuses the", await host.FailAsync($"echo wrong | {set}"), StringComparison.Ordinal);
+
+        const string rule = "/etc/ssh/sshd_config.d/no-deletion.conf";
+        await host.RunAsync($"echo 'ForceCommand internal-sftp -P remove' >{rule} && systemctl restart ssh");
+        var refusal = await host.FailAsync($"echo 'Lager $4711' | {set}");
+        Assert.Matches("refuses to delete files.*permission denied", refusal);
+        await host.RunAsync($"rm {rule} && systemctl restart ssh && productplatform status | grep '^note *Copy *None'");
         await host.RunAsync($"echo 'Lager $4711' | {set} && systemctl start productplatform-backup");
         Assert.EndsWith(": 2", await host.RunAsync("productplatform copies list"), StringComparison.Ordinal);
         await host.RunAsync("systemctl disable --now ssh");

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
-/// <summary>Follows a shop of the last release until its server is deleted, and docs/server/copies.md brings it back. Its next version comes from a clone.</summary>
+/// <summary>Follows a shop of the last release until its server is lost, and docs/server/copies.md brings it back. Its next version comes from a clone.</summary>
 [Trait("Category", "Install")]
 [Collection(TestNetwork.Collection)]
 public sealed class LostServerTests(ITestOutputHelper output)
@@ -17,32 +17,31 @@ public sealed class LostServerTests(ITestOutputHelper output)
     public async Task A_shop_survives_the_loss_of_its_server_with_every_product_photo_like_and_account()
     {
         await using var monitor = await WebhookReceiver.StartAsync(IPAddress.Parse(TestNetwork.OwnAddress));
-        PublicShop shop;
-        KeptSheet sheet;
-        await using (var host = await TestHost.StartAsync())
-        {
-            shop = await InstallAndUpgradeAsync(host);
-            await CopySteps.CopyBySftpAndToFolderAsync(host);
-            sheet = await CopySteps.CopyToBucketAsync(host, shop);
-            await CopySteps.SurviveFailuresOfBucketAsync(host, sheet);
-            await SettingsSteps.MistypeAndRebootAsync(host, shop);
-            await SettingsSteps.RestartWithSystemctlAsync(host, shop);
-            await SettingsSteps.RestoreAfterDeletingLinesAsync(host, shop);
-            await SendHeartbeatAsync(host, shop, monitor);
-            await TryRestoreElsewhereAsync(host, shop, sheet);
+        await using var receiver = await WebhookReceiver.StartAsync(IPAddress.Parse(TestNetwork.OwnAddress));
+        await using var host = await TestHost.StartAsync();
+        var shop = await InstallAndUpgradeAsync(host);
+        await CopySteps.CopyBySftpAndToFolderAsync(host);
+        var sheet = await CopySteps.CopyToBucketAsync(host, shop);
+        await CopySteps.SurviveFailuresOfBucketAsync(host, sheet);
+        await SettingsSteps.MistypeAndRebootAsync(host, shop);
+        await SettingsSteps.RestartWithSystemctlAsync(host, shop);
+        await SettingsSteps.RestoreAfterDeletingLinesAsync(host, shop);
+        await SendHeartbeatAsync(host, shop, monitor);
+        await TryRestoreElsewhereAsync(host, shop, sheet);
 
-            await shop.AddProductAsync();
-            await shop.LikeAsync();
-            await shop.AssertWholeAsync(host);
-            // The last backup contains an invalid setting that hasn't been checked.
-            await host.RunAsync($"echo PageCache__Megabytes=32MB >>{Settings} && systemctl start productplatform-backup");
-        }
+        await shop.LikeAsync();
+        await shop.AssertWholeAsync(host);
+        await ReplacementSteps.LoseServerAsync(host, shop, receiver);
 
         await using var replacement = await TestHost.StartAsync();
         await RestoreAsync(replacement, shop, sheet);
         monitor.Attempts.Clear();
         await replacement.RunAsync(Watch);
         Assert.NotEmpty(monitor.Attempts);
+
+        await ReplacementSteps.ReturnAsync(host, replacement, monitor, receiver);
+        await ReplacementSteps.RestoreEarlierCopyAsync(host, replacement);
+        await host.CutPowerAsync();
 
         await SourceSteps.BuildAndInstallAsync(replacement, shop);
         output.WriteLine($"Memory after the build in MiB (private, loaded files): {replacement.Memory.Usage}");
@@ -57,6 +56,8 @@ public sealed class LostServerTests(ITestOutputHelper output)
         await host.RunAsync(
             $"""
             Admin__Password={Owner.Password} productplatform admin-worker create-superuser --no-input --username partner --email partner@shop.test
+            {CopySteps.EarlierKeys} productplatform copies set {CopySteps.EarlierBucket} && productplatform copies off
+            echo Webhooks__AllowedHosts={TestNetwork.OwnAddress} >>{Settings}
             productplatform upgrade /shared/second.tar.gz
             """
         );
@@ -101,6 +102,7 @@ public sealed class LostServerTests(ITestOutputHelper output)
 
         Assert.Contains($"Products: {shop.Products}. Likes: {shop.Likes}.", restored, StringComparison.Ordinal);
         Assert.Contains("Caddy has got no certificate", restored, StringComparison.Ordinal);
+        await trial.RunAsync("productplatform status | grep '^ok *Backup'");
         await trial.RunAsync("productplatform backup; productplatform status | grep '^note *Copy *None until shop.test leads'");
         Assert.Equal(copies, await live.RunAsync("productplatform copies list"));
     }
@@ -119,6 +121,8 @@ public sealed class LostServerTests(ITestOutputHelper output)
 
         Assert.Contains($"The backup is of version {TestNetwork.Version}", restored, StringComparison.Ordinal);
         Assert.Contains("were left out: PageCache__Megabytes\n", restored, StringComparison.Ordinal);
+        Assert.Matches("Missing photos taken from the copy [0-9a-f]{8}: 1\n", restored);
+        Assert.Contains("Alerts     set Smtp__Host in ", restored, StringComparison.Ordinal);
         await shop.AssertWholeAsync(host);
         using var owner = await shop.SignInAsync();
         using var partner = await shop.SignInAsync("partner");
@@ -128,6 +132,7 @@ public sealed class LostServerTests(ITestOutputHelper output)
         await shop.LikeAsync();
         var copies = (await host.RunAsync("systemctl start productplatform-backup && productplatform copies list")).Split('\n');
         Assert.Equal([false, true, true], copies[^4..^1].Select(line => line.EndsWith("(this server)", StringComparison.Ordinal)));
+        Assert.Matches($"products {shop.Products}  photos 1  restored from {copies[^4][..8]}", copies[^2]);
         await host.RunAsync($"rm -r /var/backups/productplatform; {sheet.Restore[2..]} --replace </dev/null");
         await shop.AssertWholeAsync(host);
     }

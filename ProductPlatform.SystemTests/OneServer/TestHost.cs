@@ -148,11 +148,17 @@ internal sealed class TestHost : IAsyncDisposable
         await BootAsync();
     }
 
+    /// <summary>The host stays off until <see cref="BootAsync"/>.</summary>
+    public async Task CutPowerAsync()
+    {
+        await SaveLogAsync();
+        await StopAsync(isPowerCut: true);
+    }
+
     public async ValueTask DisposeAsync()
     {
-        await TryRunAsync($"(journalctl --no-pager; tail --lines=300 /var/log/rabbitmq/*.log) >/shared/{_name}.log");
-        File.Copy(Path.Combine(TestNetwork.Shared, $"{_name}.log"), Path.ChangeExtension(LogFile, $"{_name}.log"), overwrite: true);
-        await StopAsync(isPowerCut: true);
+        if (!_container!.Task.IsCompleted)
+            await CutPowerAsync();
         await RunOutsideAsync($"ip netns delete {_name}; umount '{_root}'; rm '{_root}.img'");
         Memory.Dispose();
         _unitGroups.ForEach(group => group.Dispose());
@@ -177,7 +183,13 @@ internal sealed class TestHost : IAsyncDisposable
 
     private Command Limit(string[] command) => Cli.Wrap("env").WithArguments(Memory.Group.Wrap(command));
 
-    private async Task BootAsync()
+    private async Task SaveLogAsync()
+    {
+        await TryRunAsync($"(journalctl --no-pager; tail --lines=300 /var/log/rabbitmq/*.log) >/shared/{_name}.log");
+        File.Copy(Path.Combine(TestNetwork.Shared, $"{_name}.log"), Path.ChangeExtension(LogFile, $"{_name}.log"), overwrite: true);
+    }
+
+    public async Task BootAsync()
     {
         string[] nspawn =
         [

@@ -1,26 +1,49 @@
 using ProductPlatform.Operations;
+using ProductPlatform.Operations.Backups;
 using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
-/// <summary>Tests which copy a restore takes. In a history, each word is the copy of a night, and "b&lt;a" is one of b, which was restored from a.</summary>
+/// <summary>
+/// Tests which copy a restore takes. In a history, each word is the copy of a night. "b&lt;a" is one of b, which version 1.3.0 has restored
+/// from a. With "@0", today's version has restored the copy of that night.
+/// </summary>
 public sealed class CopyChoiceTests
 {
     [Theory]
     [InlineData("a a a")]
     [InlineData("a a b<a b<a")]
     [InlineData("a b<a c<b")]
+    [InlineData("a a b<a@1 b<a@1 c<b@3")]
+    [InlineData("a a@0")]
     public void The_latest_copy_is_taken_if_each_server_has_replaced_the_one_before(string history)
     {
         var copies = Create(history);
 
         Assert.Same(copies[^1], CopyChoice.Choose(copies, id: null));
+        Assert.Empty(CopyChoice.FindPassedOver(copies, copies[^1]));
+    }
+
+    [Theory]
+    [InlineData("a a b<a@0 b<a@0 b<a@0", 1)]
+    [InlineData("a b<a a b<a b<a", 2)]
+    public void After_some_days_the_live_shop_counts_and_the_copy_whose_changes_it_lacks_is_named(string history, int passedOver)
+    {
+        var copies = Create(history);
+
+        Assert.Same(copies[^1], CopyChoice.Choose(copies, id: null));
+        Assert.Equal([copies[passedOver]], CopyChoice.FindPassedOver(copies, copies[^1]));
+        Assert.EndsWith("(replaced by b)", CopyChoice.Describe([copies[passedOver]], copies).Single(), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("lost lost empty", 1, 2)]
-    [InlineData("live trial<live live trial<live", 2, 3)]
+    [InlineData("live trial<live live trial<live", 3, 2)]
+    [InlineData("a a b<a@0", 2, 1)]
+    [InlineData("a a a@0", 2, 1)]
+    [InlineData("a b<a@0 a", 1, 2)]
+    [InlineData("a a b<a@0 c<a@1", 3, 2)]
     [InlineData("a b<a trial<a b<a", 3, 2)]
     public void The_owner_must_choose_between_the_latest_copies_of_other_servers(string history, int one, int other)
     {
@@ -50,8 +73,24 @@ public sealed class CopyChoiceTests
     private static List<Copy> Create(string history) =>
         [
             .. from night in history.Split(' ').Index()
-            let names = night.Item.Split('<')
-            let tags = Copy.CreateTags("1.3.0", names.ElementAtOrDefault(1)).Split(',')
+            let parts = night.Item.Split('@')
+            let names = parts[0].Split('<')
+            let tags = CreateTags(history, night.Item, names.ElementAtOrDefault(1), parts.ElementAtOrDefault(1))
             select new Copy($"{night.Index:x8}abcdef", DateTimeOffset.UnixEpoch.AddDays(night.Index), names[0], tags),
         ];
+
+    private static string[] CreateTags(string history, string word, string? continues, string? origin)
+    {
+        if (origin is null)
+            return continues is null ? [Copy.Tag] : [Copy.Tag, $"continues={continues}"];
+
+        var since = DateTimeOffset.UnixEpoch.AddDays(Array.IndexOf(history.Split(' '), word));
+        var series = new CopySeries("unused")
+        {
+            Continues = continues,
+            Origin = origin.PadLeft(8, '0'),
+            LiveSince = continues is null ? null : since,
+        };
+        return Copy.CreateTags(new Backup("none"), series).Split(',');
+    }
 }

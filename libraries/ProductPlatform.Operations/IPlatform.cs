@@ -31,6 +31,9 @@ public interface IPlatform
     /// <summary>Returns the program of a service with all its settings.</summary>
     Command GetProgram(Service service);
 
+    /// <summary>Lets the services use the pictures that this process has written.</summary>
+    Task HandOverPicturesAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>Starts those of the services that don't run, and waits until they reach their databases.</summary>
     Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken);
 

@@ -48,10 +48,4 @@ public static class WorkerCommands
                 + $"Later, while the platform runs, run: {platform.CommandPrefix} admin-worker reconcile --repair"
         );
     }
-
-    internal static async Task<Dictionary<string, long>> CountRowsAsync(
-        this IPlatform platform,
-        Service worker,
-        CancellationToken cancellationToken
-    ) => JsonSerializer.Deserialize<Dictionary<string, long>>(await platform.RunAsync(worker, ["database", "rows"], cancellationToken))!;
 }

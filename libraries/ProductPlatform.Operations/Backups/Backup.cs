@@ -8,9 +8,10 @@ namespace ProductPlatform.Operations.Backups;
 public sealed record Backup(string Folder)
 {
     public const string ChecksumFile = "SHA256SUMS";
+    public const string Pictures = "pictures";
     internal const string VersionFile = "version";
+    internal const string InventoryFile = "inventory.json";
     internal const string PictureList = "pictures.txt";
-    internal const string Pictures = "pictures";
 
     private const string NameFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int ChecksumLength = 64;
@@ -78,11 +79,25 @@ public sealed record Backup(string Folder)
 
     public string GetPath(string file) => Path.Combine(Folder, file);
 
+    /// <summary>Returns what the shop had at the time of the backup; null if it doesn't record that.</summary>
+    public Inventory? ReadInventory() =>
+        File.Exists(GetPath(InventoryFile)) ? Inventory.Parse(File.ReadAllText(GetPath(InventoryFile))) : null;
+
+    /// <summary>Returns the name of the picture to which a file belongs. The names of its smaller files have a hyphen.</summary>
+    public static string GetPictureName(string file) => file.Split('-', '.')[0];
+
+    /// <summary>Returns the pictures that have their large and their small file.</summary>
+    public HashSet<string> ListPictureNames()
+    {
+        var files = ListPictures().Where(file => file.Length > 0).Select(file => file.Name).ToHashSet();
+        return [.. files.Select(GetPictureName).Where(name => files.Contains($"{name}.webp") && files.Contains($"{name}-small.webp"))];
+    }
+
     /// <summary>False if a database was already lost when it was saved, or the beginning of its dump can't be read.</summary>
     public bool HasTables() => Dumps.All(dump => HasTable(GetPath(dump.File)));
 
     /// <summary>Returns the checksum of each file, by its path in the backup.</summary>
-    internal Dictionary<string, string> ReadChecksums()
+    public Dictionary<string, string> ReadChecksums()
     {
         Dictionary<string, string> checksums = [];
         foreach (var line in File.ReadLines(GetPath(ChecksumFile)).Where(line => line.Length > ChecksumLength + 2))

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using System.Text.Json;
 
 namespace ProductPlatform.Operations.Backups;
 
@@ -53,6 +54,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
             checksums[file] = await Backup.HashAsync(draft.GetPath(file), cancellationToken);
         }
 
+        var inventory = await Inventory.TryTakeAsync(platform, cancellationToken);
         // Copy the pictures last, so that the backup has those of all products in it.
         var recorded = latest?.ReadChecksums() ?? [];
         foreach (var picture in FindPictures())
@@ -71,7 +73,10 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
             }
         }
 
-        foreach (var (file, content) in secrets.Append(new(Backup.VersionFile, Encoding.UTF8.GetBytes($"{platform.Version}\n"))))
+        Dictionary<string, byte[]> further = new(secrets) { [Backup.VersionFile] = Encoding.UTF8.GetBytes($"{platform.Version}\n") };
+        if (inventory is not null)
+            further[Backup.InventoryFile] = JsonSerializer.SerializeToUtf8Bytes(inventory, JsonSerializerOptions.Web);
+        foreach (var (file, content) in further)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(draft.GetPath(file))!);
             await Disk.WriteAsync(draft.GetPath(file), stream => stream.WriteAsync(content, cancellationToken).AsTask());

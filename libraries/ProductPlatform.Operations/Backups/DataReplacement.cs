@@ -42,6 +42,24 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
         await CopyPicturesAsync(cancellationToken);
     }
 
+    /// <summary>Takes the pictures that the loaded data lacks from the backups beside this one, and from further places.</summary>
+    /// <returns>Whether some are still missing.</returns>
+    public async Task<bool> CompletePicturesAsync(
+        Func<PictureSearch, CancellationToken, Task>? searchAsync,
+        CancellationToken cancellationToken
+    )
+    {
+        if (platform.PictureFolder is null || await Inventory.TryTakeAsync(platform, cancellationToken) is not { Missing: [_, ..] missing })
+            return false;
+
+        await output.WriteLineAsync($"The backup lacks photos: {missing.Count}. Looking for them in other backups");
+        var search = new PictureSearch(missing.Select(picture => picture.Name), AddPictureAsync, output);
+        await search.TakeFromFolderAsync(Path.GetDirectoryName(backup.Folder)!, cancellationToken);
+        if (searchAsync is not null)
+            await searchAsync(search, cancellationToken);
+        return search.Missing.Count > 0;
+    }
+
     /// <summary>This comes before Admin.Api starts, because it gives the products versions that are newer than those in Main.</summary>
     public async Task ResyncAsync(CancellationToken cancellationToken)
     {
@@ -77,20 +95,28 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
 
         Directory.CreateDirectory(folder);
         foreach (var picture in backup.ListPictures())
+            await AddPictureAsync(picture, cancellationToken);
+        await platform.HandOverPicturesAsync(cancellationToken);
+    }
+
+    private async Task AddPictureAsync(FileInfo picture, CancellationToken cancellationToken)
+    {
+        var unfinished = Path.Combine(platform.PictureFolder!, $".{Guid.NewGuid():n}");
+        var target = Path.Combine(platform.PictureFolder!, picture.Name);
+        // A backup can have the empty file of a picture that was repaired since.
+        if (picture.Length == 0 && Path.Exists(target))
+            return;
+
+        try
         {
-            var unfinished = Path.Combine(folder, $".{Guid.NewGuid():n}");
-            var target = Path.Combine(folder, picture.Name);
-            try
-            {
-                await Disk.CopyAsync(picture.FullName, unfinished, cancellationToken);
-                if (!Path.Exists(target))
-                    _addedPictures.Add(target);
-                File.Move(unfinished, target, overwrite: true);
-            }
-            finally
-            {
-                File.Delete(unfinished);
-            }
+            await Disk.CopyAsync(picture.FullName, unfinished, cancellationToken);
+            if (!Path.Exists(target))
+                _addedPictures.Add(target);
+            File.Move(unfinished, target, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(unfinished);
         }
     }
 }

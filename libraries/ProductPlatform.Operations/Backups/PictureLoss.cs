@@ -1,35 +1,25 @@
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>Notices that pictures are gone, for example with a volume that isn't mounted, while earlier backups still have them.</summary>
+/// <summary>Reports that pictures are gone, for example with a volume that isn't mounted.</summary>
 public static class PictureLoss
 {
+    public const string Remedy = "upload them again, or remove them where they are used";
+
     /// <param name="backup">The new backup. It stays, because it has the databases.</param>
+    /// <param name="inventory">The comparison at the time of the backup; null if there was none.</param>
     /// <exception cref="OperationException">Pictures are missing. The earlier backups must not expire.</exception>
-    public static async Task CheckAsync(IPlatform platform, Backup backup, CancellationToken cancellationToken)
+    public static void Check(IPlatform platform, Backup backup, Inventory? inventory)
     {
-        var saved = Count(backup);
-        if (
-            platform.PictureFolder is null
-            || Backup.List(Path.GetDirectoryName(backup.Folder)!).FindLast(earlier => Count(earlier) > saved) is not { } fuller
-        )
-        {
+        if (inventory?.ListLost() is not [_, ..] lost)
             return;
-        }
 
-        // The worker also deletes unused pictures, together with their rows. The folder is read last, because an upload adds its row last.
-        var expected = (await platform.CountRowsAsync(Service.AdminWorker, cancellationToken)).GetValueOrDefault("pictures");
-        var folder = new DirectoryInfo(platform.PictureFolder);
-        if (expected > Count(folder.Exists ? folder.GetFiles() : []))
-        {
-            throw new OperationException(
-                $"The databases are saved, but pictures are missing or empty in {folder.FullName}. Copy them from {fuller.Folder}."
-            );
-        }
+        var names = lost.Select(picture => picture.Name).ToHashSet();
+        var source = Backup.List(Path.GetDirectoryName(backup.Folder)!).FindLast(earlier => earlier.ListPictureNames().Overlaps(names));
+        var advice = source is null || source == backup ? $"Bring the files back, {Remedy}." : $"Copy them from {source.Folder}.";
+        // All users of a server can read the first line, so the titles of products follow it.
+        throw new OperationException(
+            $"The databases are saved, but pictures are missing or empty in {platform.PictureFolder}: {lost.Count}. {advice}\n"
+                + inventory.DescribeUses()
+        );
     }
-
-    private static int Count(Backup backup) => Count(backup.ListPictures());
-
-    /// <summary>Each picture has one large file. The names of its smaller ones have a hyphen.</summary>
-    private static int Count(FileInfo[] files) =>
-        files.Count(file => file is { Length: > 0, Extension: ".webp" } && !file.Name.Contains('-', StringComparison.Ordinal));
 }

@@ -9,9 +9,16 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
 {
     private bool _isLoaded;
     private bool _dropsDamaged;
+    private bool _lacksPictures;
 
     /// <summary>Changes the restored and migrated data before any service can use it.</summary>
     public Func<CancellationToken, Task>? AdaptAsync { get; set; }
+
+    /// <summary>Looks for missing pictures in other places than the folder of the backup.</summary>
+    public Func<PictureSearch, CancellationToken, Task>? SearchPicturesAsync { get; init; }
+
+    /// <summary>After the restore, what the operator must know of pictures that no backup has; null if there are none.</summary>
+    public string? PictureWarning { get; private set; }
 
     /// <summary>Reverts what the caller has changed for the backup, if the platform returns to its previous data.</summary>
     public Action? Undo { get; set; }
@@ -82,6 +89,17 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.");
         await output.WriteLineAsync("Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.");
         await output.WriteLineAsync("If the shop has webhooks or weekly mails, they are off. Turn them on in the dashboard's overview.");
+        if (
+            (_lacksPictures || _isLoaded)
+            && await Inventory.TryTakeAsync(platform, cancellationToken) is { } found
+            && found.ListLost() is [_, ..] lost
+        )
+        {
+            PictureWarning =
+                $"Warning: photos that are still missing: {lost.Count}. {found.DescribeUses()} Bring the files back, {PictureLoss.Remedy}. "
+                + $"For the whole list, run: {platform.CommandPrefix} admin-worker inventory";
+        }
+
         if (platform.PictureFolder is null && backup.ListPictures() is [_, ..])
         {
             throw new OperationException(
@@ -131,6 +149,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         try
         {
             await replacement.LoadAsync(_dropsDamaged, cancellationToken);
+            _lacksPictures = await replacement.CompletePicturesAsync(SearchPicturesAsync, cancellationToken);
             if (AdaptAsync is not null)
                 await AdaptAsync(cancellationToken);
             await replacement.ResyncAsync(cancellationToken);

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
-namespace ProductPlatform.Server.Installing;
+namespace ProductPlatform.Server.Servers;
 
 /// <summary>Checks that every address of a host name leads to this server, because a certificate authority can try any of them.</summary>
 internal static class DnsCheck

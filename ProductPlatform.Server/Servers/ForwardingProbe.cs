@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
-namespace ProductPlatform.Server.Installing;
+namespace ProductPlatform.Server.Servers;
 
 /// <summary>Many providers translate the public address of a server to a private one. A connection to it then arrives at this machine.</summary>
 internal static class ForwardingProbe

@@ -1,0 +1,41 @@
+using ProductPlatform.Server.Copies;
+
+namespace ProductPlatform.Server.Monitoring;
+
+/// <summary>The lines of <c>status</c> about the photos, and about a server that has replaced this one.</summary>
+internal static class ShopFindings
+{
+    /// <param name="inventory">Null if Admin.Worker hasn't answered.</param>
+    public static Finding DescribePhotos(Inventory? inventory, string folder)
+    {
+        const string subject = "Photos";
+        if (inventory is null)
+            return new(subject, "They could not be checked. For the reason, run: sudo productplatform admin-worker inventory")
+            {
+                IsNote = true,
+            };
+        if (inventory.ListLost() is not [_, ..] lost)
+            return new(subject, $"{inventory.Pictures} in {folder}");
+
+        var remedy = $"Check that its disk is mounted. Copy them from a backup, {PictureLoss.Remedy}.";
+        return new(subject, $"Missing or empty in {folder}: {lost.Count}. {inventory.DescribeUses()} {remedy}", Alert.Photos);
+    }
+
+    public static Finding DescribeReplacement()
+    {
+        const string subject = "Live shop";
+        const string effect =
+            "This one sends no heartbeat, copies, webhooks or weekly mails. Turn it off. "
+            + $"If it is the real shop, run: sudo productplatform {LiveShop.ConfirmCommand}";
+        try
+        {
+            var successor = LiveShop.ReadSuccessor();
+            var server = $"The server {successor?.Series} has replaced this one on {successor?.Since.UtcDateTime:yyyy-MM-dd HH:mm} UTC.";
+            return new(subject, $"{server} {effect}", Alert.Replaced);
+        }
+        catch (OperationException exception)
+        {
+            return new(subject, $"{exception.Message} {effect}", Alert.Replaced);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.Platform;
+
+namespace ProductPlatform.Server.Operating;
+
+/// <summary>The command <c>confirm-live</c>. Its copy tells the other servers that they are replaced.</summary>
+internal static class LiveConfirmation
+{
+    public static async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var platform = InstalledPlatform.OpenRunning();
+        var settings = CopySettings.Find();
+        if (settings is { WaitsFor: { } host } && host != platform.Site.Host)
+            throw new OperationException($"This server has a trial of {host} under another name, so it can't be the live shop.");
+
+        var series = CopySeries.Open(platform.Site.Host);
+        var copies = await ListAsync(settings, cancellationToken);
+        var succession = new Succession(copies);
+        var successor = LiveShop.ReadSuccessor() ?? succession.FindSuccessor(series);
+        if (successor is null && settings?.WaitsFor is null && series is not { Continues: not null, LiveSince: null })
+        {
+            Console.WriteLine("This server is the live shop already.");
+            return;
+        }
+
+        Progress.Step("Turning on webhooks and weekly mails");
+        await platform.RunAsync(Service.AdminWorker, ["resume-sending"], cancellationToken);
+        var others = succession.FindFamily(series).Union(series.Overruled).Append(successor?.Series).OfType<string>();
+        var latestStart = copies.Select(copy => copy.LiveSince).Append(successor?.Since).Max();
+        LiveShop.Claim(series with { Overruled = [.. others.Distinct().Except([series.Name])] }, latestStart);
+        if (settings is not null)
+            (settings with { WaitsFor = null }).Save();
+        LiveShop.EndHold();
+        Console.WriteLine("  This server is the live shop. It doesn't get the changes that were made on another one.");
+        if (settings is null)
+            return;
+
+        Progress.Step("Making a backup and a copy, from which the other server learns it");
+        var backup = await ServerBackup.CreateIfWholeAsync(platform, cancellationToken);
+        await Copier.RunAsync(platform, backup, prunes: false, cancellationToken);
+        Progress.End();
+        Console.WriteLine($"Turn off the other server, and check that {platform.Site.Host} and {platform.Site.AdminHost} lead here.");
+    }
+
+    /// <summary>A repository that fails must not keep the live shop silent. The copy reports it afterward.</summary>
+    private static async Task<List<Copy>> ListAsync(CopySettings? settings, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return settings is null ? [] : await new CopyRepository(settings.Keys).ListAsync(cancellationToken);
+        }
+        catch (ResticException)
+        {
+            return [];
+        }
+    }
+}
