@@ -7,6 +7,7 @@ spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
 ---
+# Allows DNS at any address. In many clusters, the resolver runs on the node, where no selector matches it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -16,7 +17,6 @@ spec:
   policyTypes: [Egress]
   egress:
     - ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
-      to: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } } }]
 ---
 # Allows the processes and migrations to connect to the managed database, the broker and each other. The overlays set the network of the database.
 apiVersion: networking.k8s.io/v1
