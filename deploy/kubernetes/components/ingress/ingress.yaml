@@ -3,6 +3,7 @@ kind: Ingress
 metadata:
   name: productplatform
   # Uploads are large, and converting a picture can take a minute. The APIs limit the size of requests themselves.
+  # Traefik has no such annotations. Its settings are in ../../k3s/traefik.yaml.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: "0"
     nginx.ingress.kubernetes.io/proxy-read-timeout: "300"
