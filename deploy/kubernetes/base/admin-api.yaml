@@ -2,6 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: admin-api
+  labels: { productplatform/process: admin-api }
 spec:
   selector: { matchLabels: { app.kubernetes.io/name: admin-api } }
   template:
@@ -28,6 +29,7 @@ metadata:
   name: admin-api
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector: { matchLabels: { app.kubernetes.io/name: admin-api } }
 ---
 apiVersion: autoscaling/v2

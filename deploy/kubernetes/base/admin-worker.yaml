@@ -2,6 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: admin-worker
+  labels: { productplatform/process: admin-worker }
 spec:
   selector: { matchLabels: { app.kubernetes.io/name: admin-worker } }
   template:
@@ -28,6 +29,7 @@ metadata:
   name: admin-worker
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector: { matchLabels: { app.kubernetes.io/name: admin-worker } }
 ---
 # Scales with the queue: one replica for every 500 waiting messages. At least one is needed, because the worker also maintains the data.

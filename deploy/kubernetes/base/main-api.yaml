@@ -2,6 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: main-api
+  labels: { productplatform/process: main-api }
 spec:
   selector: { matchLabels: { app.kubernetes.io/name: main-api } }
   template:
@@ -28,6 +29,7 @@ metadata:
   name: main-api
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector: { matchLabels: { app.kubernetes.io/name: main-api } }
 ---
 apiVersion: autoscaling/v2

@@ -2,6 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: main-worker
+  labels: { productplatform/process: main-worker }
 spec:
   # One replica consumes messages, the other is on standby.
   replicas: 2
@@ -29,4 +30,5 @@ metadata:
   name: main-worker
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector: { matchLabels: { app.kubernetes.io/name: main-worker } }

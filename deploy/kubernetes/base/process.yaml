@@ -1,4 +1,4 @@
-# The common settings of the four Deployments.
+# The common settings of the four Deployments. deploy/ci/deploy applies them in turn, by their label productplatform/process.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -39,7 +39,8 @@ spec:
           ports: [{ name: http, containerPort: 8080 }, { name: metrics, containerPort: 9090 }]
           # On a busy node, a healthy process needs more than the default timeout of one second.
           startupProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 60 }
-          readinessProbe: { timeoutSeconds: 5 }
+          # A short period keeps a rollout short. A Pod still gets requests until it has failed for 30 seconds.
+          readinessProbe: { periodSeconds: 3, timeoutSeconds: 5, failureThreshold: 10 }
           livenessProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }
           # Kubernetes removes the endpoints of a Pod shortly after it asks the Pod to stop. Serve requests until then.
           lifecycle: { preStop: { sleep: { seconds: 5 } } }

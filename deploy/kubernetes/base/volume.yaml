@@ -3,6 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: every
+  annotations: { productplatform/volume: any-node }
 spec:
   template:
     spec:

@@ -7,6 +7,14 @@ patches:
       $patch: delete
       kind: PersistentVolumeClaim
       metadata: { name: pictures }
+  - target: { kind: Deployment, annotationSelector: productplatform/volume=one-node }
+    patch: |
+      - { op: remove, path: /spec/template/spec/affinity/podAffinity }
+      - { op: replace, path: /spec/template/spec/topologySpreadConstraints/0/maxSkew, value: 1 }
+      - { op: replace, path: /spec/template/spec/topologySpreadConstraints/1/maxSkew, value: 1 }
+  - target: { kind: Deployment, annotationSelector: productplatform/volume }
+    patch: |
+      - { op: remove, path: /metadata/annotations/productplatform~1volume }
   - target: { kind: Deployment, name: admin-api|admin-worker|main-api }
     patch: |
       apiVersion: apps/v1

@@ -28,12 +28,8 @@ patches:
   - target: { kind: PersistentVolumeClaim, name: pictures }
     patch: |
       - { op: replace, path: /spec/accessModes, value: [ReadWriteOnce] }
-  - target: { kind: Deployment, name: admin-api|admin-worker|main-api }
+  - { path: one-node.yaml, target: { kind: Deployment, annotationSelector: productplatform/volume } }
+  # A budget would block a drain forever, because a new Pod can need the same node or the same volume.
+  - target: { kind: PodDisruptionBudget }
     patch: |
-      - op: add
-        path: /spec/template/spec/affinity
-        value:
-          podAffinity:
-            requiredDuringSchedulingIgnoredDuringExecution:
-              - topologyKey: kubernetes.io/hostname
-                labelSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [admin-api, admin-worker, main-api] }] }
+      - { op: replace, path: /spec/maxUnavailable, value: 100% }
