@@ -2,7 +2,9 @@
 # The functions that the scripts for Kubernetes share.
 # shellcheck source=deploy/ci/standalone.sh
 . ./standalone.sh
-processes=(admin-api admin-worker main-api main-worker)
+# The order of a deployment. The workers come first, because they read the messages of the APIs.
+# shellcheck disable=SC2034
+processes=(main-worker admin-worker admin-api main-api)
 
 fail() { echo "$*" >&2; exit 1; }
 kube() { kubectl --namespace productplatform "$@"; }
@@ -21,6 +23,13 @@ has_api() {
     grep -q "^$1/" <<<"$versions"
 }
 
+# Prints the manifests for this cluster. Arguments: the overlay.
+render() {
+    local components=${COMPONENTS:-}
+    ! exists secret/registry-login || components="$components registry-login"
+    COMPONENTS=$components ./render "$1"
+}
+
 # Arguments: the message.
 fail_with_pods() {
     kube get pods >&2 || true
@@ -28,10 +37,28 @@ fail_with_pods() {
     fail "$1 'kubectl describe pod' and 'kubectl logs' tell more."
 }
 
+# Arguments: the process.
 wait_for_rollout() {
-    local process
-    for process in "${processes[@]}"; do
-        kube rollout status "deployment/$process" --timeout="${ROLLOUT_TIMEOUT:-10m}" || fail_with_pods "The new Pods of $process aren't ready."
+    kube rollout status "deployment/$1" --timeout="${ROLLOUT_TIMEOUT:-10m}" || fail_with_pods "The new Pods of $1 aren't ready."
+}
+
+# Notes the progress of a deployment or rollback, so that the next deployment knows whether a whole release runs. Arguments: annotations.
+#   unfinished   the new Pods may never become ready
+#   mixed        only some Deployments have been changed
+note_progress() {
+    if exists configmap/rollback; then kube annotate --overwrite configmap/rollback "$@" >/dev/null; fi
+}
+
+# Changes one Deployment at a time, because many starting Pods would take the processors from those that serve requests.
+# Arguments: a function that changes the Deployment of a process, followed by the processes.
+roll_in_turn() {
+    local change=$1
+    shift
+    while [ $# -gt 0 ]; do
+        "$change" "$1"
+        [ $# -gt 1 ] || note_progress mixed-
+        wait_for_rollout "$1"
+        shift
     done
 }
 

@@ -115,21 +115,45 @@ class Cluster:
 class SimulatedCluster(Cluster):
     """No container runs; a thread reports the state of Pods."""
 
+    controllers = f"{Cluster.controllers},disruption,persistentvolume-binder"
+
     def __init__(self, folder: Path, cleanup: ExitStack) -> None:
         super().__init__(folder, cleanup)
         self.stopped = threading.Event()
+        self.has_nodes = False
         kubelet = threading.Thread(target=self._report_pods)
         kubelet.start()
         cleanup.callback(kubelet.join)
         cleanup.callback(self.stopped.set)
+
+    def add_nodes(self, *processors: int) -> None:
+        """Adds nodes of these sizes, and the scheduler. From then on, only a Pod that has a node starts."""
+        self.has_nodes = True
+        for number, count in enumerate(processors):
+            name = f"node-{number}"
+            room = {"cpu": f"{count}", "memory": f"{count * 3}Gi", "pods": "100"}
+            labels = {"kubernetes.io/hostname": name, "topology.kubernetes.io/zone": f"zone-{number}"}
+            status = {"capacity": room, "allocatable": room, "conditions": [{"type": "Ready", "status": "True"}]}
+            self._request("POST", "/api/v1/nodes", {"metadata": {"name": name, "labels": labels}, "status": status})
+            self._request("PATCH", f"/api/v1/nodes/{name}", {"spec": {"taints": None}})
+        self._start("kube-scheduler --kubeconfig config --secure-port 0 --leader-elect=false")
+
+    def add_volume(self) -> None:
+        """Adds a volume that can move to any node, like a disk in a cloud."""
+        volume = {"capacity": {"storage": "20Gi"}, "accessModes": ["ReadWriteOnce"], "csi": {"driver": "disks.example", "volumeHandle": "disk"}}
+        self._request("POST", "/api/v1/persistentvolumes", {"metadata": {"name": "disk"}, "spec": volume})
 
     def _report_pods(self) -> None:
         """Completes the Pods of Jobs and makes the others ready. Those of the version 'broken' never start."""
         while not self.stopped.wait(0.3):
             # A controller can delete a Pod at any time.
             with suppress(OSError):
-                for pod in json.loads(self._request("GET", f"{PODS}?fieldSelector=status.phase=Pending"))["items"]:
-                    if pod["spec"]["containers"][0]["image"].endswith(":broken"):
+                for pod in json.loads(self._request("GET", PODS))["items"]:
+                    if "deletionTimestamp" in pod["metadata"] and pod["metadata"]["deletionGracePeriodSeconds"]:
+                        self._request("DELETE", f"{PODS}/{pod['metadata']['name']}?gracePeriodSeconds=0")
+                        continue
+                    is_placed = "nodeName" in pod["spec"] or not self.has_nodes
+                    if pod["status"]["phase"] != "Pending" or not is_placed or pod["spec"]["containers"][0]["image"].endswith(":broken"):
                         continue
                     is_job = pod["spec"]["restartPolicy"] == "Never"
                     status = {"phase": "Succeeded"} if is_job else {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}

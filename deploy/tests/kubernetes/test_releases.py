@@ -40,6 +40,23 @@ class Installation(SimulatedCluster):
         assert old in file.read_text()
         file.write_text(file.read_text().replace(old, new))
 
+    def fail_at(self, arguments: str) -> str:
+        """Returns a PATH whose kubectl fails if it gets these arguments, as it does when the connection is lost."""
+        program = self.folder / "failing/kubectl"
+        program.parent.mkdir(exist_ok=True)
+        program.write_text(f'#!/bin/sh\ncase "$*" in *"{arguments}"*) exit 1 ;; esac\nexec "{shutil.which("kubectl")}" "$@"\n')
+        program.chmod(0o755)
+        return f"{program.parent}:{self.environment['PATH']}"
+
+    def find_nodes(self, *processes: str) -> set[str]:
+        """Waits until all Pods run, and returns the nodes of these processes."""
+        self.kubectl("rollout", "status", "deployments", "--timeout=2m")
+        pods = [pod for pod in self.get("pods")["items"] if "deletionTimestamp" not in pod["metadata"]]
+        return {pod["spec"]["nodeName"] for pod in pods if pod["metadata"]["labels"]["app.kubernetes.io/name"] in processes}
+
+    def drain(self, node: str) -> None:
+        self.kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=2m")
+
     def install_release(self, commit: str, overlay: str) -> None:
         release = self.folder / commit
         release.mkdir()
@@ -76,7 +93,7 @@ class Installation(SimulatedCluster):
 @contextmanager
 def prepare(has_gateway: bool = True, has_operators: bool = True) -> Iterator[Installation]:
     with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
-        for part in ("ci", "kubernetes", "messaging", "observability"):
+        for part in ("ci", "images", "kubernetes", "messaging", "observability"):
             shutil.copytree(ROOT / "deploy" / part, Path(folder, "deploy", part), ignore=shutil.ignore_patterns("tools"))
         shutil.copy(ROOT / "deploy/make-secrets", Path(folder, "deploy"))
         cluster = Installation(Path(folder), cleanup)
@@ -126,7 +143,19 @@ class ReleasesTest(unittest.TestCase):
             with self.subTest("after two deployments that didn't start"):
                 for _ in range(2):
                     self.assertRaises(ChildProcessError, cluster.script, "deploy", "production", version="broken", ROLLOUT_TIMEOUT="1s")
-                self.assertEqual({"broken"}, cluster.versions())
+                self.assertEqual(["main-worker"], [name for name, pod in cluster.pods().items() if pod["containers"][0]["image"].endswith(":broken")])
+                cluster.script("rollback")
+                self.assertEqual({"1.5"}, cluster.versions())
+            with self.subTest("after a deployment that was interrupted between two processes"):
+                self.assertRaises(ChildProcessError, cluster.script, "deploy", "production", version="1.6", PATH=cluster.fail_at("process=admin-api"))
+                self.assertEqual({"1.5", "1.6"}, cluster.versions())
+                cluster.script("deploy", "production", version="1.6")
+                cluster.script("rollback")
+                self.assertEqual({"1.5"}, cluster.versions())
+            with self.subTest("after a rollback that was interrupted between two processes"):
+                self.assertRaises(ChildProcessError, cluster.script, "rollback", "1.4", PATH=cluster.fail_at("undo deployment/admin-worker"))
+                self.assertEqual({"1.4", "1.5"}, cluster.versions())
+                cluster.script("deploy", "production", version="1.6")
                 cluster.script("rollback")
                 self.assertEqual({"1.5"}, cluster.versions())
 
@@ -183,6 +212,68 @@ class ReleasesTest(unittest.TestCase):
                     cluster.script("migrate", "standalone", version="2")
             with self.assertRaisesRegex(ChildProcessError, "This cluster runs Standalone"):
                 cluster.script("migrate", "production")
+
+    def test_an_empty_certificate_is_replaced_and_the_passwords_stay(self) -> None:
+        with prepare(has_operators=False) as cluster:
+            cluster.edit("standalone/servers", ", mysql.yaml, messaging.yaml", "")
+            cluster.script("migrate", "standalone")
+            files = cluster.folder / "deploy/secrets/standalone"
+            for machine, lose in (("the same", lambda: (files / "keys.pem").write_text("")), ("another", lambda: shutil.rmtree(files))):
+                with self.subTest(machine=machine):
+                    for name in ("admin", "main"):
+                        cluster.kubectl("patch", f"secret/{name}", "--patch", '{"data": {"keys.pem": ""}}')
+                    before = cluster.get("secret/main")["data"]
+                    lose()
+
+                    cluster.script("migrate", "standalone")
+
+                    certificate = {"keys.pem": base64.b64encode((files / "keys.pem").read_bytes()).decode()}
+                    self.assertIn("PRIVATE KEY", (files / "keys.pem").read_text())
+                    self.assertEqual(before | certificate, cluster.get("secret/main")["data"])
+                    self.assertEqual(certificate["keys.pem"], cluster.get("secret/admin")["data"]["keys.pem"])
+            self.assertEqual(["keys.pem"], [file.name for file in files.iterdir()])
+
+    def test_every_pod_gets_the_login_of_the_registry(self) -> None:
+        with prepare() as cluster:
+            cluster.edit("production", "components: [", "components: [../../components/bucket")
+            cluster.kubectl("create", "secret", "docker-registry", "registry-login", "--docker-username=pottery", "--docker-password=test")
+            for script in ("migrate", "deploy"):
+                cluster.script(script, "production", IMAGE_PREFIX="pottery/shop-")
+
+            pods = [pod["spec"] for pod in cluster.get("pods")["items"]]
+            self.assertEqual({"pictures", "productplatform"}, {pod["serviceAccountName"] for pod in pods})
+            for pod in pods:
+                self.assertEqual([{"name": "registry-login"}], pod.get("imagePullSecrets"))
+                self.assertRegex(pod["containers"][0]["image"], "^registry.example/pottery/shop-(admin|main)-(api|worker):")
+
+    def test_a_drain_ends_and_the_pods_with_the_volume_stay_together(self) -> None:
+        with_volume = ("admin-api", "admin-worker", "main-api")
+        with prepare(has_operators=False) as cluster:
+            # The small nodes are soon much fuller than the large one, which the scheduler would prefer.
+            cluster.add_nodes(2, 2, 32)
+            cluster.add_volume()
+            cluster.edit("standalone/servers", ", mysql.yaml, messaging.yaml", "")
+            cluster.kubectl("cordon", "node-1", "node-2")
+            cluster.script("deploy", "standalone", version="1")
+            cluster.kubectl("uncordon", "node-1", "node-2")
+
+            cluster.script("deploy", "standalone", version="2")
+            self.assertEqual({"node-0"}, cluster.find_nodes(*with_volume))
+
+            cluster.drain("node-0")
+            nodes = cluster.find_nodes(*with_volume)
+            self.assertIn(nodes, ({"node-1"}, {"node-2"}))
+
+            with self.subTest("without a free node"):
+                cluster.kubectl("cordon", "node-1", "node-2")
+                cluster.drain(*nodes)
+                cluster.kubectl("uncordon", "node-0")
+                self.assertEqual({"node-0"}, cluster.find_nodes(*with_volume))
+            with self.subTest("with a bucket, the replicas spread"):
+                cluster.kubectl("uncordon", "node-1", "node-2")
+                cluster.edit("standalone", "literals:", "literals:\n      - Pictures__Bucket=pictures")
+                cluster.script("deploy", "standalone", version="2")
+                self.assertGreater(len(cluster.find_nodes(*with_volume)), 1)
 
     def test_each_release_is_upgraded_and_rolled_back(self) -> None:
         for commit in RELEASES:
