@@ -87,6 +87,13 @@ jobs:
           global-json-file: global.json
       - run: dotnet build ProductPlatform.sln
       - run: dotnet test ProductPlatform.UnitTests --no-build
+      - name: Run the operator's scripts with the system's Bash, LibreSSL and tools
+        if: runner.os == 'macOS'
+        env:
+          REQUIRE_DEPLOY_TESTS: "1"
+        run: |
+          command -v kubectl || brew install kubernetes-cli
+          deploy/ci/test-scripts
 
   # Only this job can write to the repository, and it runs no code of the repository or of its packages.
   release:

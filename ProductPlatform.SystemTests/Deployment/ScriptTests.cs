@@ -100,6 +100,17 @@ public sealed class ScriptTests : IDisposable
     }
 
     [Fact]
+    public async Task The_scripts_of_an_operator_pass_their_own_tests()
+    {
+        foreach (var program in (string[])["python3", "openssl", "git"])
+            Requires.Program(program);
+
+        var result = await RunAsync("test-scripts", [], ("REQUIRE_DEPLOY_TESTS", null));
+
+        Assert.True(result.IsSuccess, result.StandardError);
+    }
+
+    [Fact]
     public async Task Only_a_new_Compose_installation_requires_a_token_for_hidden_products()
     {
         var makeSecrets = CopyMakeSecrets();
