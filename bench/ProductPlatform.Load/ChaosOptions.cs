@@ -51,9 +51,6 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
     /// <summary>The time between two requests of a client.</summary>
     public TimeSpan ClientPause { get; init; }
 
-    /// <summary>Whether each request has a new connection. A Service of Kubernetes chooses a Pod for each connection.</summary>
-    public bool ClosesConnections { get; init; }
-
     /// <summary>The number of processes of each service.</summary>
     public int Replicas { get; init; } = 2;
 
@@ -107,6 +104,9 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
 
     /// <summary>Called when a step starts and when a fault has ended.</summary>
     public Action<string>? OnProgress { get; init; }
+
+    /// <summary>Called with a description of each request that has failed.</summary>
+    public Action<string>? OnFailure { get; init; }
 
     /// <summary>
     /// Returns a separate random number generator for each task, so that the timing of the tasks doesn't change their choices.

@@ -8,6 +8,17 @@ namespace ProductPlatform.Load.Kubernetes;
 /// <summary>The overlay <c>standalone</c> in the cluster of <c>eng/kubernetes-node</c>, operated from a copy of <c>deploy</c>.</summary>
 internal sealed class Installation : IDisposable
 {
+    /// <summary>The version whose images are on the node, as they are after <c>kind load</c>.</summary>
+    internal const string Released = "released";
+
+    /// <summary>The version whose images are in a registry with a path and a login.</summary>
+    internal const string Current = "current";
+
+    internal static readonly Uri Dashboard = new("https://admin.example");
+    internal static readonly Uri Shop = new("https://shop.example");
+
+    private const string Registry = "localhost:5000";
+
     /// <summary>All clients have one address, and write without a token.</summary>
     private static readonly string[] TestSettings =
     [
@@ -39,12 +50,40 @@ internal sealed class Installation : IDisposable
             ])
             .WithWorkingDirectory(Repository.Root)
             .ExecuteAsync(cancellationToken);
-        var overlay = Path.Combine(installation.Folder, "deploy/kubernetes/overlays/standalone/kustomization.yaml");
         var literals = "literals:" + string.Concat(TestSettings.Select(setting => $"\n      - {setting}"));
-        var text = await File.ReadAllTextAsync(overlay, cancellationToken);
-        await File.WriteAllTextAsync(overlay, text.Replace("literals:", literals, StringComparison.Ordinal), cancellationToken);
+        await installation.EditOverlayAsync("literals:", literals);
         return installation;
     }
+
+    /// <summary>Takes the steps of the manual before the second <c>install</c>.</summary>
+    internal async Task PreparePublishingAsync()
+    {
+        await EditOverlayAsync("without-gateway]", "without-gateway, public]");
+        await EditOverlayAsync("http://localhost:5000", $"https://{Shop.Host}");
+        await KubectlAsync("label", "namespace", "kube-system", "productplatform/gateway=true");
+        await StoreCertificateAsync();
+    }
+
+    internal Task StoreCertificateAsync() =>
+        KubectlAsync(
+            "create",
+            "secret",
+            "tls",
+            "productplatform-tls",
+            $"--cert={Environment.GetEnvironmentVariable("TLS_CERTIFICATE")}",
+            $"--key={Environment.GetEnvironmentVariable("TLS_KEY")}"
+        );
+
+    internal Task StoreLoginAsync() =>
+        KubectlAsync(
+            "create",
+            "secret",
+            "docker-registry",
+            "registry-login",
+            $"--docker-server={Registry}",
+            "--docker-username=pottery",
+            "--docker-password=test"
+        );
 
     /// <summary>Runs a script of <c>deploy/ci</c>, and returns its output.</summary>
     internal Task<string> ScriptAsync(string version, string name, params string[] arguments) => RunAsync(Script(version, name, arguments));
@@ -119,6 +158,13 @@ internal sealed class Installation : IDisposable
             throw new InvalidOperationException("This command runs only in the cluster of './test kubernetes'.");
     }
 
+    private async Task EditOverlayAsync(string old, string replacement)
+    {
+        var overlay = Path.Combine(Folder, "deploy/kubernetes/overlays/standalone/kustomization.yaml");
+        var text = await File.ReadAllTextAsync(overlay, _cancellationToken);
+        await File.WriteAllTextAsync(overlay, text.Replace(old, replacement, StringComparison.Ordinal), _cancellationToken);
+    }
+
     private Task<string> FindHostAsync(string service) =>
         KubectlAsync("get", $"service/{service}", "--output", "jsonpath={.spec.clusterIP}");
 
@@ -126,7 +172,11 @@ internal sealed class Installation : IDisposable
         Cli.Wrap(Path.Combine(Folder, "deploy", "ci", name))
             .WithArguments(arguments)
             .WithEnvironmentVariables(variables =>
-                variables.Set("REGISTRY", "localhost").Set("VERSION", version).Set("ROLLOUT_TIMEOUT", timeout)
+                variables
+                    .Set("REGISTRY", version == Current ? $"{Registry}/pottery" : "localhost")
+                    .Set("IMAGE_PREFIX", version == Current ? "productplatform-" : null)
+                    .Set("VERSION", version)
+                    .Set("ROLLOUT_TIMEOUT", timeout)
             );
 
     private async Task<string> RunAsync(Command command) => (await command.ExecuteBufferedAsync(_cancellationToken)).StandardOutput.Trim();

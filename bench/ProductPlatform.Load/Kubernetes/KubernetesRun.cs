@@ -3,15 +3,14 @@ using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Injection;
 using ProductPlatform.Load.Traffic;
 using ProductPlatform.TestEnvironment;
+using static ProductPlatform.Load.Kubernetes.Installation;
 
 namespace ProductPlatform.Load.Kubernetes;
 
-/// <summary>Operates the overlay <c>standalone</c> with the scripts of the manual, while clients change and like products.</summary>
-internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri dashboard, Uri shop, ChaosOptions options)
+/// <summary>Operates the overlay <c>standalone</c> with the scripts of the manual, while clients change and like products through the Ingress.</summary>
+internal sealed class KubernetesRun(Installation cluster, RequestLoad load, ChaosOptions options)
 {
     private const string Email = "owner@example.org";
-    private const string Released = "released";
-    private const string Current = "current";
 
     private static readonly string[] Services = ["admin-api", "admin-worker", "main-api", "main-worker"];
 
@@ -21,14 +20,17 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
     /// <returns>The exit code.</returns>
     internal static async Task<int> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
     {
-        options = options with { ClosesConnections = true, ClientPause = TimeSpan.FromMilliseconds(200) };
+        options = options with { ClientPause = TimeSpan.FromMilliseconds(200), OnFailure = failure => Log($"  {failure}") };
         using var cluster = await Installation.PrepareAsync(cancellationToken);
         Log($"Installing the last release, with seed {options.Seed}");
         var installed = await cluster.ScriptAsync(Released, "install", Email);
-        var (dashboard, shop) = (await cluster.FindApiAsync("admin-api"), await cluster.FindApiAsync("main-api"));
-        var owner = await Owner.BeginAsync(installed, dashboard);
-        using var load = new RequestLoad([dashboard], [shop], options);
-        var run = new KubernetesRun(cluster, load, dashboard, shop, options);
+        var owner = await Owner.BeginAsync(installed, await cluster.FindApiAsync("admin-api"));
+        Log("Publishing the shop");
+        await cluster.PreparePublishingAsync();
+        await cluster.ScriptAsync(Released, "install", Email);
+        await IngressChecks.WaitForRoutesAsync();
+        using var load = new RequestLoad([Dashboard], [Shop], options);
+        var run = new KubernetesRun(cluster, load, options);
         try
         {
             await run.OperateUnderLoadAsync(owner, cancellationToken);
@@ -43,7 +45,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         return run._hasFailed ? 1 : 0;
     }
 
-    private static void Log(string step) => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}");
+    private static void Log(string step) => Console.WriteLine($"{DateTime.Now:HH:mm:ss.f} {step}");
 
     private async Task OperateUnderLoadAsync(Owner owner, CancellationToken cancellationToken)
     {
@@ -52,10 +54,11 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);
-        var visitors = load.Visitors.RunAsync([shop], stopping.Token);
+        var visitors = load.Visitors.RunAsync([Shop], stopping.Token);
         try
         {
             await ReleaseAsync();
+            await new IngressChecks(Check).RunAsync(scenario);
             await DisturbAsync();
         }
         finally
@@ -65,7 +68,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         }
 
         await JudgeAsync("after the operations", scenario);
-        Check("the owner has her password and her photo", await owner.HasHerShopAsync(dashboard, shop));
+        Check("the owner has her password and her photo", await owner.HasHerShopAsync(Dashboard, Shop));
     }
 
     private async Task ReleaseAsync()
@@ -73,11 +76,17 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         await StepAsync("upgrade", Current, UpgradeAsync);
         await StepAsync("rollback", Released, () => cluster.ScriptAsync(Current, "rollback"));
         await StepAsync("second install", Current, () => cluster.ScriptAsync(Current, "install", Email));
+
+        // These steps replace no Pod, so nothing may end the upload.
+        var upload = IngressChecks.UploadSlowlyAsync();
         await StepAsync("broken version", Current, RollBackBrokenAsync);
         await StepAsync("wrong secret", Current, RollOutWrongSecretAsync);
+        var uploaded = await upload;
+        Check($"an upload of more than a minute arrives: {uploaded}", uploaded is ['2', _, _]);
 
         async Task UpgradeAsync()
         {
+            await cluster.StoreLoginAsync();
             await cluster.ScriptAsync(Current, "migrate", "standalone");
             await cluster.ScriptAsync(Current, "deploy", "standalone");
         }
@@ -142,6 +151,15 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
 
         await StepAsync("delete the broker", Current, () => ReplaceAsync("messaging-0"));
         await StepAsync("delete the database", Current, () => ReplaceAsync("mysql-0"), mayFail: true);
+        await StepAsync("drain the node", Current, DrainAsync, mayFail: true);
+    }
+
+    private async Task DrainAsync()
+    {
+        await cluster.KubectlAsync("drain", "node", "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=5m");
+        Check("a drain leaves no Pod on the node", (await cluster.ListAsync("pods", ".spec.nodeName")).Length == 0);
+        Log("uncordon the node");
+        await cluster.KubectlAsync("uncordon", "node");
     }
 
     private async Task ReplaceAsync(string pod)
@@ -168,7 +186,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
             ".spec.containers[0].image"
         );
         Check($"{name}: {failures} requests failed", mayFail || failures == 0);
-        Check($"{name}: all Pods have the version {version}", images.Length >= 8 && images.All(image => image.Split(':')[1] == version));
+        Check($"{name}: all Pods have the version {version}", images.Length >= 8 && images.All(image => image.Split(':')[^1] == version));
         Check(
             $"{name}: no container has restarted",
             (await cluster.ListAsync("pods", ".status.containerStatuses[0].restartCount")).All(count => count == "0")
@@ -183,7 +201,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
         await cluster.WaitForPodsAsync();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var before = load.Visitors.Counts.Values.Sum();
-        var visitors = load.Visitors.RunAsync([shop], stopping.Token);
+        var visitors = load.Visitors.RunAsync([Shop], stopping.Token);
         await Eventually.IsTrueAsync(
             () => Task.FromResult(load.Visitors.Counts.Values.Sum() > before + 20),
             "visitors have liked products"
@@ -194,12 +212,15 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Uri 
 
         Log("restore into an empty namespace");
         await cluster.DeleteAsync();
+        await cluster.KubectlAsync("create", "namespace", "productplatform");
+        await cluster.StoreLoginAsync();
+        await cluster.StoreCertificateAsync();
         await cluster.ScriptAsync(Current, "backup", "restore", backup);
         await using var scenario = await cluster.ConnectAsync();
         await JudgeAsync("after the restore", scenario);
-        var (newDashboard, newShop) = (await cluster.FindApiAsync("admin-api"), await cluster.FindApiAsync("main-api"));
-        Check("the owner has her password and her photo again", await owner.HasHerShopAsync(newDashboard, newShop));
-        var smokeTest = await cluster.ScriptAsync(Current, "smoke-test", $"{newShop}", $"{newDashboard}");
+        await IngressChecks.WaitForRoutesAsync();
+        Check("the owner has her password and her photo again", await owner.HasHerShopAsync(Dashboard, Shop));
+        var smokeTest = await cluster.ScriptAsync(Current, "smoke-test", $"{Shop}", $"{Dashboard}");
         Check("the smoke test passes", smokeTest.EndsWith("Liking by two visitors works.", StringComparison.Ordinal));
     }
 

@@ -8,7 +8,7 @@ namespace ProductPlatform.Load.Kubernetes;
 /// <summary>The administrator of a new installation, who chooses a password and uploads a photo.</summary>
 internal sealed class Owner(string photoPath, byte[] photo)
 {
-    private static readonly string Upload = Path.Combine(Repository.Root, "docs", "guide", "pictures", "front.webp");
+    internal static readonly string Upload = Path.Combine(Repository.Root, "docs", "guide", "pictures", "front.webp");
 
     /// <param name="installed">The output of <c>deploy/ci/install</c>, which ends with the link.</param>
     internal static async Task<Owner> BeginAsync(string installed, Uri dashboard)

@@ -5,6 +5,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Processes;
 
 namespace ProductPlatform.Load.Traffic;
@@ -17,11 +18,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     /// <summary>The prefix of the titles of the clients' products. Each change has a different title.</summary>
     internal const string TitlePrefix = "client ";
 
-    private readonly HttpClient _http = new()
-    {
-        Timeout = options.RequestTimeout,
-        DefaultRequestHeaders = { ConnectionClose = options.ClosesConnections },
-    };
+    private readonly HttpClient _http = new() { Timeout = options.RequestTimeout };
     private readonly ConcurrentBag<string> _refusedTitles = [];
     private readonly ConcurrentDictionary<string, int> _responses = new();
     private readonly ConcurrentDictionary<int, ProductContent?> _acknowledged = new();
@@ -32,6 +29,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     private readonly TaskCompletionSource _firstLikeAccepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile string _phase = "";
     private int _changes;
+    private int _failures;
     private int _wronglyNotFound;
 
     internal RequestLoad(Fleet fleet, ChaosOptions options)
@@ -50,13 +48,12 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     internal IReadOnlyDictionary<string, int> Responses => _responses;
 
     /// <summary>The number of failed requests. A duplicate like gets 400, and a product that Main doesn't have yet gets 404.</summary>
-    internal int Failures =>
-        _responses.Where(answer => answer.Key.Split(": ")[1] is not (['2', _, _] or "400" or "404")).Sum(answer => answer.Value);
+    internal int Failures => _failures;
 
     /// <summary>The number of accepted likes by product.</summary>
     internal IReadOnlyDictionary<int, int> AcceptedLikes => _acceptedLikes;
 
-    /// <summary>The number of likes by product that may be stored or not, because the response was lost or 500.</summary>
+    /// <summary>The number of likes by product that may be stored or not, because the response was lost, or 500, 502 or 504.</summary>
     internal IReadOnlyDictionary<int, int> DoubtfulLikes => _doubtfulLikes;
 
     /// <summary>The titles of the changes with the response 503, which promises that nothing was stored.</summary>
@@ -204,7 +201,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
                 _acceptedLikes.AddOrUpdate(product, 1, (_, count) => count + 1);
                 _firstLikeAccepted.TrySetResult();
                 break;
-            case null or HttpStatusCode.InternalServerError:
+            case null or HttpStatusCode.InternalServerError or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout:
                 _doubtfulLikes.AddOrUpdate(product, 1, (_, count) => count + 1);
                 break;
         }
@@ -242,15 +239,25 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
             using var response = await _http.SendAsync(request);
             Count(kind, $"{(int)response.StatusCode}");
             _times.GetOrAdd(_phase, _ => []).Add(Stopwatch.GetElapsedTime(started));
-            if (response.StatusCode == HttpStatusCode.ServiceUnavailable)
+            var reply = new Reply(response.StatusCode, await response.Content.ReadAsStringAsync());
+            if (!response.IsSuccessStatusCode && reply.Status is not (HttpStatusCode.BadRequest or HttpStatusCode.NotFound))
+                RecordFailure($"{(int)reply.Status} {reply.Body.ReplaceLineEndings(" ")}");
+            if (reply.Status == HttpStatusCode.ServiceUnavailable)
                 await PauseAsync(random);
-            return new Reply(response.StatusCode, await response.Content.ReadAsStringAsync());
+            return reply;
         }
         catch (Exception failure) when (failure is HttpRequestException or SocketException or TaskCanceledException)
         {
             Count(kind, failure is TaskCanceledException ? "timeout" : "connection lost");
+            RecordFailure($"{failure.Message} {failure.InnerException?.Message}");
             await PauseAsync(random);
             return null;
+        }
+
+        void RecordFailure(string result)
+        {
+            Interlocked.Increment(ref _failures);
+            options.OnFailure?.Invoke($"{kind}, {method} {address}, after {Report.Seconds(Stopwatch.GetElapsedTime(started))}: {result}");
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
@@ -7,6 +8,7 @@ using System.Text;
 using System.Text.Json;
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Processes;
 
 namespace ProductPlatform.Load.Traffic;
@@ -49,7 +51,6 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
     {
         var cookies = new CookieContainer();
         using var http = new HttpClient(new SocketsHttpHandler { CookieContainer = cookies }) { Timeout = options.RequestTimeout };
-        http.DefaultRequestHeaders.ConnectionClose = options.ClosesConnections;
         var product = 0;
         while (!stopping.IsCancellationRequested)
         {
@@ -78,6 +79,7 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
     /// <returns>Null if the result is unknown.</returns>
     private async Task<Answer?> SendAsync(HttpClient http, Uri address)
     {
+        var started = Stopwatch.GetTimestamp();
         try
         {
             // HttpClient would repeat a request without content when its connection breaks.
@@ -87,6 +89,8 @@ internal sealed class Visitors(Func<ICollection<int>> products, ChaosOptions opt
         catch (Exception failure) when (failure is HttpRequestException or SocketException or TaskCanceledException or JsonException)
         {
             Interlocked.Increment(ref _failures);
+            var time = Report.Seconds(Stopwatch.GetElapsedTime(started));
+            options.OnFailure?.Invoke($"heart, POST {address}, after {time}: {failure.Message} {failure.InnerException?.Message}");
             return null;
         }
     }
