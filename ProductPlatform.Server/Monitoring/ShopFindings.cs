@@ -10,10 +10,11 @@ internal static class ShopFindings
     {
         const string subject = "Photos";
         if (inventory is null)
-            return new(subject, "They could not be checked. For the reason, run: sudo productplatform admin-worker inventory")
-            {
-                IsNote = true,
-            };
+        {
+            const string advice = "They could not be checked. For the reason, run: sudo productplatform admin-worker inventory";
+            return new(subject, advice) { IsNote = true };
+        }
+
         if (inventory.ListLost() is not [_, ..] lost)
             return new(subject, $"{inventory.Pictures} in {folder}");
 

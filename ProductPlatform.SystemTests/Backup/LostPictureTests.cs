@@ -9,7 +9,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Tests what backups and restores say and do if the files of pictures are gone.</summary>
-public sealed class LostPictureTests : IAsyncLifetime
+public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
@@ -22,7 +22,9 @@ public sealed class LostPictureTests : IAsyncLifetime
         _platform = new ScenarioPlatform(_scenario);
     }
 
-    public async Task DisposeAsync()
+    Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();
+
+    public async ValueTask DisposeAsync()
     {
         await _platform.DisposeAsync();
         await _scenario.DisposeAsync();

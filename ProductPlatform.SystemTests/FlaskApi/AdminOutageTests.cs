@@ -147,6 +147,42 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
     }
 
     [Fact]
+    public async Task The_late_answer_to_the_first_attempt_is_used_and_the_other_attempts_end()
+    {
+        await using var app = main.Start(
+            _admin,
+            [
+                .. NoBreaker,
+                ("AdminUsers:Resilience:AttemptTimeout:Timeout", "00:00:00.050"),
+                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:01:00"),
+            ]
+        );
+        using var http = app.NewClient();
+        var path = await PathAsync();
+        var released = new TaskCompletionSource();
+        var (begun, ended) = (0, 0);
+        _admin.Answer = async context =>
+        {
+            if (Interlocked.Increment(ref begun) == 1)
+            {
+                await released.Task;
+                await AdminStub.User(1)(context);
+                return;
+            }
+
+            await Task.Delay(Timeout.Infinite, context.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Interlocked.Increment(ref ended);
+        };
+
+        var like = Answer.GetAsync(http, "POST", path);
+        await Eventually.GetAsync(() => Task.FromResult(Volatile.Read(ref begun)), count => count == 3);
+        released.SetResult();
+
+        Assert.Equal(200, (await like).Status);
+        await Eventually.GetAsync(() => Task.FromResult(Volatile.Read(ref ended)), count => count == 2);
+    }
+
+    [Fact]
     public async Task Main_reconnects_after_a_restart_of_Admin()
     {
         await using var app = main.Start(_admin, [.. NoBreaker, ("AdminUsers:Resilience:Retry:Delay", "00:00:00.010")]);

@@ -1,5 +1,6 @@
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Servers;
 using ProductPlatform.Server.Settings;
@@ -72,6 +73,26 @@ public sealed class AlertTests
 
         Assert.Equal(isProblem, BackupFindings.DescribeBackup(status, new ServerOptions(), Start).Alert is not null);
     }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("The disk is full.", true)]
+    public void The_first_backup_of_a_running_installation_is_a_problem_only_if_it_has_failed(string? problem, bool isProblem)
+    {
+        var finding = BackupFindings.DescribeBackup(new BackupStatus(null, problem), new ServerOptions(), Start, isInstalling: true);
+
+        Assert.Equal(isProblem, finding.Alert is not null);
+    }
+
+    [Theory]
+    [InlineData("", "set Smtp__Host and Server__HeartbeatUrl in /etc/productplatform.env")]
+    [InlineData("Smtp__Host=mail.example", "set Server__HeartbeatUrl in /etc/productplatform.env")]
+    [InlineData(
+        "Smtp__Host=mail.example\nServer__HeartbeatUrl=https://monitor.example",
+        "by mail to me@shop.example, and with a heartbeat"
+    )]
+    public void An_installation_asks_only_for_the_missing_settings_of_alerts(string settings, string expected) =>
+        Assert.Equal(expected, Installer.DescribeAlerts(new SettingsFile(settings), "me@shop.example"));
 
     [Theory]
     [InlineData(30, 6, null, "ok")]

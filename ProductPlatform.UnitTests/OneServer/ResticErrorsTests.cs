@@ -26,11 +26,9 @@ public sealed class ResticErrorsTests
     public void The_reason_stays_before_any_number_of_frames_and_other_lines(string cause, string reason)
     {
         var errors = new ResticErrors();
+        string[] lines = ["loading indexes", reason, .. Enumerable.Range(0, 20).Select(n => $"line {n}"), .. Frames, .. Frames];
 
-        foreach (
-            var line in (string[])["loading indexes", reason, .. Enumerable.Range(0, 20).Select(n => $"line {n}"), .. Frames, .. Frames]
-        )
-            errors.Add(line);
+        Array.ForEach(lines, errors.Add);
 
         Assert.Equal((cause, reason), (errors.Cause.ToString(), errors.Reason));
         Assert.EndsWith("line 18\nline 19", errors.Rest, StringComparison.Ordinal);
