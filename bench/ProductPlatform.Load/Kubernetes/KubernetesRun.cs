@@ -8,7 +8,7 @@ using static ProductPlatform.Load.Kubernetes.Installation;
 namespace ProductPlatform.Load.Kubernetes;
 
 /// <summary>Operates the overlay <c>standalone</c> with the scripts of the manual, while clients change and like products through the Ingress.</summary>
-internal sealed class KubernetesRun(Installation cluster, RequestLoad load, ChaosOptions options)
+internal sealed class KubernetesRun(Installation cluster, RequestLoad load, ChaosOptions options, FailureLog failureLog)
 {
     private const string Email = "owner@example.org";
 
@@ -20,7 +20,8 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
     /// <returns>The exit code.</returns>
     internal static async Task<int> RunAsync(ChaosOptions options, CancellationToken cancellationToken)
     {
-        options = options with { ClientPause = TimeSpan.FromMilliseconds(200), OnFailure = failure => Log($"  {failure}") };
+        var failureLog = new FailureLog(Log);
+        options = options with { ClientPause = TimeSpan.FromMilliseconds(200), OnFailure = failureLog.Write };
         using var cluster = await Installation.PrepareAsync(cancellationToken);
         Log($"Installing the last release, with seed {options.Seed}");
         var installed = await cluster.ScriptAsync(Released, "install", Email);
@@ -30,7 +31,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         await cluster.ScriptAsync(Released, "install", Email);
         await IngressChecks.WaitForRoutesAsync();
         using var load = new RequestLoad([Dashboard], [Shop], options);
-        var run = new KubernetesRun(cluster, load, options);
+        var run = new KubernetesRun(cluster, load, options, failureLog);
         try
         {
             await run.OperateUnderLoadAsync(owner, cancellationToken);
@@ -57,6 +58,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         var visitors = load.Visitors.RunAsync([Shop], stopping.Token);
         try
         {
+            await WarmUpAsync();
             await ReleaseAsync();
             await new IngressChecks(Check).RunAsync(scenario);
             await DisturbAsync();
@@ -70,6 +72,14 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         await JudgeAsync("after the operations", scenario);
         Check("the owner has her password and her photo", await owner.HasHerShopAsync(Dashboard, Shop));
     }
+
+    /// <summary>An operator upgrades a shop that is in use. The first requests of an installation are slow, also without a rollout.</summary>
+    private Task WarmUpAsync() =>
+        Eventually.IsTrueAsync(
+            () => Task.FromResult(load.AcceptedLikes.Values.Sum() >= 100),
+            "the last release has accepted 100 likes",
+            TimeSpan.FromMinutes(5)
+        );
 
     private async Task ReleaseAsync()
     {
@@ -174,6 +184,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
     {
         Log(name);
         load.Begin(name);
+        failureLog.Begin(isOutage: mayFail);
         var failures = load.Failures + load.Visitors.Failures;
         await operate();
         await cluster.WaitForPodsAsync();
@@ -238,5 +249,21 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         _report.Line(what, holds ? "ok" : "FAILED");
         if (!holds)
             Log($"Failed: {what}");
+    }
+}
+
+/// <summary>Prints each failed request. Of an expected outage, it prints only the first ones, because thousands can fail.</summary>
+internal sealed class FailureLog(Action<string> log)
+{
+    private const int LinesOfOutage = 10;
+
+    private int _linesLeft = int.MaxValue;
+
+    internal void Begin(bool isOutage) => Volatile.Write(ref _linesLeft, isOutage ? LinesOfOutage : int.MaxValue);
+
+    internal void Write(string failure)
+    {
+        if (Interlocked.Decrement(ref _linesLeft) >= 0)
+            log($"  {failure}");
     }
 }
