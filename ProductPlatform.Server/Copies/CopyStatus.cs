@@ -32,6 +32,6 @@ internal sealed record CopyStatus
         }
     }
 
-    // All users can read the file, so it doesn't get the output of restic, which follows the first line.
+    // All users can read the file, so it gets only the first line. That has restic's reason without the keys.
     public void Save() => Files.WriteDespiteFullDisk(File, Files.ToJson(this with { Problem = Problem?.Split('\n')[0] }));
 }

@@ -54,7 +54,10 @@ internal static class BackupFindings
 
         var last = Describe(now - status.LastCopy, settings.Keys.Repository);
         if (status.IsDamaged)
-            return new(subject, $"The copies have failed their check. Last copy: {last}. With a new folder, run: {SetCommand}", Alert.Copy);
+        {
+            var damage = $"The copies have failed their check. {status.Problem}".TrimEnd();
+            return new(subject, $"{damage} Last copy: {last}. With a new folder, run: {SetCommand}", Alert.Copy);
+        }
 
         var problem = status switch
         {

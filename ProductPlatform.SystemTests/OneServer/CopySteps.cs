@@ -36,7 +36,7 @@ internal static partial class CopySteps
         const string rule = "/etc/ssh/sshd_config.d/no-deletion.conf";
         await host.RunAsync($"echo 'ForceCommand internal-sftp -P remove' >{rule} && systemctl restart ssh");
         var refusal = await host.FailAsync($"echo 'Lager $4711' | {set}");
-        Assert.Matches("refuses to delete files.*permission denied", refusal);
+        Assert.Matches(@"refuses to delete files.*\(restic: Remove", refusal);
         await host.RunAsync($"rm {rule} && systemctl restart ssh && productplatform status | grep '^note *Copy *None'");
         await host.RunAsync($"echo 'Lager $4711' | {set} && systemctl start productplatform-backup");
         Assert.EndsWith(": 2", await host.RunAsync("productplatform copies list"), StringComparison.Ordinal);

@@ -117,6 +117,14 @@ public sealed class AlertTests
         Assert.Equal(Alert.Copy, BackupFindings.DescribeCopy(Copies, new() { LastCopy = Start, IsDamaged = true }, new(), Start).Alert);
 
     [Fact]
+    public void A_failed_check_of_the_copies_is_reported_with_its_reason()
+    {
+        var status = new CopyStatus { IsDamaged = true, Problem = "(restic: pack 6d03a1f2 does not exist)" };
+
+        Assert.Contains(status.Problem, BackupFindings.DescribeCopy(Copies, status, new(), Start).ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_server_without_a_copy_in_another_place_gets_a_note_and_no_problem()
     {
         var recent = new CopyStatus { LastCopy = Start };

@@ -20,6 +20,7 @@ public sealed class ResticErrorsTests
     [Theory]
     [InlineData("Undeletable", "Remove(<lock/6283e9bf15>) failed: client.RemoveObject: Access Denied")]
     [InlineData("Undeletable", "Remove(<snapshot/497ea3276e>) returned error, retrying after 1.3s: client.RemoveObject: Access Denied")]
+    [InlineData("Undeletable", "Remove(<lock/42a736968e>) returned error, retrying after 1.31013006s: file does not exist")]
     [InlineData("Undeletable", "unable to remove snapshot/34b0ba91bad8eb1b from the repository")]
     [InlineData("Denied", "Save(<lock/6283e9bf15>) failed: client.PutObject: Access Denied")]
     [InlineData("Other", "Fatal: repository contains errors")]
