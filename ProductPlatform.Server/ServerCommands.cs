@@ -58,9 +58,7 @@ internal static class ServerCommands
             ),
             CopyCommands.Create(),
             RestoreCommand.Create(),
-            new Command(LiveShop.ConfirmCommand, "Makes this server the live shop, although another one has replaced it.").Changing(
-                (_, token) => LiveConfirmation.RunAsync(token)
-            ),
+            CreateConfirmLive(),
             CreateUpgrade(),
             new Command("rollback", "Returns to the version before the last upgrade, and keeps all data.").Changing(
                 (_, token) => Upgrade.RollBackAsync(token)
@@ -89,6 +87,15 @@ internal static class ServerCommands
         foreach (var worker in Workers)
             root.Add(new Command(worker.Name, $"Runs an operator command of {worker.Program}. '{worker.Name} --help' lists them."));
         return root;
+    }
+
+    private static Command CreateConfirmLive()
+    {
+        var skipDns = new Option<bool>("--skip-dns-check") { Description = "Continues although the shop's name leads to another address." };
+        const string description = "Makes this server the live shop, although another one has replaced it.";
+        return new Command(LiveShop.ConfirmCommand, description) { skipDns }.Changing(
+            (parse, token) => LiveConfirmation.RunAsync(parse.GetValue(skipDns), token)
+        );
     }
 
     private static Command CreateLogs()

@@ -38,7 +38,7 @@ internal static class CopyChoice
         return rivals is []
             ? only
             : throw new OperationException(
-                "The first of these copies is the latest of the live shop. That shop was restored from an earlier copy, so it lacks "
+                "The first of these copies is the latest of the live shop. That shop has gone on from an earlier state, so it lacks "
                     + $"the changes in the others. Repeat the command with --copy <ID>.{List([only, .. rivals], copies)}"
             );
     }

@@ -14,7 +14,7 @@ internal sealed record CopyListing(CopyKeys Keys, List<Copy> Copies)
         }
         catch (ResticException exception) when (exception.Cause == ResticCause.Denied && stored is { Access.Count: > 0 })
         {
-            Console.WriteLine("  The stored key is refused.");
+            Console.WriteLine($"  The stored key doesn't work. {exception.Message}");
             return await ReadAsync(address, stored.WithoutSignIn(), cancellationToken);
         }
     }

@@ -18,11 +18,13 @@ internal static class Heartbeat
     }
 
     /// <summary>A failure is only a note, because a problem would stop the requests.</summary>
-    public static Finding Describe(ServerOptions options)
+    public static Finding Describe(ServerOptions options, bool hasProblem)
     {
         const string subject = "Heartbeat";
         if (string.IsNullOrEmpty(options.HeartbeatUrl))
             return new(subject, "off; with Server__HeartbeatUrl, an outside service reports a dead server");
+        if (hasProblem)
+            return new(subject, "NOT sent until the problems are solved, so that your monitor warns you");
         return Files.Read(FailureFile) is [_, ..] reason
             ? new(subject, $"The request has failed ({reason}). Check Server__HeartbeatUrl in {Paths.Settings}.") { IsNote = true }
             : new(subject, "sent each minute while all is well");

@@ -48,7 +48,7 @@ internal static class StatusReport
             !hasOutage && platform.PictureFolder is { } pictures
                 ? [ShopFindings.DescribePhotos(await health.FindInventoryAsync(cancellationToken), pictures)]
                 : [];
-        return
+        List<Finding> findings =
         [
             DescribeVersion(platform.Release),
             new("Addresses", $"{platform.Site.Shop} and {platform.Site.Dashboard}/admin"),
@@ -69,12 +69,12 @@ internal static class StatusReport
             LiveShop.IsReplaced ? ShopFindings.DescribeReplacement() : BackupFindings.DescribeCopy(options, now),
             disks.Find(disk => disk.Alert is not null) ?? disks[0],
             DescribeAlerts(platform, failures),
-            Heartbeat.Describe(options),
             .. DescribeSending(sending),
             SettingsStatus.Describe(SettingsFile.Read()),
             UpdateStatus.DescribeBuild(platform.Release.Built, platform.Release.RuntimeVersion, DateOnly.FromDateTime(now.UtcDateTime)),
             await UpdateStatus.DescribeSystemAsync(cancellationToken),
         ];
+        return [.. findings, Heartbeat.Describe(options, hasProblem: findings.Exists(finding => finding.Alert is not null))];
     }
 
     /// <summary>Invalid settings stop the backups, so they must not also stop the alert about that.</summary>

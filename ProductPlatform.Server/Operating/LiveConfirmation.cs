@@ -1,13 +1,14 @@
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Operating;
 
 /// <summary>The command <c>confirm-live</c>. Its copy tells the other servers that they are replaced.</summary>
 internal static class LiveConfirmation
 {
-    public static async Task RunAsync(CancellationToken cancellationToken)
+    public static async Task RunAsync(bool skipsDns, CancellationToken cancellationToken)
     {
         var platform = InstalledPlatform.OpenRunning();
         var settings = CopySettings.Find();
@@ -24,6 +25,10 @@ internal static class LiveConfirmation
             return;
         }
 
+        // On the wrong server, the command would silence the one that visitors reach.
+        if (!skipsDns && await DnsCheck.FindProblemAsync(platform.Site.Host, platform.Site, cancellationToken) is { } problem)
+            throw new OperationException($"Nothing was changed, because visitors don't seem to reach this server. {problem}");
+
         Progress.Step("Turning on webhooks and weekly mails");
         await platform.RunAsync(Service.AdminWorker, ["resume-sending"], cancellationToken);
         var others = succession.FindFamily(series).Union(series.Overruled).Append(successor?.Series).OfType<string>();
@@ -34,13 +39,17 @@ internal static class LiveConfirmation
         LiveShop.EndHold();
         Console.WriteLine("  This server is the live shop. It doesn't get the changes that were made on another one.");
         if (settings is null)
+        {
+            Progress.End();
+            Console.WriteLine("Turn off the other server. It can't learn of this change, because this server makes no copies.");
             return;
+        }
 
         Progress.Step("Making a backup and a copy, from which the other server learns it");
         var backup = await ServerBackup.CreateIfWholeAsync(platform, cancellationToken);
         await Copier.RunAsync(platform, backup, prunes: false, cancellationToken);
         Progress.End();
-        Console.WriteLine($"Turn off the other server, and check that {platform.Site.Host} and {platform.Site.AdminHost} lead here.");
+        Console.WriteLine("Turn off the other server.");
     }
 
     /// <summary>A repository that fails must not keep the live shop silent. The copy reports it afterward.</summary>

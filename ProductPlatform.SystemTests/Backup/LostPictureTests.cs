@@ -56,6 +56,21 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_advice_says_that_a_backup_has_only_some_of_the_lost_pictures()
+    {
+        await AddProductAsync("Vase", 'a');
+        var earlier = await _platform.BackUpAsync();
+        await AddProductAsync("Teapot", 'b');
+        _platform.Files.Add($"pictures/{Name('a')}.webp", "");
+        _platform.Files.Add($"pictures/{Name('b')}.webp", "");
+        var later = await _platform.BackUpAsync();
+
+        var error = Assert.Throws<OperationException>(() => PictureLoss.Check(_platform, later, later.ReadInventory()));
+
+        Assert.Contains($": 2. Copy 1 of them from {earlier.Folder}.", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_restore_takes_missing_pictures_from_earlier_backups_and_copies_and_names_the_others()
     {
         Requires.Program("restic");

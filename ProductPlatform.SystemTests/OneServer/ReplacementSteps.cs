@@ -49,10 +49,14 @@ internal static class ReplacementSteps
 
         // The owner changes her mind twice.
         var confirm = FindCommand(problem, "real shop");
+        Assert.Contains($"leads to {replacement.Address}", await old.FailAsync(confirm), StringComparison.Ordinal);
+        Assert.Contains("NOT sent", await old.FailAsync("productplatform status"), StringComparison.Ordinal);
+        TestNetwork.PointNamesTo(old.Address);
         await old.RunAsync($"{confirm} && {Watch} && productplatform status");
         Assert.NotEmpty(monitor.Attempts);
         Assert.Equal(["catalogue.reset", "product.created"], (await receiver.WaitForAsync(2)).Select(attempt => attempt.Type));
         Assert.Matches("PROBLEM +Live shop", await replacement.FailAsync("productplatform backup; productplatform status"));
+        TestNetwork.PointNamesTo(replacement.Address);
         await replacement.RunAsync($"{confirm} && systemctl start productplatform-watch.timer && productplatform status");
         Assert.Matches("PROBLEM +Live shop", await old.FailAsync("productplatform backup; productplatform status"));
     }

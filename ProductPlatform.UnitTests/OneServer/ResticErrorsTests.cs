@@ -23,6 +23,7 @@ public sealed class ResticErrorsTests
     [InlineData("Undeletable", "Remove(<lock/42a736968e>) returned error, retrying after 1.31013006s: file does not exist")]
     [InlineData("Undeletable", "unable to remove snapshot/34b0ba91bad8eb1b from the repository")]
     [InlineData("Denied", "Save(<lock/6283e9bf15>) failed: client.PutObject: Access Denied")]
+    [InlineData("Unreachable", "Fatal: unable to open config file: dial tcp 192.0.2.1:9000: connect: permission denied")]
     [InlineData("Other", "Fatal: repository contains errors")]
     public void The_reason_stays_before_any_number_of_frames_and_other_lines(string cause, string reason)
     {

@@ -15,7 +15,13 @@ public static class PictureLoss
 
         var names = lost.Select(picture => picture.Name).ToHashSet();
         var source = Backup.List(Path.GetDirectoryName(backup.Folder)!).FindLast(earlier => earlier.ListPictureNames().Overlaps(names));
-        var advice = source is null || source == backup ? $"Bring the files back, {Remedy}." : $"Copy them from {source.Folder}.";
+        var saved = source?.ListPictureNames().Count(names.Contains);
+        var advice = source switch
+        {
+            _ when source is null || source == backup => $"Bring the files back, {Remedy}.",
+            _ when saved == names.Count => $"Copy them from {source.Folder}.",
+            _ => $"Copy {saved} of them from {source.Folder}. Look for the others in earlier backups, {Remedy}.",
+        };
         // All users of a server can read the first line, so the titles of products follow it.
         throw new OperationException(
             $"The databases are saved, but pictures are missing or empty in {platform.PictureFolder}: {lost.Count}. {advice}\n"
