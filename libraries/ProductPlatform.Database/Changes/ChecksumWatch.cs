@@ -22,6 +22,9 @@ public sealed partial class ChecksumWatch<TContext>(
 
     /// <summary>More new rows than this between two checksums are an import.</summary>
     private const int ImportedRows = 1000;
+
+    /// <summary>With more products that differ, reading all of them again is faster.</summary>
+    private const int MaxDifferences = 2000;
     private const int FailuresBeforeWarning = 60;
 
     /// <summary>About ten times as long as a complete read takes for a product.</summary>
@@ -37,7 +40,7 @@ public sealed partial class ChecksumWatch<TContext>(
     private int _failures;
     private Reading _last;
 
-    /// <summary>The checksums with which the copies agree. Null while they must all be read again.</summary>
+    /// <summary>The checksums with which the copies agree. Null before the first ones are read.</summary>
     private RowChecksums? _products;
     private decimal _otherTables;
 
@@ -118,37 +121,30 @@ public sealed partial class ChecksumWatch<TContext>(
         if (_products is not null && _last.Rows - previous.Rows > ImportedRows && _last.Counters != previous.Counters)
             return;
 
-        if (_products is null || !await TryFollowProductsAsync(command, _products))
-        {
-            _products = null;
-            var products = new RowChecksums(productTable);
-            await products.ReadAllAsync(command);
-            if (!_started.TrySetResult())
-                await TellCopiesAsync(differences: null);
-            _products = products;
-        }
+        var products = _products?.Sum == _last.Products ? _products : await RowChecksums.ReadAsync(command, productTable, (int)_last.Rows);
+        if (_products is not null)
+            await TellDifferencesAsync(_products, products);
+        else if (!_started.TrySetResult())
+            await TellCopiesAsync(differences: null);
 
+        // After a failure, the next round finds the same differences.
+        _products = products;
         _otherTables = _last.OtherTables;
     }
 
-    /// <returns>False if too many products differ.</returns>
-    private async Task<bool> TryFollowProductsAsync(MySqlCommand command, RowChecksums products)
+    private async Task TellDifferencesAsync(RowChecksums earlier, RowChecksums products)
     {
-        var rows = _last.Products == products.Sum ? [] : await products.FindDifferencesAsync(command);
-        if (rows is null)
-            return false;
-
+        var ids = products.FindDifferences(earlier).Take(MaxDifferences + 1).ToList();
         var inOtherTables = _last.OtherTables != _otherTables;
-        if (rows.Count == 0 && !inOtherTables)
-            return true;
-
-        var isLiked = rows.ToLookup(row => products.DiffersOnlyInLikes(row.Key, row.Value), row => row.Key);
-        await TellCopiesAsync(new Differences([.. isLiked[false]], [.. isLiked[true]], inOtherTables));
-
-        // After a failure, the next round finds the same differences.
-        foreach (var (id, checksum) in rows)
-            products.Store(id, checksum);
-        return true;
+        if (ids.Count > MaxDifferences)
+        {
+            await TellCopiesAsync(differences: null);
+        }
+        else if (ids.Count > 0 || inOtherTables)
+        {
+            var isLiked = ids.ToLookup(id => products.DiffersOnlyInLikes(earlier, id));
+            await TellCopiesAsync(new Differences([.. isLiked[false]], [.. isLiked[true]], inOtherTables));
+        }
     }
 
     private async Task TellCopiesAsync(Differences? differences)
@@ -163,7 +159,7 @@ public sealed partial class ChecksumWatch<TContext>(
         var others = tables[1..]
             .Select(table => $"(SELECT IFNULL(SUM({RowChecksums.CreateExpression(table.Columns)}), 0) FROM `{table.Name}`)");
         return $"""
-            SELECT COUNT(*), IFNULL(SUM({new RowChecksums(tables[0]).Expression}), 0), {string.Join(" + ", others)}, {others.Last()}
+            SELECT COUNT(*), IFNULL(SUM({RowChecksums.CreateExpression(tables[0])}), 0), {string.Join(" + ", others)}, {others.Last()}
             FROM `{tables[0].Name}`
             """;
     }

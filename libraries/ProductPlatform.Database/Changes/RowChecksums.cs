@@ -1,106 +1,57 @@
-using System.Numerics;
 using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace ProductPlatform.Database.Changes;
 
-/// <summary>
-/// Remembers a checksum of each product, and finds the products whose rows differ from it. The database sums the checksums of blocks of
-/// IDs, and each step divides only the blocks that differ. It thus sends about 30 rows to find one product among thousands.
-/// </summary>
-internal sealed class RowChecksums(ITable table)
+/// <summary>The checksum of each product at one time. Two of these tell which products have changed in between.</summary>
+internal sealed class RowChecksums
 {
-    /// <summary>With more blocks that differ, reading everything again is faster.</summary>
-    private const int MaxBlocks = 2000;
-    private const int Steps = 4;
     private const string Likes = "likes";
 
-    private readonly SortedList<int, ulong> _known = [];
+    private readonly SortedList<int, ulong> _byId = [];
 
-    /// <summary>
-    /// The SQL for the checksum of a row. Its lower half covers the likes, and its upper half all other columns. With a single CRC, the
-    /// same change of two rows would cancel out in a sum too often.
-    /// </summary>
-    internal string Expression { get; } =
-        $"(({CreateExpression(table.Columns.Where(column => column.Name != Likes))} << 32) + CRC32(CRC32(CONCAT(id, ',', {Likes}))))";
+    private RowChecksums() { }
 
     internal decimal Sum { get; private set; }
+
+    /// <summary>
+    /// Returns the SQL for the checksum of a product. Its lower half covers the likes, and its upper half all other columns. With a single
+    /// CRC, the same change of two rows would cancel out in a sum too often.
+    /// </summary>
+    internal static string CreateExpression(ITable products) =>
+        $"(({CreateExpression(products.Columns.Where(column => column.Name != Likes))} << 32) + CRC32(CRC32(CONCAT(id, ',', {Likes}))))";
 
     internal static string CreateExpression(IEnumerable<IColumn> columns) =>
         $"CRC32(CONCAT_WS(',', {string.Join(", ", columns.Select(column => $"IFNULL(CRC32(`{column.Name}`), -1)"))}))";
 
-    internal bool DiffersOnlyInLikes(int id, ulong? checksum) => _known.TryGetValue(id, out var known) && known >> 32 == checksum >> 32;
-
-    internal async Task ReadAllAsync(MySqlCommand command)
+    /// <param name="expectedRows">The number of products for which memory is reserved.</param>
+    internal static async Task<RowChecksums> ReadAsync(MySqlCommand command, ITable products, int expectedRows)
     {
-        _known.Clear();
-        Sum = 0;
-        command.CommandText = $"SELECT id, {Expression} FROM `{table.Name}` ORDER BY id";
+        RowChecksums checksums = new();
+        checksums._byId.Capacity = expectedRows;
+        command.CommandText = $"SELECT id, {CreateExpression(products)} FROM `{products.Name}` ORDER BY id";
         await using var reader = await command.ExecuteReaderAsync();
         while (await reader.ReadAsync())
-            Store(reader.GetInt32(0), reader.GetUInt64(1));
-        _known.TrimExcess();
-    }
-
-    /// <param name="checksum">Null for a product that is gone.</param>
-    internal void Store(int id, ulong? checksum)
-    {
-        Sum += (decimal)(checksum ?? 0) - _known.GetValueOrDefault(id);
-        if (checksum is { } value)
-            _known[id] = value;
-        else
-            _known.Remove(id);
-    }
-
-    /// <summary>Returns the current checksums of the products that differ, as <see cref="Store"/> takes them.</summary>
-    /// <returns>Null if there are too many.</returns>
-    internal async Task<Dictionary<int, ulong?>?> FindDifferencesAsync(MySqlCommand command)
-    {
-        var bits = BitOperations.Log2((uint)_known.Count) + 1;
-        List<(int First, int Last)> suspects = [(int.MinValue, int.MaxValue)];
-        Dictionary<int, decimal> stored = [];
-        for (var step = Steps - 1; step >= 0 && suspects.Count > 0; step--)
         {
-            var size = 1 << (bits * step / Steps);
-            stored = await ReadSumsAsync(command, suspects, size);
-            var known = SumKnown(suspects, size);
-            var differing = stored.Except(known).Concat(known.Except(stored)).Select(block => block.Key).Distinct();
-            suspects = [.. differing.Order().Select(first => (first, first + (size - 1)))];
-            if (suspects.Count > MaxBlocks)
-                return null;
+            var checksum = reader.GetUInt64(1);
+            checksums._byId.Add(reader.GetInt32(0), checksum);
+            checksums.Sum += checksum;
         }
 
-        return suspects.ToDictionary(block => block.First, block => stored.TryGetValue(block.First, out var sum) ? (ulong?)sum : null);
+        checksums._byId.TrimExcess();
+        return checksums;
     }
 
-    /// <summary>Returns the sums of the blocks within some ranges of IDs, by the first ID of each block.</summary>
-    /// <param name="size">The number of IDs in a block, a power of two.</param>
-    private async Task<Dictionary<int, decimal>> ReadSumsAsync(MySqlCommand command, List<(int First, int Last)> ranges, int size)
+    /// <summary>Returns the IDs of the products that are new, changed or gone.</summary>
+    internal IEnumerable<int> FindDifferences(RowChecksums earlier)
     {
-        var conditions = string.Join(
-            " OR ",
-            ranges.Select(range => FormattableString.Invariant($"id BETWEEN {range.First} AND {range.Last}"))
-        );
-        command.CommandText = $"SELECT CAST(id & -{size} AS SIGNED), SUM({Expression}) FROM `{table.Name}` WHERE {conditions} GROUP BY 1";
-        Dictionary<int, decimal> sums = [];
-        await using var reader = await command.ExecuteReaderAsync();
-        while (await reader.ReadAsync())
-            sums.Add(reader.GetInt32(0), reader.GetDecimal(1));
-        return sums;
+        if (earlier == this)
+            return [];
+
+        var newOrChanged = _byId.Where(product => earlier.Find(product.Key) != product.Value).Select(product => product.Key);
+        return newOrChanged.Concat(earlier._byId.Keys.Where(id => Find(id) is null));
     }
 
-    /// <inheritdoc cref="ReadSumsAsync"/>
-    private Dictionary<int, decimal> SumKnown(List<(int First, int Last)> ranges, int size)
-    {
-        Dictionary<int, decimal> sums = [];
-        var range = 0;
-        foreach (var (id, checksum) in _known)
-        {
-            while (range < ranges.Count && ranges[range].Last < id)
-                range++;
-            if (range < ranges.Count && ranges[range].First <= id)
-                sums[id & -size] = sums.GetValueOrDefault(id & -size) + checksum;
-        }
+    internal bool DiffersOnlyInLikes(RowChecksums earlier, int id) => Find(id) >> 32 == earlier.Find(id) >> 32;
 
-        return sums;
-    }
+    private ulong? Find(int id) => _byId.TryGetValue(id, out var checksum) ? checksum : null;
 }
