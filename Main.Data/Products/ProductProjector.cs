@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
@@ -13,36 +14,55 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
 {
     public async Task HandleAsync(MainDbContext db, IReadOnlyList<ProductEvent> events, CancellationToken cancellationToken)
     {
-        var ids = events.Select(change => change.ProductId).Distinct().ToList();
-        var products = await db
-            .Products.Where(product => ids.Contains(product.Id))
-            .ToDictionaryAsync(product => product.Id, cancellationToken);
-        List<Product> added = [];
-        var now = await ChangeCursor.ChooseTimeAsync(db, time.GetUtcNow().UtcDateTime, cancellationToken);
-        foreach (var change in events)
-            Apply(products, added, change, now);
-        if (added.Count == 0)
+        if (events.Count == 0)
             return;
 
-        // Tracking and saving new products would take half of the worker's time. The caller saves the others, which counts the change.
-        await db.InsertAsync(added, cancellationToken);
-        if (db.ChangeTracker.Entries<Product>().All(product => product.State == EntityState.Unchanged))
-            await db.CountChangeAsync(cancellationToken);
+        var stored = await LockAsync(db, events.Select(change => change.ProductId), cancellationToken);
+        var now = await ChangeCursor.ChooseTimeAsync(db, time.GetUtcNow().UtcDateTime, cancellationToken);
+        Dictionary<int, Product> changed = [];
+        foreach (var change in events)
+        {
+            var product = changed.GetValueOrDefault(change.ProductId) ?? stored.GetValueOrDefault(change.ProductId);
+            if (product is not null && change.Version <= product.Version && ProductVersions.IsValid(product.Version))
+                continue;
+
+            // An update or deletion can arrive before the event that created the product.
+            product ??= new Product { Id = change.ProductId, DeletedAt = now };
+            Apply(change, product, now);
+            changed[product.Id] = product;
+        }
+
+        if (changed.Count == 0)
+            return;
+
+        // A missing row can't be locked. If another transaction has added it meanwhile, the insert fails, and the caller tries again.
+        var isStored = changed.Values.ToLookup(product => stored.ContainsKey(product.Id));
+        await db.InsertAsync([.. isStored[false]], cancellationToken);
+        await db.OverwriteAsync([.. isStored[true]], cancellationToken);
+        await db.CountChangeAsync(cancellationToken);
     }
 
-    private static void Apply(Dictionary<int, Product> products, List<Product> added, ProductEvent change, DateTime now)
+    /// <summary>
+    /// Locks and returns the products that exist, in the order of their IDs. They aren't tracked, because the context would save each with a
+    /// statement of its own. The list of IDs is a derived table because MySQL can't lock rows through a table function.
+    /// </summary>
+    private static Task<Dictionary<int, Product>> LockAsync(MainDbContext db, IEnumerable<int> ids, CancellationToken cancellationToken)
     {
-        if (!products.TryGetValue(change.ProductId, out var product))
-        {
-            // An update or deletion can arrive before the event that created the product.
-            products[change.ProductId] = product = new Product { Id = change.ProductId, DeletedAt = now };
-            added.Add(product);
-        }
-        else if (change.Version <= product.Version && ProductVersions.IsValid(product.Version))
-        {
-            return;
-        }
+        var list = JsonSerializer.Serialize(ids.Distinct().Order());
+        return db
+            .Products.FromSql(
+                $"""
+                SELECT product.*
+                FROM (SELECT id FROM JSON_TABLE({list}, '$[*]' COLUMNS (id INT PATH '$')) AS listed) AS wanted
+                STRAIGHT_JOIN product FORCE INDEX (PRIMARY) ON product.id = wanted.id FOR UPDATE
+                """
+            )
+            .AsNoTracking()
+            .ToDictionaryAsync(product => product.Id, cancellationToken);
+    }
 
+    private static void Apply(ProductEvent change, Product product, DateTime now)
+    {
         // A product that has left the shop keeps its content, also if the time of its publication isn't recorded.
         var wasShown = product.DeletedAt is null || product.PublishedAt is not null || product.Title.Length > 0;
         if (!wasShown && change.Content is not null)

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
@@ -62,7 +63,7 @@ public sealed class ReplicaTests
             async (id, value, _) =>
             {
                 await using var db = scenario.OpenMain();
-                await using var transaction = await db.Database.BeginTransactionAsync();
+                await using var transaction = await db.Database.BeginTransactionAsync(IsolationLevel.ReadCommitted);
                 var content = new ProductContent(value.ToString(CultureInfo.InvariantCulture), "i");
                 await new ProductProjector(TimeProvider.System).HandleAsync(
                     db,

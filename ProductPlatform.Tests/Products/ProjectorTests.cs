@@ -1,3 +1,4 @@
+using System.Data;
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
@@ -64,13 +65,40 @@ public sealed class ProjectorTests : IAsyncLifetime
     public async Task Two_workers_cannot_overwrite_a_newer_event_with_an_older_one()
     {
         await ApplyAsync(Saved(1, "first", 1));
-        await using var slow = _scenario.OpenMain();
-        await new ProductProjector(TimeProvider.System).HandleAsync(slow, [Saved(1, "second", 2)], CancellationToken.None);
+        await using var first = _scenario.OpenMain();
+        await using var transaction = await first.Database.BeginTransactionAsync(IsolationLevel.ReadCommitted);
+        await new ProductProjector(TimeProvider.System).HandleAsync(first, [Saved(1, "third", 3)], CancellationToken.None);
 
-        await ApplyAsync(Saved(1, "third", 3));
+        var second = ApplyAsync(Saved(1, "second", 2));
+        await Eventually.IsTrueAsync(IsWorkerWaitingAsync, "the second worker waits for the product");
+        await transaction.CommitAsync();
+        await second;
 
-        await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() => slow.SaveChangesAsync());
+        var product = await first.Products.SingleAsync();
+        Assert.Equal(("third", 3L), (product.Title, product.Version));
     }
+
+    [Fact]
+    public async Task An_event_keeps_the_likes_that_are_committed_while_it_waits()
+    {
+        await ApplyAsync(Saved(1, "first", 1));
+        await using var liker = _scenario.OpenMain();
+        await using var transaction = await liker.Database.BeginTransactionAsync(IsolationLevel.ReadCommitted);
+        await liker.Database.ExecuteSqlAsync($"UPDATE product SET likes = likes + 1 WHERE id = 1");
+
+        var applying = ApplyAsync(Saved(1, "second", 2));
+        await Eventually.IsTrueAsync(IsWorkerWaitingAsync, "the worker waits for the product");
+        await transaction.CommitAsync();
+        await applying;
+
+        var product = await liker.Products.SingleAsync();
+        Assert.Equal(("second", 1), (product.Title, product.Likes));
+    }
+
+    private async Task<bool> IsWorkerWaitingAsync() =>
+        (await ServerSession.ListOfDatabaseAsync(_scenario.MainDatabase)).Exists(session =>
+            session.Seconds >= 1 && session.Statement.Contains("product", StringComparison.Ordinal)
+        );
 
     private async Task ApplyAsync(params ProductEvent[] events)
     {

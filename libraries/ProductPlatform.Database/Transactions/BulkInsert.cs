@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace ProductPlatform.Database.Transactions;
 
-/// <summary>Inserts many rows with one statement. EF Core would insert them one by one, because it reads the ID of each row.</summary>
+/// <summary>Writes many rows with one statement. EF Core would write them one by one, because it reads the result of each.</summary>
 public static class BulkInsert
 {
     /// <summary>With the longest products and events, a statement stays below the 16 MiB that MariaDB accepts by default.</summary>
@@ -31,13 +31,28 @@ public static class BulkInsert
             // A statement with a list of rows gets consecutive IDs, also while others insert (InnoDB, "simple inserts").
             var (statement, parameters) = CreateStatement(type.GetTableName()!, columns, rows);
             var ids = await db.ReadRowsAsync(
-                statement,
+                $"{statement}; SELECT CAST(LAST_INSERT_ID() AS SIGNED), CAST(@@auto_increment_increment AS SIGNED)",
                 parameters,
                 reader => (First: reader.GetInt64(0), Step: reader.GetInt64(1)),
                 cancellationToken
             );
             for (var row = 0; isGenerated && row < rows.Length; row++)
                 id.PropertyInfo!.SetValue(rows[row], Convert.ChangeType(ids[0].First + row * ids[0].Step, id.ClrType, null));
+        }
+    }
+
+    /// <summary>Writes all columns of entities that exist. Lock their rows when you read them, or the changes of others are lost.</summary>
+    public static async Task OverwriteAsync<T>(this DbContext db, IReadOnlyCollection<T> entities, CancellationToken cancellationToken)
+        where T : class
+    {
+        var type = db.Model.FindEntityType(typeof(T))!;
+        var columns = type.GetProperties().ToList();
+        var assignments = string.Join(", ", columns.Select(column => column.GetColumnName()).Select(name => $"{name} = VALUES({name})"));
+        foreach (var rows in entities.Chunk(MaxRows))
+        {
+            var (insert, parameters) = CreateStatement(type.GetTableName()!, columns, rows);
+            var statement = $"{insert} ON DUPLICATE KEY UPDATE {assignments}";
+            await db.Database.ExecuteSqlRawAsync(statement, parameters, cancellationToken);
         }
     }
 
@@ -54,7 +69,6 @@ public static class BulkInsert
             statement.Append(row == 0 ? "(" : ", (").AppendJoin(", ", values).Append(')');
         }
 
-        statement.Append("; SELECT CAST(LAST_INSERT_ID() AS SIGNED), CAST(@@auto_increment_increment AS SIGNED)");
         return (statement.ToString(), placeholders.Keys);
 
         string GetPlaceholder(object value) =>
