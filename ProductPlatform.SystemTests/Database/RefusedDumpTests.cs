@@ -109,7 +109,22 @@ public sealed class RefusedDumpTests : IAsyncLifetime, IDisposable
         var before = await DescribeAsync();
         await _root.ExecuteAsync("CREATE TABLE damaged (id int PRIMARY KEY); ALTER TABLE damaged DISCARD TABLESPACE");
 
-        await new KeptTables(_account).DropDamagedAsync(CancellationToken.None);
+        Assert.Equal(["damaged"], await new KeptTables(_account).DropDamagedAsync(CancellationToken.None));
+
+        Assert.Equal(before, await DescribeAsync());
+    }
+
+    [Fact]
+    public async Task A_table_that_the_account_may_not_read_is_not_deleted_as_damaged()
+    {
+        var before = await DescribeAsync();
+        await _root.ExecuteAsync($"REVOKE SELECT ON {_root.Database}.* FROM {_root.Database}");
+
+        // A connection reads the privileges for its database when it selects it.
+        await _account.ChangeDatabaseAsync(_root.Database);
+        await Assert.ThrowsAsync<MySqlException>(() => _account.ExecuteAsync("SELECT id FROM users"));
+
+        Assert.Empty(await new KeptTables(_account).DropDamagedAsync(CancellationToken.None));
 
         Assert.Equal(before, await DescribeAsync());
     }

@@ -30,7 +30,7 @@ public static class DatabaseCommand
     };
     private static readonly Option<bool> DropDamaged = new("--drop-damaged")
     {
-        Description = "First deletes the tables that the server can't open.",
+        Description = "First deletes the tables that the server reports as damaged.",
     };
 
     public static Command Create<TWorker, TContext>()
@@ -152,8 +152,8 @@ public static class DatabaseCommand
 
         // Connects without deleting a message, so that an unavailable broker is found before anything changes.
         await PurgeAsync(services, [], cancellationToken);
-        if (parse.GetValue(DropDamaged))
-            await kept.DropDamagedAsync(cancellationToken);
+        if (parse.GetValue(DropDamaged) && await kept.DropDamagedAsync(cancellationToken) is [_, ..] damaged)
+            await Console.Error.WriteLineAsync($"Deleted these damaged tables of {connection.Database}: {string.Join(", ", damaged)}.");
         await new DumpLoader(connection).LoadAsync(input, cancellationToken);
         await TWorker.AdaptRestoredAsync(connection, cancellationToken);
         if (parse.GetValue(NoCommit))

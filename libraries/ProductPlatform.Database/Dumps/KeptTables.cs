@@ -16,6 +16,30 @@ public sealed partial class KeptTables(DbConnection connection)
     private const string Marker = $"{Prefix}$open";
     private const string IdleMarker = $"{Prefix}$idle";
 
+    /// <summary>
+    /// A file of the table is missing (29, 1017, 1146, 1812, 1814, 1932), can't be read (1024, 1030) or is corrupt (the others). Other errors,
+    /// such as a missing privilege, say nothing about the data (MySQL Server Error Reference; MariaDB Error Codes).
+    /// </summary>
+    private static readonly int[] DamageErrors =
+    [
+        29,
+        1017,
+        1146,
+        1812,
+        1814,
+        1932,
+        1024,
+        1030,
+        144,
+        145,
+        1033,
+        1034,
+        1194,
+        1195,
+        1712,
+        1877,
+    ];
+
     /// <summary>Whether a replacement has begun and is neither committed nor rolled back.</summary>
     public async Task<bool> ExistAsync(CancellationToken cancellationToken) => (await ListAsync(cancellationToken)).Contains(Marker);
 
@@ -59,9 +83,11 @@ public sealed partial class KeptTables(DbConnection connection)
         await RenameConstraintsAsync(await ListAsync(cancellationToken), AddPrefix, cancellationToken);
     }
 
-    /// <summary>Deletes the tables that the server can't open, because they can't be kept.</summary>
-    public async Task DropDamagedAsync(CancellationToken cancellationToken)
+    /// <summary>Deletes the tables whose files the server reports as damaged or missing, because they can't be kept.</summary>
+    /// <returns>Their names.</returns>
+    public async Task<List<string>> DropDamagedAsync(CancellationToken cancellationToken)
     {
+        List<string> damaged = [];
         foreach (var table in await DatabaseTables.ListAsync(connection, cancellationToken))
         {
             try
@@ -70,9 +96,13 @@ public sealed partial class KeptTables(DbConnection connection)
             }
             catch (MySqlException exception) when (!exception.IsTransient && !cancellationToken.IsCancellationRequested)
             {
-                await DropAsync([table], cancellationToken);
+                if (DamageErrors.Contains(exception.Number))
+                    damaged.Add(table);
             }
         }
+
+        await DropAsync(damaged, cancellationToken);
+        return damaged;
     }
 
     /// <summary>Frees the names of the kept triggers. Call it only for a dump that needs them, because it can need more privileges.</summary>

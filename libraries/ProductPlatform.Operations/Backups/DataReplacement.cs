@@ -19,7 +19,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
     public bool MayHaveLostEvents { get; private set; }
 
     /// <summary>Stops the services, and loads and migrates both databases.</summary>
-    /// <param name="dropsDamaged">Whether tables that the server can't open are deleted instead of kept.</param>
+    /// <param name="dropsDamaged">Whether tables that the server reports as damaged are deleted instead of kept.</param>
     public async Task LoadAsync(bool dropsDamaged, CancellationToken cancellationToken)
     {
         await output.WriteLineAsync("Restoring the pictures and the databases");
@@ -35,7 +35,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
                 .GetProgram(worker)
                 .WithArguments(["database", "load", "--replace", "--no-commit", .. dropsDamaged ? ["--drop-damaged"] : (string[])[]])
                 .WithStandardInputPipe(PipeSource.FromStream(dump))
-                .RunAsync(cancellationToken);
+                .RunAsync(cancellationToken, warnings: dropsDamaged ? output : null);
         }
 
         await platform.MigrateAsync(cancellationToken);

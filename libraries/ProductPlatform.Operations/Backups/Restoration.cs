@@ -181,6 +181,8 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         Undo?.Invoke();
         File.Delete(platform.RestoreMarker);
         var outcome = "The backup was not restored. The previous data is unchanged.";
+        if (_dropsDamaged)
+            outcome += " Only tables that the server reports as damaged don't return.";
         if (replacement.MayHaveLostEvents)
             outcome += $" If the running shop lacks the latest changes of products, run '{platform.CommandPrefix} admin-worker resync'.";
         if (!RestartsAfterFailure)
