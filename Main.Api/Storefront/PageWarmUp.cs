@@ -1,12 +1,14 @@
 using Main.Api.Catalogue;
 using Main.Api.Catalogue.Memory;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Storefront;
 
 /// <summary>Reads the catalogue at startup and renders one page of each kind, so that no visitor waits for that.</summary>
 internal sealed partial class PageWarmUp(
     LiveCatalogue catalogue,
+    VersionReader<MainDbContext> versions,
     CurrentShop shop,
     InnerRequests requests,
     IOptions<CatalogueOptions> options,
@@ -16,6 +18,7 @@ internal sealed partial class PageWarmUp(
 ) : BackgroundService
 {
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(2);
 
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -30,12 +33,8 @@ internal sealed partial class PageWarmUp(
         {
             var productPage = await RenderAllAsync(stoppingToken).WaitAsync(options.Value.WarmUpLimit, time, stoppingToken);
             _ready.SetResult();
-            for (var number = 0; number < options.Value.WarmUpViews && !environment.IsDevelopment(); number++)
-            {
-                await Task.Delay(RepeatInterval, time, stoppingToken);
-                await requests.GetAsync(number % 2 == 0 ? "/" : "/?q=e", stoppingToken);
-                await requests.GetAsync(productPage, stoppingToken);
-            }
+            if (!environment.IsDevelopment())
+                await RepeatViewsAsync(productPage, stoppingToken);
         }
         catch (Exception exception)
         {
@@ -70,6 +69,24 @@ internal sealed partial class PageWarmUp(
         foreach (var address in addresses.Concat(addresses))
             await requests.GetAsync(address, cancellationToken);
         return productPage;
+    }
+
+    /// <summary>Makes .NET optimize the code of pages. It waits while products change, because each view would first read the changes.</summary>
+    private async Task RepeatViewsAsync(string productPage, CancellationToken cancellationToken)
+    {
+        var known = await versions.ReadAsync();
+        for (var number = 0; number < options.Value.WarmUpViews; number++)
+        {
+            await Task.Delay(RepeatInterval, time, cancellationToken);
+            while (await versions.ReadAsync() is var version && version != known)
+            {
+                known = version;
+                await Task.Delay(QuietTime, time, cancellationToken);
+            }
+
+            await requests.GetAsync(number % 2 == 0 ? "/" : "/?q=e", cancellationToken);
+            await requests.GetAsync(productPage, cancellationToken);
+        }
     }
 
     private static partial class Log

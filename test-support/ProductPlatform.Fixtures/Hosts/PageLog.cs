@@ -10,6 +10,8 @@ internal sealed class PageLog : ResultFilterAttribute
 
     internal HashSet<string> Paths => [.. _paths];
 
+    internal int Count => _paths.Count;
+
     public override void OnResultExecuted(ResultExecutedContext context)
     {
         if (context is { Exception: null, HttpContext.Response.StatusCode: 200 })
