@@ -2,11 +2,20 @@ using System.Runtime.InteropServices;
 
 namespace ProductPlatform.ServiceDefaults;
 
+public sealed class IdleMemoryOptions
+{
+    public const string SectionName = "IdleMemory";
+
+    /// <summary>Whether a quiet process returns unused memory to the system. Requests wait meanwhile.</summary>
+    public bool Enabled { get; set; } = true;
+}
+
 /// <summary>
 /// Returns unused memory to the system when a process has become quiet after some work. .NET collects garbage only while a process
 /// allocates, so an idle one would keep what an import has needed (docs/contribute/decisions.md#settings-save-the-idle-memory).
 /// </summary>
-internal sealed partial class IdleMemory : BackgroundService
+internal sealed partial class IdleMemory(IOptions<IdleMemoryOptions> options, TimeProvider time, ILogger<IdleMemory> logger)
+    : BackgroundService
 {
     private const long MiB = 1024 * 1024;
 
@@ -23,9 +32,12 @@ internal sealed partial class IdleMemory : BackgroundService
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        if (!options.Value.Enabled)
+            return;
+
         long allocated = 0;
         long releasedSize = 0;
-        using var timer = new PeriodicTimer(Interval);
+        using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var before = allocated;
@@ -33,8 +45,12 @@ internal sealed partial class IdleMemory : BackgroundService
             if (allocated - before > MaxQuietAllocation || Environment.WorkingSet - releasedSize < MinGrowth)
                 continue;
 
+            var size = Environment.WorkingSet;
+            var paused = GC.GetTotalPauseDuration();
             Release();
+            var pause = GC.GetTotalPauseDuration() - paused;
             releasedSize = Environment.WorkingSet;
+            Log.Released(logger, size / MiB, releasedSize / MiB, (long)pause.TotalMilliseconds);
         }
     }
 
@@ -52,4 +68,10 @@ internal sealed partial class IdleMemory : BackgroundService
 
     [LibraryImport("libc", EntryPoint = "malloc_trim")]
     private static partial int TrimNativeHeap(nuint padding);
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Debug, "Reduced the memory from {Before} to {After} MiB, with a pause of {Milliseconds} ms.")]
+        internal static partial void Released(ILogger logger, long before, long after, long milliseconds);
+    }
 }

@@ -19,6 +19,7 @@ public static class ServiceDefaultsExtensions
         builder.Services.AddVersionLog();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<PrintedCommands>();
+        builder.AddSettings<IdleMemoryOptions>(IdleMemoryOptions.SectionName);
         builder.Services.AddHostedService<IdleMemory>();
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);
