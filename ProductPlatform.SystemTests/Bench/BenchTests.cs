@@ -10,7 +10,7 @@ namespace ProductPlatform.SystemTests.Bench;
 [Trait("Category", "Bench")]
 public sealed class BenchTests(ITestOutputHelper output)
 {
-    private const int Workloads = 83;
+    private const int Workloads = 87;
 
     [Fact]
     public async Task Every_workload_has_a_result()

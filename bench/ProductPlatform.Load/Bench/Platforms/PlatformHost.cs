@@ -24,6 +24,9 @@ internal sealed record PlatformKind(int Products, bool ExportsTelemetry = false)
     /// <summary>The pause between two comparisons of the services; null for that of a deployment.</summary>
     public TimeSpan? ComparisonInterval { get; init; }
 
+    /// <summary>An environment variable for all services; null for none.</summary>
+    public KeyValuePair<string, string>? Setting { get; init; }
+
     /// <summary>The programs of another version; null for those of this run.</summary>
     public ShippedPrograms? Programs { get; init; }
 }
@@ -84,6 +87,7 @@ internal sealed class PlatformHost : IAsyncDisposable
                 ComparisonInterval = kind.ComparisonInterval,
                 Environment = (await GetEnvironmentAsync(kind))
                     .Concat(programs.GetVariables())
+                    .Concat(kind.Setting is { } setting ? [setting] : [])
                     .Append(new("Webhooks__AllowedHosts", WebhookReceiver.Host))
                     .Append(new("Pictures__Folder", Directory.CreateDirectory(Path.Combine(_directory, $"pictures-{_started}")).FullName))
                     .ToDictionary(),

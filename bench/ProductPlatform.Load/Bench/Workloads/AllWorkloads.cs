@@ -13,6 +13,8 @@ internal static class AllWorkloads
             .. QuietShopWorkloads.All,
             SingleChangeWorkload.Rows,
             OwnerSessionWorkload.Memory,
+            OwnerSessionWorkload.Returned,
+            .. IdlePauseWorkload.For(options),
             .. ListWorkloads.SmallCatalogue,
             .. TelemetryWorkloads.All,
             .. ChangingListWorkload.All,

@@ -1,4 +1,3 @@
-using System.Globalization;
 using MySqlConnector;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
@@ -78,16 +77,13 @@ internal static class IdleComparisonWorkload
 
     private static async Task<double> CountRowsAsync(MySqlConnection database, ConsistencyMetrics metrics)
     {
-        var first = await ReadExaminedAsync(database);
-        var rowsOfReading = await ReadExaminedAsync(database) - first;
         var finished = await WaitForMoreAsync(metrics, await metrics.CountRoundsAsync());
         List<double> rows = [];
         while (rows.Count < ComparisonsPerRound)
         {
-            var before = await ReadExaminedAsync(database);
-            var comparisons = await WaitForMoreAsync(metrics, finished) - finished;
-            rows.Add((double)(await ReadExaminedAsync(database) - before - rowsOfReading) / comparisons);
-            finished += comparisons;
+            var before = finished;
+            var examined = await ExaminedRows.CountAsync(database, async () => finished = await WaitForMoreAsync(metrics, before));
+            rows.Add((double)examined / (finished - before));
         }
 
         return GetMedian(rows);
@@ -95,20 +91,6 @@ internal static class IdleComparisonWorkload
 
     private static Task<int> WaitForMoreAsync(ConsistencyMetrics metrics, int finished) =>
         Eventually.GetAsync(metrics.CountRoundsAsync, comparisons => comparisons > finished, Timeout);
-
-    /// <summary>MariaDB counts the rows that an index condition rejects separately, as attempts without a match.</summary>
-    private static async Task<long> ReadExaminedAsync(MySqlConnection database)
-    {
-        await using var command = new MySqlCommand("SHOW GLOBAL STATUS LIKE 'Handler%'", database);
-        await using var reader = await command.ExecuteReaderAsync();
-        Dictionary<string, long> counters = [];
-        while (await reader.ReadAsync())
-            counters[reader.GetString(0)] = long.Parse(reader.GetString(1), CultureInfo.InvariantCulture);
-
-        var rejected = counters.GetValueOrDefault("Handler_icp_attempts") - counters.GetValueOrDefault("Handler_icp_match");
-        return rejected
-            + counters.Where(counter => counter.Key.StartsWith("Handler_read_", StringComparison.Ordinal)).Sum(counter => counter.Value);
-    }
 
     private static double GetMedian(List<double> values) => Measurement.FromRounds(values).Figure;
 }

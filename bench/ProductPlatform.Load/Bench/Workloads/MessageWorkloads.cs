@@ -19,7 +19,10 @@ internal static class MessageWorkloads
     internal static IEnumerable<Workload> Likes => [new("Likes from commit in Main to count in Admin", Units.Rate, Limit, CountLikesAsync)];
 
     internal static IEnumerable<Workload> Products =>
-        [new("Product events through Main.Worker", Units.Rate, Limit, ProjectProductsAsync) { Goal = Goal.AtLeast(0.3) }];
+        [
+            new("Product events through Main.Worker", Units.Rate, Limit, ProjectProductsAsync) { Goal = Goal.AtLeast(0.3) },
+            new("Product updates through Main.Worker", Units.Rate, Limit, UpdateProductsAsync),
+        ];
 
     /// <summary>Commits the events of many likes at once and waits until Admin has counted them.</summary>
     private static async Task<Measurement> CountLikesAsync(PlatformHost host)
@@ -55,21 +58,13 @@ internal static class MessageWorkloads
             {
                 await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
                 var counted = await Platform.ReadAsync(main, count) + messages;
-                await platform.MainWorker.FreezeAsync();
-                try
-                {
-                    await publisher.PublishAsync(
-                        Topology.MainQueue,
-                        Enumerable
-                            .Range(next, messages)
-                            .Select(id => Events.ProductSaved(EventNames.ProductCreated, id, BulkRows.Title(id), ProductVersions.First))
-                    );
-                }
-                finally
-                {
-                    await platform.MainWorker.ResumeAsync();
-                }
-
+                await FillQueueAsync(
+                    platform,
+                    publisher,
+                    EventNames.ProductCreated,
+                    Enumerable.Range(next, messages),
+                    ProductVersions.First
+                );
                 next += messages;
 
                 // The worker applies the events in their order. Counting all rows at each check would keep the server busy.
@@ -79,6 +74,49 @@ internal static class MessageWorkloads
                     : throw new InvalidOperationException("Main.Worker has skipped product events.");
             }
         );
+    }
+
+    /// <summary>Changes the same products in each round. The warm-up creates them.</summary>
+    private static async Task<Measurement> UpdateProductsAsync(PlatformHost host)
+    {
+        const int first = 9_000_000;
+        var platform = await host.UseAsync(ListWorkloads.Small);
+        await platform.SettleAsync();
+        await using var publisher = await PipelinedPublisher.OpenAsync(platform.Scenario.Broker);
+        var version = ProductVersions.First;
+        return await CompareAsync(
+            host,
+            platform,
+            async messages =>
+            {
+                await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
+                await FillQueueAsync(platform, publisher, EventNames.ProductUpdated, Enumerable.Range(first, messages), ++version);
+                return await DrainAsync(main, $"SELECT version FROM product WHERE id = {first + messages - 1}", version, messages);
+            }
+        );
+    }
+
+    /// <summary>Publishes an event for each product while Main.Worker is frozen. Each version has another title.</summary>
+    private static async Task FillQueueAsync(
+        Platform platform,
+        PipelinedPublisher publisher,
+        string type,
+        IEnumerable<int> ids,
+        long version
+    )
+    {
+        await platform.MainWorker.FreezeAsync();
+        try
+        {
+            await publisher.PublishAsync(
+                Topology.MainQueue,
+                ids.Select(id => Events.ProductSaved(type, id, BulkRows.Title(id + (int)version), version))
+            );
+        }
+        finally
+        {
+            await platform.MainWorker.ResumeAsync();
+        }
     }
 
     private static async Task<Measurement> CompareAsync(PlatformHost host, Platform platform, Func<int, Task<Sample>> consume)

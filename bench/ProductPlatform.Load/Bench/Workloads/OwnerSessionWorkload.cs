@@ -8,8 +8,8 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.Load.Bench.Workloads;
 
 /// <summary>
-/// Lets an owner work in a small shop of this version and of release 1.2.0, and compares the memory of their services when they are idle
-/// again. Each version has its own copy of the runtime, so they share no pages.
+/// Lets an owner work in two small shops, and compares the memory of their services when they are idle again. Each version has its own copy
+/// of the runtime, so different versions share no pages.
 /// </summary>
 internal static class OwnerSessionWorkload
 {
@@ -39,39 +39,51 @@ internal static class OwnerSessionWorkload
     private static readonly string[] ShopPages = ["/", "/?q=mug", "/?sort=price", "/categories", "/products/1", "/products/2"];
 
     internal static Workload Memory =>
-        new("Idle memory of the four services after an owner's session", Units.Memory, "release 1.2.0", RunAsync)
+        new("Idle memory of the four services after an owner's session", Units.Memory, "release 1.2.0", CompareReleaseAsync)
         {
             Goal = Goal.AtMost(0.85),
         };
 
-    private static async Task<Measurement> RunAsync(PlatformHost host)
-    {
-        await host.StopAllExceptAsync();
-        var current = QuietShopWorkloads.CreateKind(40);
+    internal static Workload Returned =>
+        new("Idle memory that is returned after an owner's session", "MiB", "the same with IdleMemory:Enabled=false", CompareSwitchAsync);
 
+    private static PlatformKind Current => QuietShopWorkloads.CreateKind(40);
+
+    private static async Task<Measurement> CompareReleaseAsync(PlatformHost host)
+    {
         // A quick run compares a platform with itself, because building the release takes minutes.
         var released = host.Options.Quick
-            ? current
-            : current with
+            ? Current
+            : Current with
             {
                 Programs = await ShippedPrograms.FromReleaseAsync(Release, SettingsOfRelease),
             };
-        var baseline = await host.UseAsync(released);
-        var platform = await host.UseAsync(current, released);
+        return await CompareAsync(host, released, (memory, baseline) => memory / baseline);
+    }
+
+    /// <summary>Both shops share the pages of their programs, which would distort a ratio.</summary>
+    private static Task<Measurement> CompareSwitchAsync(PlatformHost host) =>
+        CompareAsync(host, Current with { Setting = new("IdleMemory__Enabled", "false") }, (memory, baseline) => baseline - memory);
+
+    private static async Task<Measurement> CompareAsync(PlatformHost host, PlatformKind other, Func<double, double, double> compare)
+    {
+        await host.StopAllExceptAsync();
+        var baseline = await host.UseAsync(other);
+        var platform = await host.UseAsync(Current, other);
         await WorkAsync(baseline, "first-owner");
         await WorkAsync(platform, "second-owner");
 
         await Task.Delay(host.Options.Steady);
-        List<double> ratios = [];
+        List<double> figures = [];
         for (var reading = 0; reading < Readings; reading++)
         {
             await Task.Delay(host.Options.Steady / 6);
-            ratios.Add(ReadMemory(platform).Values.Sum() / ReadMemory(baseline).Values.Sum());
+            figures.Add(compare(ReadMemory(platform).Values.Sum(), ReadMemory(baseline).Values.Sum()));
         }
 
-        return Measurement.FromRounds(ratios) with
+        return Measurement.FromRounds(figures) with
         {
-            Notes = [Describe("this version", platform), Describe("the release", baseline)],
+            Notes = [Describe("this version", platform), Describe("the baseline", baseline)],
         };
     }
 

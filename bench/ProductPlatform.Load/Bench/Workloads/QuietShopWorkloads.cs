@@ -26,7 +26,7 @@ internal static class QuietShopWorkloads
             {
                 Goal = Goal.AtMost(2),
             },
-            new("Quiet shop, rows that a request reads", "rows", "none", CountRowsAsync),
+            new("Quiet shop, rows examined during a request", "rows", "none", CountRowsAsync),
             new("Quiet shop, the first page after /ready", Units.Time, "the tenth page, time", OpenFirstPagesAsync)
             {
                 Goal = Goal.AtMost(5),
@@ -107,7 +107,7 @@ internal static class QuietShopWorkloads
             $"{name}: page {medians[(address, "page")]:0.0} ms, search {medians[(address, "search")]:0.0} ms";
     }
 
-    /// <summary>Counts what the server sends to all processes during a request, so the result can include a row of their polling.</summary>
+    /// <summary>Counts for all processes. The median leaves out the requests during which an API has calculated a checksum.</summary>
     private static async Task<Measurement> CountRowsAsync(PlatformHost host)
     {
         var shops = await StartAsync(host);
@@ -118,14 +118,10 @@ internal static class QuietShopWorkloads
         {
             await Task.Delay(TimeSpan.FromSeconds(2));
             foreach (var shop in shops)
-            {
-                var before = await Platform.ReadStatusAsync(database, "Rows_sent");
-                await browser.TimeAsync(shop.MainApi.Address, path);
-                rows.Add(await Platform.ReadStatusAsync(database, "Rows_sent") - before);
-            }
+                rows.Add(await ExaminedRows.CountAsync(database, () => browser.TimeAsync(shop.MainApi.Address, path)));
         }
 
-        return new Measurement { Figure = rows.Max(), Notes = [$"the most of {rows.Count} requests; the median is {GetMedian(rows)}"] };
+        return new Measurement { Figure = GetMedian(rows), Notes = [$"the median of {rows.Count} requests; the most is {rows.Max()}"] };
     }
 
     /// <summary>Each page has another number, so none comes from the cache.</summary>

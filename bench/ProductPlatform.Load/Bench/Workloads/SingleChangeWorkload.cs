@@ -5,7 +5,7 @@ using ProductPlatform.Load.Bench.Platforms;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 
-/// <summary>Counts the rows that the database sends to all services after one change, beyond those of an idle time of the same length.</summary>
+/// <summary>Compares the rows that the database examines for all services after one change with those of an idle time of the same length.</summary>
 internal static class SingleChangeWorkload
 {
     private const int Products = 3300;
@@ -14,7 +14,10 @@ internal static class SingleChangeWorkload
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(6);
 
     internal static Workload Rows =>
-        new($"Rows read because of one like or edit, {Products:N0} products", "rows", "none", RunAsync) { Goal = Goal.AtMost(100) };
+        new($"Rows examined after one like or edit, {Products:N0} products", "× rows", "an idle time of the same length", RunAsync)
+        {
+            Goal = Goal.AtMost(2),
+        };
 
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {
@@ -32,21 +35,24 @@ internal static class SingleChangeWorkload
         await using var database = await Platform.OpenAsync(platform.Scenario.MainDatabase);
         await Task.WhenAll(Task.Delay(Window), QuietShopWorkloads.WaitForWarmUpAsync(host));
 
-        List<(double Like, double Edit)> rounds = [];
+        List<(double Idle, double Like, double Edit)> rounds = [];
         for (var round = 1; round <= host.Options.Rounds; round++)
         {
             var product = round * Products / (host.Options.Rounds + 1);
             var idle = await CountAsync(database, () => Task.CompletedTask);
             var like = await CountAsync(database, () => VisitorLikes.SendAsync(shop, new WrkRequest($"/products/{product}/like", "POST")));
             var edit = await CountAsync(database, () => EditAsync(admin, product));
-            rounds.Add((like - idle, edit - idle));
+            rounds.Add((idle, like, edit));
         }
 
-        return Measurement.FromRounds(rounds.ConvertAll(round => Math.Max(round.Like, round.Edit))) with
+        // A window has one checksum more or fewer, so all of them make the baseline.
+        var baseline = rounds.Average(round => round.Idle);
+        return Measurement.FromRounds(rounds.ConvertAll(round => Math.Max(round.Like, round.Edit) / baseline)) with
         {
             Notes =
             [
-                $"on average {rounds.Average(round => round.Like):0} for a like, and {rounds.Average(round => round.Edit):0} for an edit",
+                $"on average {baseline:N0} in {Window.TotalSeconds:0} idle seconds, "
+                    + $"{rounds.Average(round => round.Like):N0} with a like, and {rounds.Average(round => round.Edit):N0} with an edit",
             ],
         };
     }
@@ -58,10 +64,6 @@ internal static class SingleChangeWorkload
         response.EnsureSuccessStatusCode();
     }
 
-    private static async Task<long> CountAsync(MySqlConnection database, Func<Task> change)
-    {
-        var before = await Platform.ReadStatusAsync(database, "Rows_sent");
-        await Task.WhenAll(change(), Task.Delay(Window));
-        return await Platform.ReadStatusAsync(database, "Rows_sent") - before;
-    }
+    private static Task<long> CountAsync(MySqlConnection database, Func<Task> change) =>
+        ExaminedRows.CountAsync(database, () => Task.WhenAll(change(), Task.Delay(Window)));
 }
