@@ -79,10 +79,10 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         await other.Database.ExecuteSqlAsync($"UPDATE product SET price = 50 WHERE id = {lamp.Id}");
 
         var sending = lamp.SendAsync(form);
-        var waiting = other.Database.SqlQuery<long>(
-            $"SELECT id AS Value FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE '%product.id FOR UPDATE%'"
+        await Eventually.GetAsync(
+            () => ServerSession.ListOfDatabaseAsync(dashboard.Database),
+            sessions => sessions.Exists(session => session.Statement.Contains("product.id FOR UPDATE", StringComparison.Ordinal))
         );
-        await Eventually.GetAsync(() => waiting.ToListAsync(), connections => connections.Count > 0);
         await transaction.CommitAsync();
 
         AssertNamed(lamp, await sending);
