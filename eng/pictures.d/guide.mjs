@@ -103,6 +103,8 @@ async function products(page, take) {
   await take('featured', 'main');
   await page.goto('/admin/products?category=Living');
   await page.getByText(/^Discard \d+ photos/).click();
+  // The page offers to undo that until it is loaded again.
+  await page.reload();
   await take('sold-out', 'main', page.locator('.availability').first());
   await page.getByLabel('Select this page').check();
   await take('hide', 'main .list', control(page, 'Hide in shop'));
