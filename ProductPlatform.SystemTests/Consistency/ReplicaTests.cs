@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Main.Data.Products;
+using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
