@@ -1,9 +1,10 @@
 using System.Net;
+using System.Text.RegularExpressions;
 
 namespace ProductPlatform.SystemTests.OneServer;
 
 /// <summary>Reads the commands that the platform tells its owner to run.</summary>
-internal static class Advice
+internal static partial class Advice
 {
     /// <summary>Returns the first command of an output, at or after a word, without <c>sudo</c>.</summary>
     public static string FindCommand(string output, string after = "")
@@ -15,4 +16,10 @@ internal static class Advice
     }
 
     public static string FindOnPage(string html) => WebUtility.HtmlDecode(html.Split(["<code>", "</code>"], StringSplitOptions.None)[1]);
+
+    /// <summary>Returns the subjects of the notes in the output of <c>status</c>.</summary>
+    public static IEnumerable<string> ListNotes(string status) => Note().Matches(status).Select(note => note.Groups[1].Value);
+
+    [GeneratedRegex(@"^note +(\w+)", RegexOptions.Multiline)]
+    private static partial Regex Note();
 }

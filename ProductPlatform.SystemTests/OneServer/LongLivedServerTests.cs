@@ -106,7 +106,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         var status = await host.RunAsync($"{packages} >/root/packages; productplatform status");
         Assert.Matches(@"ok +Programs +built .*, with \.NET 10\.0\.\d+\nnote +System +Automatic updates are off", status);
         await host.RunAsync($"{FindCommand(status, "Automatic")} --no-install-recommends >/dev/null");
-        Assert.Contains("automatic updates are on\nAll is well.", await host.RunAsync("productplatform status"), StringComparison.Ordinal);
+        Assert.Matches(@"ok +System +automatic updates are on\n", await host.RunAsync("productplatform status"));
 
         status = await host.RunAsync("rm /etc/apt/apt.conf.d/20auto-upgrades && productplatform status");
         await host.RunAsync($"{FindCommand(status, "Automatic")} && productplatform status | grep 'updates are on'");

@@ -64,7 +64,8 @@ public sealed class NewServerTests(ITestOutputHelper output)
         Assert.Contains("Last backup:", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
         await host.AssertOnlyWebServerIsPublicAsync();
         await PublicShop.AssertPrivateRoutesAreClosedAsync();
-        Assert.Equal(15, (await host.RunAsync("productplatform status")).Split('\n').Length);
+        var status = await host.RunAsync("productplatform status");
+        Assert.Equal(["Copy", "Alerts", "System"], Advice.ListNotes(status));
         return owner;
     }
 
