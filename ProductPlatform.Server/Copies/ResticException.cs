@@ -57,8 +57,8 @@ internal sealed partial class ResticException(ResticCause cause, RepositoryAddre
             | (?<LocalDiskFull>restic-temp.*no\ space\ left)
             | (?<Full>no\ space\ left|quota|minimum\ free|cap\ exceeded|insufficient\ storage)
             | (?<Undeletable>Remove\(<.*(denied|forbidden|not\ permitted|not\ authorized|not\ entitled|unauthorized)|unable\ to\ remove\ \S+\ from)
-            # After a refusal, the SFTP client of restic 0.14 tries to delete a folder of that name, and reports only this second error.
-            | (?<Undeletable>Remove\(<.*retrying\ after.*file\ does\ not\ exist)
+            # After a refusal, the SFTP client of restic tries to delete a folder of that name, and reports only this second error.
+            | (?<Undeletable>Remove\(<.*file\ does\ not\ exist)
             | (?<Denied>access\ ?key|signature\ we\ calculated|access\ ?denied|(?<!connect:\ )permission\ denied|forbidden|read-only\ file\ system)
             | (?<Missing>(<config/>|open\ config\ file).*((bucket|key|file)\ does\ not\ exist|no\ such\ file))
             | (?<Unreachable>dial\ tcp|timeout|timed\ out|connection\ re|sftp\ session|x509:|tls:|response\ to\ https)

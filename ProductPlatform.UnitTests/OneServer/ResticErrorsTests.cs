@@ -3,7 +3,7 @@ using ProductPlatform.Server.Copies;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
-/// <summary>Tests that a failure of restic keeps its reason. The lines are those of restic 0.14.0 and 0.18.1.</summary>
+/// <summary>Tests that a failure of restic keeps its reason. The lines are those of restic 0.14 and 0.18.</summary>
 public sealed class ResticErrorsTests
 {
     private static readonly string[] Frames =
@@ -21,6 +21,7 @@ public sealed class ResticErrorsTests
     [InlineData("Undeletable", "Remove(<lock/6283e9bf15>) failed: client.RemoveObject: Access Denied")]
     [InlineData("Undeletable", "Remove(<snapshot/497ea3276e>) returned error, retrying after 1.3s: client.RemoveObject: Access Denied")]
     [InlineData("Undeletable", "Remove(<lock/42a736968e>) returned error, retrying after 1.31013006s: file does not exist")]
+    [InlineData("Undeletable", "Remove(<lock/5a5ecb93f3>) failed: Remove /shop/locks/5a5ecb93f3dbf7c9: file does not exist")]
     [InlineData("Undeletable", "unable to remove snapshot/34b0ba91bad8eb1b from the repository")]
     [InlineData("Denied", "Save(<lock/6283e9bf15>) failed: client.PutObject: Access Denied")]
     [InlineData("Unreachable", "Fatal: unable to open config file: dial tcp 192.0.2.1:9000: connect: permission denied")]
