@@ -22,18 +22,26 @@ internal sealed partial class BatchTransaction<TContext, TEvent>(
     /// </summary>
     private static readonly TimeSpan MaxAcknowledgeTime = TimeSpan.FromSeconds(30);
 
+    private const int MaxLostRaces = 3;
+
     /// <param name="lockWait">The lock timeout of a statement, in whole seconds. It must be shorter than the command timeout.</param>
     internal async Task<CommittedBatch> CommitAsync(IReadOnlyList<Delivery> batch, TimeSpan lockWait, CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        var db = scope.ServiceProvider.GetRequiredService<TContext>();
-
-        // The caller decides when to retry, because other messages are waiting.
-        return await db.InTransactionAsync(
-            token => ApplyAsync(db, batch, token),
-            cancellationToken,
-            new TransactionOptions { LockTimeout = lockWait, Retry = false }
-        );
+        // The caller decides when to retry after a failure, because other messages are waiting.
+        var options = new TransactionOptions { LockTimeout = lockWait, Retry = false };
+        for (var lostRaces = 0; ; lostRaces++)
+        {
+            await using var scope = scopes.CreateAsyncScope();
+            var db = scope.ServiceProvider.GetRequiredService<TContext>();
+            try
+            {
+                return await db.InTransactionAsync(token => ApplyAsync(db, batch, token), cancellationToken, options);
+            }
+            catch (Exception exception) when (DatabaseFailure.IsDuplicate(exception, "PRIMARY") && lostRaces < MaxLostRaces)
+            {
+                // Another consumer has added an ID to the inbox meanwhile, such as that of a removed like. The next attempt finds it.
+            }
+        }
     }
 
     /// <summary>
