@@ -1,6 +1,6 @@
 // Cancel discards the drafts of a form, and the next page offers Undo. Signing out removes all drafts of the user.
 import { createUndoNote } from './draft-notes.js';
-import { bringBack, listOwnDrafts, ownPrefix } from './draft-store.js';
+import { bringBack, listOwnDrafts, ownPrefix, removeAtSignOut } from './draft-store.js';
 import { tabStorage } from './storage.js';
 import { T } from './texts.js';
 
@@ -35,10 +35,9 @@ if (cancelled?.drafts.every(({ key }) => key.startsWith(ownPrefix))) {
 }
 
 document.querySelector('[data-sign-out]')?.addEventListener('submit', event => {
-  const drafts = listOwnDrafts();
-  if (drafts.length > 0 && !confirm(T('Signing out discards what you have typed and not saved. Sign out anyway?'))) {
+  if (listOwnDrafts().length > 0 && !confirm(T('Signing out discards what you have typed and not saved. Sign out anyway?'))) {
     event.preventDefault();
     return;
   }
-  for (const { storage, key } of drafts) storage.remove(key);
+  removeAtSignOut();
 });

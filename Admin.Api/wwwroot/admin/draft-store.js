@@ -17,6 +17,13 @@ export const createId = () => Array.from(crypto.getRandomValues(new Uint8Array(1
 /** @type {string} */
 const tab = tabStorage.read('tab') ?? createId();
 
+/** Gets a new value when a user signs out. A page that was open at that time stores no more drafts. */
+const signOutKey = `sign-out:${cookiePath}`;
+const lastSignOut = browserStorage.read(signOutKey);
+
+/** @type {(storage: typeof browserStorage, key: string, record: object) => boolean} */
+const store = (storage, key, record) => browserStorage.read(signOutKey) === lastSignOut && storage.write(key, record);
+
 /** @type {(one: unknown, other: unknown) => boolean} */
 const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
@@ -60,12 +67,26 @@ export const markAsSent = drafts => tabStorage.write(sentKey, drafts.filter(Bool
 export const bringBack = drafts => {
   tabStorage.write('tab', tab);
   for (const { area, key, record } of drafts) {
-    (area === tabStorage.area ? tabStorage : browserStorage).write(key, { ...record, tab, at: Date.now() });
+    store(area === tabStorage.area ? tabStorage : browserStorage, key, { ...record, tab, at: Date.now() });
   }
 };
 
 export const listOwnDrafts = () =>
   [browserStorage, tabStorage].flatMap(storage => storage.keys().flatMap(key => (key.startsWith(ownPrefix) ? [{ storage, key }] : [])));
+
+const removeOwnDrafts = () => {
+  for (const { storage, key } of listOwnDrafts()) storage.remove(key);
+};
+
+/** Removes the user's drafts, also those that other tabs keep for themselves. */
+export const removeAtSignOut = () => {
+  removeOwnDrafts();
+  browserStorage.write(signOutKey, createId());
+};
+
+addEventListener('storage', ({ key }) => {
+  if (key === signOutKey) removeOwnDrafts();
+});
 
 /** @template Work */
 export class Draft {
@@ -93,7 +114,7 @@ export class Draft {
       // Two forms that add something can describe different objects, so both drafts stay available.
       this.record = { ...this.record, isPrivate: !actionId };
       this.key = this.prefix + createId();
-      this.isSafe = storage.write(this.key, this.record);
+      this.isSafe = store(storage, this.key, this.record);
     });
   }
 
@@ -128,7 +149,7 @@ export class Draft {
     if (this.record?.tab !== tab) tabStorage.write('tab', tab);
     const revision = (this.has(work) && this.record?.revision) || createId();
     const record = { ...attempt, work, revision, tab, at: Date.now() };
-    this.isSafe = this.storage.write(this.key, record);
+    this.isSafe = store(this.storage, this.key, record);
     if (this.isSafe) this.record = record;
     this.#hasWritten = true;
   }

@@ -93,6 +93,26 @@ public sealed class DraftTests(AccountsFixture accounts) : IClassFixture<Account
         Assert.DoesNotContain(_title, await tab.Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_tab_that_was_open_before_signing_out_stores_no_draft_again()
+    {
+        await using var tab = await accounts.OpenAsync(await accounts.Dashboard.AddUserAsync(null, "products.add", "products.view"));
+        await TypeAsync(tab);
+        var other = await tab.Page.Context.NewPageAsync();
+        await other.GotoAsync("/admin/products");
+        await other.EvaluateAsync("() => { window.confirm = () => true; }");
+        await other.Locator(".top summary").ClickAsync();
+        await other.Locator("[data-sign-out] button").ClickAsync();
+        await Expect(other.Locator(".flash p")).ToHaveTextAsync("You are signed out.");
+        await other.CloseAsync();
+        await tab.Page.WaitForFunctionAsync("title => !JSON.stringify(localStorage).includes(title)", _title);
+
+        await tab.Page.FillAsync("[name=image]", "/pictures/mug.svg");
+
+        Assert.DoesNotContain(_title, await tab.Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
+        await Expect(tab.Message).ToContainTextAsync("This browser can’t keep a draft.");
+    }
+
     /// <summary>Submits a form after the session has ended, signs in, and returns the tab with the form.</summary>
     private async Task<Tab> SaveAfterSessionAsync()
     {
