@@ -44,8 +44,20 @@ internal static class Packages
     public static async Task CompleteAsync(CancellationToken cancellationToken)
     {
         await RunAsync(Tool.Create("dpkg", "--configure", "--pending", "--force-confold"), cancellationToken);
-        if (!await AreCompleteAsync(cancellationToken))
-            await RunAsync(Tool.Create("apt-get", [.. Install, "--fix-broken"]), cancellationToken);
+        if (await AreCompleteAsync(cancellationToken))
+            return;
+
+        var halfUnpacked = await ListHalfUnpackedAsync(cancellationToken);
+        await RunAsync(Tool.Create("apt-get", [.. Install, "--fix-broken", "--reinstall", .. halfUnpacked]), cancellationToken);
+    }
+
+    /// <summary>Returns the packages that dpkg was unpacking when it stopped. apt repairs them only if it gets their names.</summary>
+    private static async Task<IEnumerable<string>> ListHalfUnpackedAsync(CancellationToken cancellationToken)
+    {
+        const string broken = "install reinstreq ";
+        const string format = "${db:Status-Want} ${db:Status-Eflag} ${binary:Package}\\n";
+        var packages = await Tool.Create("dpkg-query", "--show", $"--showformat={format}").TryRunAsync(cancellationToken) ?? "";
+        return packages.Split('\n').Where(line => line.StartsWith(broken, StringComparison.Ordinal)).Select(line => line[broken.Length..]);
     }
 
     /// <summary>Runs apt or dpkg as soon as it gets its lock. A new server often installs updates at its first start.</summary>

@@ -40,7 +40,10 @@ public sealed class UsedServerTests
         await host.WaitUntilAsync("test -e /usr/bin/mariadb");
         await host.RebootAsync(isPowerCut: true);
         Assert.NotEqual(0, (await interrupted).ExitCode);
-        await host.RunAsync(TestNetwork.Install);
+        // Only some power cuts meet dpkg in the middle of a package.
+        await host.RunAsync("sed --in-place '/^Package: socat$/,/^$/s/ ok installed$/ reinstreq half-installed/' /var/lib/dpkg/status");
+        await host.RunAsync("dpkg --audit | grep socat");
+        await host.RunAsync($"{TestNetwork.Install} && test -z \"$(dpkg --audit)\"");
         await host.RunAsync("mariadb --execute 'CREATE DATABASE blog; CREATE TABLE blog.posts AS SELECT 42 AS id'");
 
         // Until a password is chosen, each repetition prints a link.
