@@ -74,18 +74,18 @@ export const bringBack = drafts => {
 export const listOwnDrafts = () =>
   [browserStorage, tabStorage].flatMap(storage => storage.keys().flatMap(key => (key.startsWith(ownPrefix) ? [{ storage, key }] : [])));
 
-const removeOwnDrafts = () => {
-  for (const { storage, key } of listOwnDrafts()) storage.remove(key);
-};
-
 /** Removes the user's drafts, also those that other tabs keep for themselves. */
 export const removeAtSignOut = () => {
-  removeOwnDrafts();
+  for (const { storage, key } of listOwnDrafts()) storage.remove(key);
   browserStorage.write(signOutKey, createId());
 };
 
-addEventListener('storage', ({ key }) => {
-  if (key === signOutKey) removeOwnDrafts();
+// A suspended tab can get this event after the next sign-in, so it leaves the drafts of other tabs alone.
+addEventListener('storage', event => {
+  if (event.key !== signOutKey) return;
+  for (const { storage, key } of listOwnDrafts()) {
+    if (storage === tabStorage || storage.read(key)?.tab === tab) storage.remove(key);
+  }
 });
 
 /** @template Work */

@@ -113,6 +113,22 @@ public sealed class DraftTests(AccountsFixture accounts) : IClassFixture<Account
         await Expect(tab.Message).ToContainTextAsync("This browser can’t keep a draft.");
     }
 
+    [Fact]
+    public async Task A_tab_that_learns_late_of_a_sign_out_keeps_the_newer_drafts_of_other_tabs()
+    {
+        await using var tab = await accounts.OpenAsync(await accounts.Dashboard.AddUserAsync(null, "products.add", "products.view"));
+        var suspended = await tab.Page.Context.NewPageAsync();
+        await suspended.GotoAsync("/admin/products");
+        await TypeAsync(tab);
+        await suspended.WaitForFunctionAsync("title => JSON.stringify(localStorage).includes(title)", _title);
+
+        await suspended.EvaluateAsync(
+            "() => dispatchEvent(new StorageEvent('storage', { key: `sign-out:${document.documentElement.dataset.cookiePath}` }))"
+        );
+
+        Assert.Contains(_title, await suspended.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
+    }
+
     /// <summary>Submits a form after the session has ended, signs in, and returns the tab with the form.</summary>
     private async Task<Tab> SaveAfterSessionAsync()
     {
