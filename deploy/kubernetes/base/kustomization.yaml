@@ -10,7 +10,8 @@ patches:
   - target: { kind: Deployment, name: admin-api }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1536Mi }
-  # With 1,000,000 products, the peak is about 860 MiB. .NET limits its heap to three quarters of this value.
-  - target: { kind: Deployment, name: main-api }
+  # .NET limits its heap to three quarters of this value. With 1,000,000 products, Main.Api needs about 720 MiB. Admin.Worker needs
+  # 590 MiB to compare them, and so does 'reconcile', which runs in the same container.
+  - target: { kind: Deployment, name: main-api|admin-worker }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1280Mi }
