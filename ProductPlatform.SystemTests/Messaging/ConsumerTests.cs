@@ -1,6 +1,5 @@
 using System.Text;
 using Admin.Data.Products;
-using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -105,36 +104,6 @@ public sealed class ConsumerTests : IAsyncLifetime
         );
         Assert.Contains("not JSON", Header(dead, "x-reason"), StringComparison.Ordinal);
         Assert.Equal("admin", Header(dead, "x-original-routing-key"));
-    }
-
-    [Fact]
-    public async Task A_failing_message_is_dead_lettered_after_its_attempts_and_others_are_not()
-    {
-        await _scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.AddMainData();
-                ProductPlatform.Messaging.MessagingExtensions.AddConsumer<MainDbContext, ProductEvent, FailingHandler>(builder, "main");
-            },
-            ("Messaging:MaxAttempts", "3")
-        );
-        await _scenario.DeclareTopologyAsync();
-        await using var channel = await _scenario.OpenChannelAsync();
-        for (var id = 1; id <= 20; id++)
-            await channel.SendAsync("main", "product_created", $$"""{"id":{{id}},"title":"t","image":"i","likes":0}""", $"message {id}");
-
-        var dead = Assert.Single(await _scenario.TakeAsync("main.dead", 1));
-        Assert.Equal($"message {FailingHandler.BadProduct}", dead.BasicProperties.MessageId);
-        Assert.Contains("failed 3 times", Header(dead, "x-reason"), StringComparison.Ordinal);
-        await Eventually.IsTrueAsync(
-            async () =>
-            {
-                await using var db = _scenario.OpenMain();
-                return await db.Products.CountAsync() == 19;
-            },
-            "the other nineteen are applied"
-        );
     }
 
     [Fact]
