@@ -11,7 +11,7 @@ patches:
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1536Mi }
   # .NET limits its heap to three quarters of this value. With 1,000,000 products, Main.Api needs about 720 MiB. Admin.Worker needs
-  # 590 MiB to compare them, and so does 'reconcile', which runs in the same container.
+  # 590 MiB to compare them, and 'reconcile', which runs in the same container, another 520 MiB.
   - target: { kind: Deployment, name: main-api|admin-worker }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1280Mi }
