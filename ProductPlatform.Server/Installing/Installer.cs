@@ -168,7 +168,7 @@ internal static class Installer
         {
             Progress.Step($"Publishing {site.Host} and {site.AdminHost} with certificates");
             await Caddy.PublishAsync(site, cancellationToken);
-            await CaddyCertificates.WaitAsync(site.Hosts, cancellationToken);
+            await CaddyCertificates.WaitAsync(site.Email, site.Hosts, cancellationToken);
             return;
         }
 

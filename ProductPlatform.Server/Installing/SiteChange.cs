@@ -57,7 +57,7 @@ internal sealed class SiteChange(Site published, Site next)
             AdminAliases = [.. published.AdminAliases.Append(next.AdminHost).Except([next.Host, .. published.Hosts])],
         };
         await Caddy.RedirectAsync(interim, isPermanent: false, cancellationToken);
-        await CaddyCertificates.WaitAsync(names, cancellationToken);
+        await CaddyCertificates.WaitAsync(next.Email, names, cancellationToken);
     }
 
     /// <param name="isSaved">Whether the change has got further than to the certificates.</param>

@@ -1,5 +1,6 @@
 using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Platform;
+using ProductPlatform.Server.Servers;
 
 namespace ProductPlatform.Server.Monitoring;
 
@@ -14,6 +15,12 @@ internal static class Alerts
 
         await LiveShop.WatchAsync(cancellationToken);
         var platform = InstalledPlatform.OpenRunning();
+        if (platform.Site is { WebServer: WebServer.Caddy } site)
+        {
+            string[] names = [.. site.Hosts, .. site.ShopAliases, .. site.AdminAliases];
+            await CaddyAccounts.DeleteRefusedAsync(site.Email, names, cancellationToken);
+        }
+
         var findings = await StatusReport.CollectAsync(platform, cancellationToken);
         await DashboardReport.SaveAsync(findings, cancellationToken);
         if (findings.TrueForAll(finding => finding.Alert is null))

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace ProductPlatform.Server.Servers;
 
 /// <summary>Waits until Caddy has obtained certificates, and finds the reason in its log if it can't.</summary>
@@ -11,7 +9,7 @@ internal static class CaddyCertificates
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
 
     /// <exception cref="OperationException">A host has no certificate.</exception>
-    public static async Task WaitAsync(IReadOnlyList<string> hosts, CancellationToken cancellationToken)
+    public static async Task WaitAsync(string email, IReadOnlyList<string> hosts, CancellationToken cancellationToken)
     {
         // The log can also have the failures of a command just before this one.
         var since = $"--since=@{TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()}";
@@ -35,19 +33,17 @@ internal static class CaddyCertificates
             if (missing is null)
                 return true;
 
+            await CaddyAccounts.DeleteRefusedAsync(email, hosts, cancellationToken);
             var log = await Tool.Create("journalctl", "--unit", Caddy.Unit, "--output=cat", since).TryRunAsync(cancellationToken);
             failure = FindFailure(log ?? "", missing);
             return failure?.Attempt >= MaxAttempts;
         }
     }
 
-    /// <summary>Returns the last failed attempt for a host. Each entry of the log is a line of JSON.</summary>
+    /// <summary>Returns the last failed attempt for a host.</summary>
     internal static Failure? FindFailure(string log, string host)
     {
-        var entries = log.Split('\n')
-            .Where(line => line.StartsWith("{\"level\":\"error\"", StringComparison.Ordinal) && line.EndsWith('}'))
-            .Select(line => JsonSerializer.Deserialize<Entry>(line, JsonSerializerOptions.Web)!)
-            .ToList();
+        var entries = CaddyLog.ReadErrors(log);
         var retry = entries.FindLast(entry =>
             entry.Msg == "will retry" && $"{entry.Error}".StartsWith($"[{host}]", StringComparison.Ordinal)
         );
@@ -60,6 +56,4 @@ internal static class CaddyCertificates
     }
 
     internal sealed record Failure(string Reason, int Attempt);
-
-    private sealed record Entry(string? Msg, string? Identifier, string? Error, int Attempt);
 }

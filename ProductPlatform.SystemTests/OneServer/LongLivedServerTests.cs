@@ -24,6 +24,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         Func<TestHost, PublicShop, Task>[] steps =
         [
             UpgradeAsync,
+            CertificateSteps.RenewWithRefusedAccountAsync,
             SettingsSteps.GiveWrongValuesAsync,
             SettingsSteps.GiveValueThatFailsAtTheStartAsync,
             SettingsSteps.ChangeAsync,
@@ -133,11 +134,16 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         TestNetwork.PointNamesTo(host.Address, TestNetwork.OwnAddress, NewHosts);
         Assert.Contains($"{NewHost} leads to {TestNetwork.OwnAddress}", await host.FailAsync(Rename), StringComparison.Ordinal);
 
+        // The command must replace this account itself to learn the reason from the authority.
+        await host.RunAsync("systemctl stop productplatform-watch.timer productplatform-watch");
+        await CertificateSteps.BreakAccountAsync(host);
         var failing = host.FailAsync($"{Rename} --skip-dns-check");
         await shop.BrowseAsync(until: failing);
         // Caddy tries the challenges on both ports, and either can be the last.
         Assert.Matches($"Caddy says: .*{TestNetwork.OwnAddress}:(80.*connection refused|443 for the tls-alpn-01)", await failing);
         Assert.Contains("still working", await failing, StringComparison.Ordinal);
+        Assert.Contains("refuses Caddy's account", await failing, StringComparison.Ordinal);
+        await host.RunAsync("systemctl start productplatform-watch.timer");
         Assert.Contains(NewHost, await host.RunAsync("productplatform logs caddy"), StringComparison.Ordinal);
         Assert.Equal(before, await host.RunAsync(state));
 

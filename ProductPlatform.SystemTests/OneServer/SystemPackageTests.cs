@@ -16,6 +16,7 @@ public sealed class SystemPackageTests
         Func<TestHost, PublicShop, Task>[] steps =
         [
             UpgradeAsync,
+            CertificateSteps.RenewWithRefusedAccountAsync,
             DamageSteps.KillEachUnitAndRebootAsync,
             DamageSteps.StartBrokerWithoutRoomAsync,
             DamageSteps.ZeroFilesOfDatabaseAsync,
