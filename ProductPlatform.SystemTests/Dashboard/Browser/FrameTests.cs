@@ -229,7 +229,7 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
         await using var tab = await dashboard.OpenAsync(new TabOptions { Zone = "Asia/Tokyo" });
         await tab.GoAsync($"/admin/products/{product.Id}");
         await Expect(tab.Page.Locator(".facts time").First).ToContainTextAsync("UTC");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
 
         var expected = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(product.CreatedAt, "UTC", "Asia/Tokyo");
         await Expect(tab.Page.Locator(".facts time").First).ToHaveAttributeAsync("title", $"{expected:dd/MM/yyyy, HH:mm:ss} Asia/Tokyo");

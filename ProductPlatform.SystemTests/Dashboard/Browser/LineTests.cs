@@ -108,7 +108,7 @@ public sealed class LineTests(BrowserFixture dashboard) : IClassFixture<BrowserF
         await tab.AssertAccessibleAsync();
         var file = await tab.Page.RunAndWaitForDownloadAsync(() => tab.Button("Download skipped rows").ClickAsync());
         Assert.Contains("Line 3: image is missing.", await File.ReadAllTextAsync((await file.PathAsync())!), StringComparison.Ordinal);
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
 
         await Expect(tab.Page.Locator("#preview-title")).ToHaveTextAsync("Skipped rows");
         Assert.Equal(1, await dashboard.CountAsync(word));

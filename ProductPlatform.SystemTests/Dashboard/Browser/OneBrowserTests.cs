@@ -31,7 +31,7 @@ public sealed class OneBrowserTests(AccountsFixture accounts) : IAsyncLifetime, 
         await Expect(tab.Message).ToHaveTextAsync($"The product {word} was added.");
         await LikeAsync(shop, second);
 
-        await shop.ReloadAsync();
+        await shop.ReloadWhenLoadedAsync();
         await tab.GoAsync("/admin");
         await Expect(tab.Heading).ToHaveTextAsync("Overview");
         tab.AssertNoErrors();
@@ -44,7 +44,7 @@ public sealed class OneBrowserTests(AccountsFixture accounts) : IAsyncLifetime, 
         await tab.GoAsync("/admin");
         await tab.Page.Locator("[data-menu] summary").ClickAsync();
         await tab.Button("Dark").ClickAsync();
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("html")).ToHaveAttributeAsync("data-theme", "dark");
 
         var cookies = await tab.Page.Context.CookiesAsync();

@@ -33,11 +33,11 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         await tab.Page.Locator(".sort summary").ClickAsync();
         await FollowAsync(tab.Link("Most liked"), "/?q=mug&sort=likes");
         await FollowAsync(tab.Link("Blue mug"), $"/products/{mug}");
-        await tab.Page.ReloadAsync();
-        await tab.Page.GoBackAsync();
-        await tab.Page.GoForwardAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
+        await tab.Page.GoBackWhenLoadedAsync();
+        await tab.Page.GoForwardWhenLoadedAsync();
         var answer = await tab.Page.RunAndWaitForRequestAsync(() => FollowAsync(tab.Link("Buy"), "https://shop.example/mug"), "**/visits");
-        await tab.Page.GoBackAsync();
+        await tab.Page.GoBackWhenLoadedAsync();
 
         Assert.Equal("POST", answer.Method);
         Assert.Equal(

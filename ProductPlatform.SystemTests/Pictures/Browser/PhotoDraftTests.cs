@@ -22,7 +22,7 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.Button("One product").ClickAsync();
         await tab.Field("Description IMG_1.png").FillAsync("A green bowl");
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("[data-photo-progress]")).ToHaveTextAsync("Uploaded: 3 of 3. Products: 2.");
         await Expect(tab.Field("Category for all")).ToHaveValueAsync("Pots");
         await tab.AssertAccessibleAsync();
@@ -72,7 +72,7 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
 
         await Expect(tab.Field("Title IMG_1.png")).ToHaveValueAsync(_word);
         await discard.ClickAsync();
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator(".photo-cards li, .draft")).ToHaveCountAsync(0);
     }
 
@@ -82,7 +82,7 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
         await using var tab = await OpenWithPhotosAsync(1);
         await tab.Field("Title IMG_1.png").FillAsync(_word);
         await dashboard.WithAsync((AdminDbContext db) => db.Pictures.ExecuteDeleteAsync());
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
 
         await tab.Button("Publish").ClickAsync();
         await Expect(tab.Page.Locator(".photo-failures")).ToContainTextAsync("This picture no longer exists.");
@@ -140,7 +140,7 @@ public sealed class PhotoDraftTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.Button("Undo").ClickAsync();
         await tab.Button("Undo").ClickAsync();
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         Assert.Equal(["About IMG_1.png", "About IMG_2.png", "A tall vase"], await ReadAsync(tab, "[data-description]"));
     }
 

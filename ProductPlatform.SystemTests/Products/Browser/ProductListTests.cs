@@ -41,7 +41,7 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{word} a", $"{word} b"]);
         await Expect(tab.Page.Locator("th.number")).ToHaveAttributeAsync("aria-sort", "ascending");
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([$"{word} a", $"{word} b"]);
     }
 
@@ -121,7 +121,8 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.GoAsync($"/admin/products?q={word}");
         await tab.Page.CheckAsync("[data-select-page]");
         await tab.Link("Next page").ClickAsync();
-        await tab.Page.GoBackAsync();
+        await Expect(tab.Page.Locator("tbody tr")).ToHaveCountAsync(20);
+        await tab.Page.GoBackWhenLoadedAsync();
         await Expect(tab.Page.Locator("[data-selected]")).ToHaveTextAsync("100 selected");
         await Expect(tab.Page.Locator("tr.selected")).ToHaveCountAsync(100);
 

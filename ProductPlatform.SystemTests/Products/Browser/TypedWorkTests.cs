@@ -24,12 +24,12 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         var (address, saved) = (tab.Page.Url, await tab.Page.InputValueAsync(field));
         await tab.Page.FillAsync(field, _word);
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator(field)).ToHaveValueAsync(_word);
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
         await tab.GoAsync("/admin");
-        await tab.Page.GoBackAsync();
+        await tab.Page.GoBackWhenLoadedAsync();
         await Expect(tab.Page.Locator(field)).ToHaveValueAsync(_word);
         tab.AssertNoErrors();
 
@@ -38,11 +38,11 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(other.Locator(field)).ToHaveValueAsync(_word);
         await other.GetByText("Discard 1 change").ClickAsync();
         await other.Locator(".draft").GetByText("Undo").ClickAsync();
-        await other.ReloadAsync();
+        await other.ReloadWhenLoadedAsync();
         await Expect(other.Locator(field)).ToHaveValueAsync(_word);
         await other.GetByText("Discard 1 change").ClickAsync();
         await Expect(other.Locator(field)).ToHaveValueAsync(saved);
-        await other.ReloadAsync();
+        await other.ReloadWhenLoadedAsync();
         await Expect(other.Locator(".draft")).ToHaveCountAsync(0);
     }
 
@@ -63,7 +63,7 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.GoAsync($"/admin/products/{mug.Id}");
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("Mug");
         await SignInAsync(tab, TestSignIn.Superuser);
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync(_word);
         var stored = await tab.Page.EvaluateAsync<string>("JSON.stringify(localStorage)");
         Assert.DoesNotMatch("Pitcher|Token|action", stored);
@@ -78,7 +78,7 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.Page.FillAsync("[name=description]", _word);
         await dashboard.ChangeAsync(product, "Beaker", "ada");
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Message).ToHaveTextAsync("The product Beaker was changed.");
@@ -94,9 +94,9 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.Page.FillAsync("#id_title", _word);
         await dashboard.ChangeAsync(product, "Beaker", "ada");
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await tab.Page.FillAsync("[name=description]", "Blue");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Message).ToContainTextAsync("was saved with another value meanwhile");
         await tab.Button("Save").ClickAsync();
         await tab.Link("Take theirs").ClickAsync();
@@ -159,7 +159,7 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(tab.Page.Locator("#preview")).ToContainTextAsync(_word);
         await tab.WaitForLoadAsync();
         await tab.Page.FillAsync("#id_title", "About us");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("About us");
 
         await tab.GoAsync("/admin/pages/edit?id=2");
@@ -179,8 +179,8 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await other.FillAsync("#id_title", "Second");
         await tab.Page.WaitForFunctionAsync("() => JSON.stringify(localStorage).match(/First|Second/g).length === 2");
 
-        await tab.Page.ReloadAsync();
-        await other.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
+        await other.ReloadWhenLoadedAsync();
 
         await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync("First");
         await Expect(other.Locator("#id_title")).ToHaveValueAsync("Second");

@@ -97,7 +97,7 @@ public sealed class UnwantedChangeTests(BrowserFixture dashboard) : IClassFixtur
         await FillAsync(tab.Page, "formerPrice", "120");
         await ChangeAsColleagueAsync(chair, ("price", "90"));
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
 
         await Expect(tab.Page.Locator(".restored")).ToBeVisibleAsync();
         await Expect(tab.Message).ToContainTextAsync("was saved with another value meanwhile");
@@ -124,7 +124,7 @@ public sealed class UnwantedChangeTests(BrowserFixture dashboard) : IClassFixtur
             chair
         );
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await tab.Button("Save").ClickAsync();
 
         await Expect(tab.Page.Locator(".conflict")).ToContainTextAsync("Armchair");

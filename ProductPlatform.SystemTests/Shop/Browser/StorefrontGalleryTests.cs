@@ -47,14 +47,14 @@ public sealed class StorefrontGalleryTests(StorefrontFixture storefront) : IClas
 
         await tab.Link("Enlarge: Jug, photo 1 of 3").ClickAsync();
         await Expect(view.Locator("img.pswp__img").First).ToHaveCSSAsync("background-color", "rgb(255, 255, 255)");
-        await tab.Page.GoBackAsync();
+        await tab.Page.GoBackWhenLoadedAsync();
         await Expect(view).ToHaveCountAsync(0);
         Assert.Equal(product, tab.Page.Url);
 
-        await tab.Page.GoForwardAsync();
+        await tab.Page.GoForwardWhenLoadedAsync();
         await tab.Button("Close").ClickAsync();
         await Eventually.IsTrueAsync(() => tab.Page.EvaluateAsync<bool>("history.state === null"), "the view has left the history");
-        await tab.Page.GoBackAsync();
+        await tab.Page.GoBackWhenLoadedAsync();
         await Expect(tab.Page).ToHaveURLAsync("/likes");
         tab.AssertNoErrors();
     }

@@ -17,7 +17,7 @@ public sealed class StorefrontTests(StorefrontFixture storefront) : IClassFixtur
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You like this.");
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Button($"Liked {word}")).ToBeVisibleAsync();
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("1 like");
         await Expect(tab.Page.Locator("[type=search]")).ToHaveValueAsync(word);

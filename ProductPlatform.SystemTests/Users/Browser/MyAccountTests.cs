@@ -60,7 +60,7 @@ public sealed class MyAccountTests(AccountsFixture accounts) : IClassFixture<Acc
         );
         await Expect(tab.Page.Locator("[aria-labelledby=profile] time")).ToHaveTextAsync($"{joined:dd/MM/yyyy, HH:mm}");
         // A script stores the browser's time zone on each page. It doesn't replace the selected one.
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Field("Time zone")).ToHaveValueAsync("Asia/Tokyo");
         tab.AssertNoErrors();
     }

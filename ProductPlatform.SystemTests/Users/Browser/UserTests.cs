@@ -88,7 +88,7 @@ public sealed class UserTests(AccountsFixture accounts) : IClassFixture<Accounts
         await tab.Button("Search").ClickAsync();
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([idle.UserName!]);
         await Expect(tab.Page.Locator("[name=group] option:checked")).ToHaveTextAsync($"{group.Name} (1)");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator("tbody .main")).ToHaveTextAsync([idle.UserName!]);
 
         await tab.GoAsync($"/admin/users?q=filterable&group={group.Id}&sort=-name");

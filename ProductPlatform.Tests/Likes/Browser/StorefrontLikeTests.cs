@@ -23,7 +23,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await tab.Button($"Liked {word}").ClickAsync();
 
         await Expect(tab.Page.Locator("[role=status]")).ToHaveTextAsync("You no longer like this.");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator(".empty h2")).ToHaveTextAsync("No likes yet");
         await tab.GoAsync($"/products/{id}");
         await Expect(tab.Page.Locator(".product .count")).ToHaveTextAsync("0 likes");
@@ -126,7 +126,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await tab.Page.EvaluateAsync("document.querySelectorAll('[data-like] button').forEach(button => button.click())");
         await Expect(tab.Page.Locator(".message.good")).ToHaveCountAsync(titles.Length);
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         foreach (var title in titles)
             await Expect(tab.Button($"Liked {title}")).ToBeVisibleAsync();
     }
@@ -187,7 +187,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         await held.ContinueAsync();
 
         await Expect(tab.Page.Locator(".message")).ToHaveTextAsync("You no longer like this.");
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await Expect(tab.Page.Locator(".count")).ToHaveTextAsync("0 likes");
     }
 }

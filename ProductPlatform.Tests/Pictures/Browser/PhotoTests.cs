@@ -105,7 +105,7 @@ public sealed class PhotoTests(BrowserFixture dashboard) : IClassFixture<Browser
 
         var question = new TaskCompletionSource<IDialog>();
         tab.Page.Dialog += (_, dialog) => question.TrySetResult(dialog);
-        var leaving = tab.Page.ReloadAsync();
+        var leaving = tab.Page.ReloadWhenLoadedAsync();
         var warning = await question.Task.WaitAsync(TimeSpan.FromMinutes(1));
         Assert.Equal(DialogType.BeforeUnload, warning.Type);
         await warning.AcceptAsync();

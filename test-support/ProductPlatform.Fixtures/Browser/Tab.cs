@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
-using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Fixtures.Browser;
 
@@ -64,9 +63,7 @@ internal sealed class Tab : IAsyncDisposable
 
     internal Task GoAsync(string path) => Page.GotoAsync(path);
 
-    /// <summary>Waits until the current page has loaded. Playwright's own wait misses a load that ends while the wait begins.</summary>
-    internal Task WaitForLoadAsync() =>
-        Eventually.IsTrueAsync(() => Page.EvaluateAsync<bool>("document.readyState === 'complete'"), "the page has loaded");
+    internal Task WaitForLoadAsync() => Page.WaitForLoadAsync();
 
     internal ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = name, Exact = true });
 
