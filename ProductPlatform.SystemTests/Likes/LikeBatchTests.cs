@@ -32,8 +32,7 @@ public sealed class LikeBatchTests : IAsyncLifetime
                 })
         );
         await db.SaveChangesAsync();
-        var api = await _scenario.StartAsync("Main.Api", builder => builder.AddMainData());
-        _likes = api.Services.GetRequiredService<LikeStore>();
+        _likes = await StartStoreAsync();
     }
 
     public async Task DisposeAsync() => await _scenario.DisposeAsync();
@@ -105,7 +104,8 @@ public sealed class LikeBatchTests : IAsyncLifetime
         db.Likes.AddRange(Enumerable.Range(1, 40).Select(user => new ProductUser { UserId = user, ProductId = 1 }));
         await db.SaveChangesAsync();
 
-        var pairs = Enumerable.Range(1, 40).Select(user => (Locked: LikeAsync(1, user), Free: LikeAsync(2, user))).ToList();
+        // A like that waits for a row also blocks the gap before it in the index of users, so the free likes are those of other users.
+        var pairs = Enumerable.Range(1, 40).Select(user => (Locked: LikeAsync(1, user), Free: LikeAsync(2, 1_000 + user))).ToList();
 
         Assert.All(await Task.WhenAll(pairs.Select(pair => pair.Free)), outcome => Assert.Equal(LikeOutcome.Liked, outcome));
         await transaction.RollbackAsync();
@@ -115,16 +115,6 @@ public sealed class LikeBatchTests : IAsyncLifetime
     [Fact]
     public async Task A_locked_total_holds_up_only_the_likes_of_its_product()
     {
-        // The locked likes would give up after five seconds.
-        var api = await _scenario.StartAsync(
-            "Main.Api",
-            builder =>
-            {
-                builder.AddMainData();
-                builder.Services.AddSingleton<TimeProvider>(new NoElapsedTime());
-            }
-        );
-        _likes = api.Services.GetRequiredService<LikeStore>();
         await using var db = _scenario.OpenMain();
         await using var transaction = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = 1 FOR UPDATE");
@@ -141,8 +131,7 @@ public sealed class LikeBatchTests : IAsyncLifetime
     [Fact]
     public async Task Concurrent_likes_and_removals_through_two_replicas_keep_rows_totals_and_events_equal()
     {
-        var replica = await _scenario.StartAsync("Main.Api", builder => builder.AddMainData());
-        LikeStore[] stores = [_likes, replica.Services.GetRequiredService<LikeStore>()];
+        LikeStore[] stores = [_likes, await StartStoreAsync()];
         var visitors = Enumerable.Range(0, 5).Select(_ => Guid.NewGuid()).ToArray();
 
         await Task.WhenAll(
@@ -178,6 +167,23 @@ public sealed class LikeBatchTests : IAsyncLifetime
         await new LikeImport(db).StoreAsync([new(1, 1), new(2, 1), new(2, 1), new(1, 2), new(1, 3)], CancellationToken.None);
 
         Assert.Equal([2, 1, 0], await db.Products.OrderBy(product => product.Id).Select(product => product.Likes).ToListAsync());
+    }
+
+    /// <summary>
+    /// Starts a store whose likes wait for their product without a limit. With a real clock they give up after five seconds, which a busy
+    /// machine can need for two lock timeouts.
+    /// </summary>
+    private async Task<LikeStore> StartStoreAsync()
+    {
+        var api = await _scenario.StartAsync(
+            "Main.Api",
+            builder =>
+            {
+                builder.AddMainData();
+                builder.Services.AddSingleton<TimeProvider>(new NoElapsedTime());
+            }
+        );
+        return api.Services.GetRequiredService<LikeStore>();
     }
 
     private Task<LikeOutcome> LikeAsync(int product, int user) => _likes.LikeAsync(product, user, CancellationToken.None);

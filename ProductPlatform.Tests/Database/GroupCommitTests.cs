@@ -82,6 +82,21 @@ public sealed class GroupCommitTests
         Assert.Equal(4, await WriteAsync("next"));
     }
 
+    [Fact]
+    public async Task After_a_lock_timeout_the_items_of_its_key_share_no_commit_with_others()
+    {
+        var group = new GroupCommit<string, int>(CommitAsync, maxItems: 100, _time) { GetKey = item => item[0] };
+        await Assert.ThrowsAsync<MySqlException>(() => group.SubmitAsync("locked", default));
+        var first = group.SubmitAsync("a", default);
+        await _firstStarted.Task;
+
+        var others = new[] { "b", "later", "c" }.Select(item => group.SubmitAsync(item, default)).ToList();
+        _firstCanComplete.SetResult();
+        await Task.WhenAll([first, .. others]);
+
+        Assert.Equal(["a", "b c", "later", "locked"], _commits.Select(commit => string.Join(' ', commit)).Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("unavailable", typeof(TimeoutException))]
     [InlineData("unclassified", typeof(TaskCanceledException))]
@@ -131,6 +146,12 @@ public sealed class GroupCommitTests
         Assert.Equal(3, await WriteAsync("ccc"));
     }
 
+    private static async Task ExecuteAsync(string statement)
+    {
+        await using var connection = new MySqlConnection((await ServerPair.SharedAsync()).MySqlConnectionString);
+        await connection.ExecuteAsync(statement);
+    }
+
     private Task<int> WriteAsync(string item) => _group.SubmitAsync(item, CancellationToken.None);
 
     /// <summary>Starts the first commit and returns while it is running. The test decides when it completes.</summary>
@@ -145,6 +166,8 @@ public sealed class GroupCommitTests
     {
         lock (_commits)
             _commits.Add(items);
+        if (items.Contains("locked"))
+            await ExecuteAsync("SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1205");
         if (_firstStarted.TrySetResult())
             await _firstCanComplete.Task;
         if (items.Contains("unavailable"))
@@ -154,10 +177,7 @@ public sealed class GroupCommitTests
         if (items.Contains("unknown"))
             throw new OutcomeUnknownException(new EndOfStreamException());
         if (items.Contains("bad"))
-        {
-            await using var connection = new MySqlConnection((await ServerPair.SharedAsync()).MySqlConnectionString);
-            await connection.ExecuteAsync("SELECT CAST(0 AS UNSIGNED) - 1");
-        }
+            await ExecuteAsync("SELECT CAST(0 AS UNSIGNED) - 1");
 
         return [.. items.Select(item => item.Length)];
     }
