@@ -6,6 +6,7 @@ using Admin.Data.Pictures;
 using Microsoft.Extensions.DependencyInjection;
 using NetVips;
 using ProductPlatform.Pictures;
+using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Pictures;
 
@@ -111,10 +112,15 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
     }
 
     [Fact]
-    public void A_photo_of_an_iPhone_that_takes_too_long_is_refused_and_the_next_one_is_read()
+    public async Task A_photo_of_an_iPhone_that_takes_too_long_is_refused_and_the_next_one_is_read()
     {
         var photo = TestPictures.TurnedHeic();
-        Assert.Throws<PictureException>(() => HeicFile.Read(photo, TimeSpan.Zero));
+
+        // The decoder can be busy with another photo, or finish this one before the calling thread runs again.
+        await Eventually.GetAsync(
+            () => Task.FromResult<Exception?>(Record.Exception(() => HeicFile.Read(photo, TimeSpan.Zero).Dispose())),
+            refusal => refusal is PictureException { Fault: PictureFault.TooSlow }
+        );
 
         using var picture = HeicFile.Read(photo, TimeSpan.FromMinutes(1));
         Assert.Equal((600, 300), (picture.Width, picture.Height));
