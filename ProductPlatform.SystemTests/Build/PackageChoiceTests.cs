@@ -24,6 +24,7 @@ public sealed class PackageChoiceTests : IDisposable
     [Theory]
     [InlineData(null)]
     [InlineData("0.1.0")]
+    [InlineData("91.0.0")]
     public async Task One_missing_package_or_version_selects_the_stand_ins(string? servedVersion)
     {
         foreach (var package in SmallCheckout.PackagesWithStandIns.Skip(1))

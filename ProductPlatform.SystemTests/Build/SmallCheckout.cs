@@ -18,10 +18,12 @@ internal sealed class SmallCheckout : IDisposable
         "AWSSDK.SecretsManager",
     ];
 
+    private const string Pins = "Directory.Packages.props";
+    private const string Pinned = "90.0.0";
+
     private static readonly string[] CopiedFiles =
     [
         "Directory.Build.props",
-        "Directory.Packages.props",
         "Directory.Solution.targets",
         "deploy/ci/audit-dependencies",
         "deploy/images/build",
@@ -40,6 +42,11 @@ internal sealed class SmallCheckout : IDisposable
     {
         foreach (var file in CopiedFiles)
             File.Copy(Path.Combine(Repository.Root, file), CreatePath(file));
+
+        var pins = XDocument.Load(Path.Combine(Repository.Root, Pins));
+        foreach (var pin in pins.Descendants("PackageVersion"))
+            pin.SetAttributeValue("Version", Pinned);
+        pins.Save(CreatePath(Pins));
 
         // The other targets download compilers, which the folder doesn't have.
         Write("Directory.Build.targets", """<Project><Import Project="offline/Offline.targets" /></Project>""");
@@ -62,8 +69,8 @@ internal sealed class SmallCheckout : IDisposable
             $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="{package}" /></ItemGroup></Project>"""
         );
 
-    /// <summary>Adds an empty package to the source. The default version satisfies every pin.</summary>
-    internal void Publish(string package, string version = "90.0.0")
+    /// <summary>Adds an empty package to the source.</summary>
+    internal void Publish(string package, string version = Pinned)
     {
         using var archive = ZipFile.Open(CreatePath($"feed/{package}.{version}.nupkg"), ZipArchiveMode.Create);
         using var manifest = archive.CreateEntry($"{package}.nuspec").Open();
