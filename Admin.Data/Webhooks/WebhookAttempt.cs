@@ -52,6 +52,9 @@ public sealed record WebhookAttempt
 
     public bool IsRedirect => Status is >= 300 and < 400;
 
+    /// <summary>Whether the receiver can have processed the event before it redirected. Other redirects ask for the request again.</summary>
+    public bool IsRedirectToResult => Status is 302 or 303;
+
     public bool IsGone => Status == 410;
 
     /// <param name="key">Tells the event from others of the same time. The time is part of the ID, because a restore uses keys again.</param>

@@ -35,7 +35,7 @@ internal sealed class WebhookSender(IOptions<WebhookOptions> options, ShopAddres
             using var response = await PostAsync(webhook, message, now, deadline.Token);
             var retry = response.Headers.RetryAfter;
             attempt = attempt with { Status = (int)response.StatusCode, RetryAfter = retry?.Delta ?? (retry?.Date - now) ?? TimeSpan.Zero };
-            if (attempt.IsRedirect && webhook.AcceptsRedirects)
+            if (attempt.IsRedirectToResult && webhook.AcceptsRedirects)
                 attempt = attempt with { IsAcceptedRedirect = true };
             else if (!attempt.IsDelivered)
                 attempt = attempt with { Answer = await ReceiverAnswer.ReadAsync(response, deadline.Token) };

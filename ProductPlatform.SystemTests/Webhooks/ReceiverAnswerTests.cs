@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Admin.Api.Dashboard.Webhooks;
 using Admin.Data;
 using Admin.Data.Webhooks;
 using Microsoft.AspNetCore.Http;
@@ -84,14 +85,19 @@ public sealed class ReceiverAnswerTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_redirect_is_never_followed_and_counts_only_on_request(bool isAccepted)
+    [InlineData(302, false, false)]
+    [InlineData(302, true, true)]
+    [InlineData(303, true, true)]
+    [InlineData(301, true, false)]
+    [InlineData(307, true, false)]
+    [InlineData(308, true, false)]
+    public async Task A_redirect_is_never_followed_and_only_302_and_303_can_count(int status, bool isAccepted, bool isDelivered)
     {
         await using var target = await WebhookReceiver.StartAsync();
         _receiver.Complete = context =>
         {
-            context.Response.Redirect(target.Url, permanent: false, preserveMethod: true);
+            context.Response.StatusCode = status;
+            context.Response.Headers.Location = target.Url;
             return Task.CompletedTask;
         };
         var webhook = await _receiver.SubscribeAsync(_scenario);
@@ -101,7 +107,8 @@ public sealed class ReceiverAnswerTests : IAsyncLifetime
         await _scenario.StartWebhooksAsync();
 
         var attempt = await WaitForAttemptAsync(webhook);
-        Assert.Equal((307, isAccepted, isAccepted ? null : target.Url), (attempt.Status, attempt.IsDelivered, attempt.Answer));
+        Assert.Equal((status, isDelivered, isDelivered ? null : target.Url), (attempt.Status, attempt.IsDelivered, attempt.Answer));
+        Assert.Equal(!isAccepted, attempt.Describe().Contains("count a redirect as delivered", StringComparison.Ordinal));
         Assert.Empty(target.Attempts);
     }
 

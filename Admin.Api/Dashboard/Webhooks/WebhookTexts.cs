@@ -9,10 +9,11 @@ internal static class WebhookTexts
         {
             { SentAt: null } => T("Waiting. Reload this page in a few seconds."),
             { IsSkipped: true } => T("Skipped"),
-            { IsRedirect: true, IsDelivered: false } => T(
+            { IsRedirectToResult: true, IsDelivered: false } => T(
                 "HTTP {0}. Redirects aren’t followed. Enter the final address, or count a redirect as delivered.",
                 attempt.Status
             ),
+            { IsRedirect: true, IsDelivered: false } => T("HTTP {0}. Redirects aren’t followed. Enter the final address.", attempt.Status),
             { Status: { } status } => $"HTTP {status}",
             { Fault: WebhookFault.NotPublic } => T(
                 "The address isn’t public. The setting {0} of Admin.Worker can allow it.",
