@@ -1,6 +1,8 @@
 using ProductPlatform.AppHost.Backups;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
+using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.AppHost;
@@ -12,6 +14,9 @@ internal static class CommandLine
     {
         if (args is [PlatformVersion.Argument])
             return PlatformVersion.Print();
+
+        if (TestData.CreateIfNeeded(args) is { } test)
+            return await RunTestAsync(test, args, addResources);
 
         IDistributedApplicationBuilder builder;
         try
@@ -32,5 +37,28 @@ internal static class CommandLine
 
         await builder.Build().RunAsync();
         return 0;
+    }
+
+    /// <summary>Lets errors escape, so that the test reports them.</summary>
+    private static async Task<int> RunTestAsync(TestData test, string[] args, Func<IDistributedApplicationBuilder, Task> addResources)
+    {
+        using (test)
+        {
+            var builder = HostSettings.CreateBuilder([.. args, .. test.Arguments]);
+            try
+            {
+                await addResources(builder);
+                await builder.Build().RunAsync();
+                return 0;
+            }
+            finally
+            {
+                if (Installation.Read(test.Folder).Volumes is { } volumes)
+                {
+                    var engine = new ContainerEngine(ContainerEngine.GetName(builder.Configuration));
+                    await engine.TryRunAsync("volume", "rm", "--force", volumes.Database, volumes.Broker);
+                }
+            }
+        }
     }
 }

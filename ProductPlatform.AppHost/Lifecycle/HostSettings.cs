@@ -5,6 +5,10 @@ namespace ProductPlatform.AppHost.Lifecycle;
 /// <summary>Prepares the configuration and the environment of the AppHost.</summary>
 internal static class HostSettings
 {
+    /// <summary>The setting with which Aspire uses other user secrets than those of the project.</summary>
+    private const string SecretsIdKey = "ASPIRE_USER_SECRETS_ID";
+    public const string DefaultSecretsId = "productplatform-apphost";
+
     private static readonly string[] SecretSections = ["Parameters", "ConnectionStrings"];
 
     // The host removes these prefixes from the names of environment variables.
@@ -32,7 +36,7 @@ internal static class HostSettings
 
             // The framework reads user secrets only in Development. Elsewhere, each start would replace the generated passwords.
             if (builder.ExecutionContext.IsRunMode)
-                builder.AddDefaults(ReadStoredParameters());
+                builder.AddDefaults(ReadStoredParameters(builder.Configuration));
             // The orchestrator selects the ports of the services long before they listen, so nothing else may select the same ones.
             builder.Configuration["DcpPublisher:ProxylessEndpointPortRangeEnd"] ??= $"{LoopbackPort.MinPort - 1}";
             return builder;
@@ -48,8 +52,8 @@ internal static class HostSettings
     }
 
     /// <summary>Reads the parameters in the user secrets, which include the generated passwords.</summary>
-    public static IConfiguration ReadStoredParameters() =>
-        new ConfigurationBuilder().AddUserSecrets(typeof(HostSettings).Assembly).Build().GetSection("Parameters");
+    public static IConfiguration ReadStoredParameters(IConfiguration configuration) =>
+        new ConfigurationBuilder().AddUserSecrets(configuration[SecretsIdKey] ?? DefaultSecretsId).Build().GetSection("Parameters");
 
     /// <summary>Returns the configuration key that an environment variable sets.</summary>
     public static string ToKey(string variable)

@@ -155,9 +155,10 @@ internal sealed class StartupReport(
 
     /// <summary>Only a generated password is in the user secrets. A configured one hides it.</summary>
     private string DescribePassword() =>
-        configuration["Parameters:admin-password"] is { } password && password != HostSettings.ReadStoredParameters()["admin-password"]
+        configuration["Parameters:admin-password"] is { } password
+        && password != HostSettings.ReadStoredParameters(configuration)["admin-password"]
             ? "with the password that you set"
-        : ProjectProgram.IsArchive ? $"with the password in {PathHelper.GetSecretsPathFromSecretsId("productplatform-apphost")}"
+        : ProjectProgram.IsArchive ? $"with the password in {PathHelper.GetSecretsPathFromSecretsId(HostSettings.DefaultSecretsId)}"
         : "with the password of: dotnet user-secrets list --project ProductPlatform.AppHost";
 
     private string? GetLoginUrl() =>
