@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Admin.Data.Insights;
-using Admin.Data.Products;
 using Admin.Data.Retention;
 using Admin.Data.Sending;
 using Admin.Worker.Consistency;
@@ -33,7 +32,6 @@ internal sealed class AdminWorker : IWorker
         builder.AddAdminRetention();
         builder.AddConsistency();
         builder.Services.AddHostedService<LikeTotals>();
-        builder.Services.AddHostedService<HiddenProductAnnouncer>();
         PictureInventory.Add(builder);
         builder.Services.AddHostedService<UnusedPictures>();
         builder.AddWebhooks();

@@ -17,7 +17,7 @@ public sealed class Product : RecordedColumns
     /// <summary>The initial count. It is stored separately because no events exist for these likes.</summary>
     public ulong InitialLikes { get; init; }
 
-    /// <summary>When Main last learned (UTC) that the product is hidden; null if it is visible. Main keeps it for a limited time.</summary>
+    /// <summary>When the product was hidden, in UTC; null if it is visible.</summary>
     public DateTime? HiddenAt { get; set; }
 
     /// <summary>Increases with each change of the content or the visibility, so that consumers can ignore outdated events.</summary>

@@ -68,13 +68,6 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
         AddRevision(product, RevisionKind.Updated, product.Version);
     }
 
-    /// <summary>Announces again that a hidden product isn't in the shop. The history gets no entry because the product doesn't change.</summary>
-    internal void AnnounceHidden(Product product)
-    {
-        (product.Version, product.HiddenAt) = (ProductVersions.Next(product.Version), now);
-        db.Outbox.Add(OutgoingEvents.ProductDeleted(product.Id, product.Version, now));
-    }
-
     internal void Delete(Product product)
     {
         db.Products.Remove(product);

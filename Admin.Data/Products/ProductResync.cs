@@ -72,7 +72,6 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
                     // After Admin was restored from a backup, Main can have details that Admin never saw.
                     product.AddMembers(main.GetValueOrDefault(product.Id)?.Filled ?? MemberSet.None);
                     db.Outbox.Add(AnnouncedProduct.From(product).CreateEvent(now));
-                    product.HiddenAt = product.IsHidden ? now : null;
                 }
 
                 await db.SaveChangesAsync(token);

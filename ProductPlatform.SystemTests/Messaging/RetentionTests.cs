@@ -123,37 +123,18 @@ public sealed class RetentionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Main_deletes_a_product_and_its_likes_when_its_deletion_can_no_longer_be_undone()
+    public async Task Main_keeps_a_product_and_its_likes_however_long_it_is_out_of_the_shop()
     {
-        var worker = await _scenario.StartMainWorkerAsync();
-        await using (var db = _scenario.OpenMain())
-        {
-            db.AddRange(
-                Deleted(1, 401),
-                Deleted(2, 399),
-                new MainProduct
-                {
-                    Id = 3,
-                    Title = "t",
-                    Image = "i",
-                    Version = 1,
-                }
-            );
-            db.AddRange(Enumerable.Range(1, 1200).Select(user => new ProductUser { UserId = user, ProductId = 1 }));
-            db.AddRange(
-                Enumerable
-                    .Range(1, 3)
-                    .SelectMany(user => new[] { 2, 3 }.Select(product => new ProductUser { UserId = user, ProductId = product }))
-            );
-            await db.SaveChangesAsync();
-        }
+        // An installation can still have this setting, which has no effect.
+        var worker = await _scenario.StartMainWorkerAsync(("Retention:DeletedProducts", "400.00:00:00"));
+        await using var db = _scenario.OpenMain();
+        db.Add(Deleted(1, days: 4000));
+        db.AddRange(Enumerable.Range(1, 3).Select(user => new ProductUser { UserId = user, ProductId = 1 }));
+        await db.SaveChangesAsync();
 
-        var deleted = await DeleteExpiredAsync<MainDbContext>(worker);
+        await DeleteExpiredAsync<MainDbContext>(worker);
 
-        await using var after = _scenario.OpenMain();
-        Assert.Equal([2, 3], await after.Products.Select(product => product.Id).Order().ToListAsync());
-        Assert.Equal(6, await after.Likes.CountAsync());
-        Assert.Equal((1200, 1), (deleted["product_user"], deleted["product"]));
+        Assert.Equal((1, 3), (await db.Products.CountAsync(), await db.Likes.CountAsync()));
     }
 
     [Theory]
@@ -161,12 +142,6 @@ public sealed class RetentionTests : IAsyncLifetime
     [InlineData("Retention:AuditLog", "00:00:00")]
     public async Task Admin_rejects_retention_settings_that_are_out_of_range(string key, string value) =>
         await Assert.ThrowsAsync<OptionsValidationException>(() => _scenario.StartAdminWorkerAsync((key, value)));
-
-    [Fact]
-    public async Task Main_keeps_deleted_products_longer_than_the_maximum_history_of_Admin() =>
-        await Assert.ThrowsAsync<OptionsValidationException>(() =>
-            _scenario.StartMainWorkerAsync(("Retention:DeletedProducts", "399.00:00:00"))
-        );
 
     /// <summary>Deletes expired rows like the worker's timer and returns their numbers from the metric.</summary>
     private static async Task<Dictionary<string, long>> DeleteExpiredAsync<TContext>(IHost worker)

@@ -79,29 +79,6 @@ public sealed class HiddenProductTests : IAsyncLifetime
         Assert.Equal((ShopState.Visible, true), (presence.State, presence.IsUnchecked));
     }
 
-    [Fact]
-    public async Task Main_keeps_the_likes_of_a_product_that_is_hidden_for_years()
-    {
-        var product = await _platform.CreateProductAsync("lamp");
-        await UpdateAsync(product, "lamp", isHidden: true);
-        await _platform.WaitUntilProductsMatchAsync();
-        await _platform.AdminSqlAsync($"UPDATE product SET hidden_at = UTC_TIMESTAMP() - INTERVAL 181 DAY");
-        await _platform.MainSqlAsync($"UPDATE product SET deleted_at = UTC_TIMESTAMP() - INTERVAL 181 DAY");
-        using var announcer = new HiddenProductAnnouncer(_platform.AdminWorker.Services, TimeProvider.System);
-
-        Assert.Equal(1, await announcer.RunOnceAsync(CancellationToken.None));
-        Assert.Equal(0, await announcer.RunOnceAsync(CancellationToken.None));
-
-        await Eventually.IsTrueAsync(
-            async () =>
-            {
-                await using var main = _platform.Scenario.OpenMain();
-                return await main.Products.AnyAsync(copy => copy.DeletedAt > DateTime.UtcNow.AddDays(-1));
-            },
-            "Main keeps the deleted product from now on"
-        );
-    }
-
     private Task UpdateAsync(int product, string title, bool? isHidden) =>
         _platform.ChangeAsync(store =>
             store.UpdateAsync(product, new(_ => new(title, "picture"), "test") { IsHidden = isHidden }, null, CancellationToken.None)
