@@ -1,3 +1,4 @@
+using Admin.Api.Dashboard.Settings;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Data.Sending;
 
@@ -19,6 +20,10 @@ internal sealed class AccountModel(
     internal int RecoveryCodes { get; private set; }
     internal string LanguageCode { get; private set; } = "";
     internal string ZoneId { get; private set; } = "";
+
+    /// <summary>The empty value means the browser's zone here, so UTC needs its name.</summary>
+    internal IEnumerable<(string Value, string Label)> Zones =>
+        TimeZones.List(HttpContext.ChosenZone()?.Id).Select(zone => (zone.Label, zone.Label)).Distinct();
 
     /// <summary>Returns what a user can do, in one sentence; null for a user without these permissions.</summary>
     internal static string? DescribeRights(ClaimsPrincipal user) =>

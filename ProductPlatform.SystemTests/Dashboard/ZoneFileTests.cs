@@ -5,31 +5,26 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Dashboard;
 
-/// <summary>Runs the dashboard on a system that has few time zone files.</summary>
+/// <summary>Runs the dashboard on a system without time zone files.</summary>
 public sealed class ZoneFileTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private static readonly DateTime Noon = new(2021, 1, 4, 12, 0, 0, DateTimeKind.Utc);
 
-    /// <summary>Ubuntu 24.04 and Debian 13 have only the current names, unless tzdata-legacy is installed.</summary>
-    [Theory]
-    [InlineData("Asia/Calcutta", "Asia/Kolkata", "17:30")]
-    [InlineData("Europe/Kiev", "Europe/Kyiv", "14:00")]
-    [InlineData("US/Pacific", "America/Los_Angeles", "04:00")]
-    public async Task An_old_name_of_a_time_zone_is_found(string old, string current, string localNoon)
+    [Fact]
+    public async Task Old_and_current_names_of_time_zones_are_found()
     {
         Requires.Linux("time zone files");
         using var zones = new TemporaryData();
-        zones.Add(current);
-        File.Copy($"/usr/share/zoneinfo/{current}", Path.Combine(zones.Folder, current), overwrite: true);
         await using var process = await dashboard.StartProcessAsync(("TZDIR", zones.Folder));
         var page = $"/admin/products/{await AddProductAsync()}";
         var user = await dashboard.AddUserAsync(null, "products.view");
         using var visitor = new Visitor(new Uri(process.Url));
         await visitor.SignInAsync(user.UserName!, TestPassword.Text);
 
-        Assert.Contains($"4 Jan 2021, {localNoon}</time>", await ReadInAsync(old), StringComparison.Ordinal);
-        // The system lacks this zone under all its names.
-        Assert.Contains("4 Jan 2021, 12:00 UTC</time>", await ReadInAsync("Asia/Tokyo"), StringComparison.Ordinal);
+        Assert.Contains("4 Jan 2021, 17:30</time>", await ReadInAsync("Asia/Calcutta"), StringComparison.Ordinal);
+        Assert.Contains("4 Jan 2021, 14:00</time>", await ReadInAsync("Europe/Kyiv"), StringComparison.Ordinal);
+        Assert.Contains("4 Jan 2021, 04:00</time>", await ReadInAsync("US/Pacific"), StringComparison.Ordinal);
+        Assert.Contains("<option value=\"Asia/Tokyo\"", await visitor.ReadAsync("/admin/account"), StringComparison.Ordinal);
 
         async Task<string> ReadInAsync(string zone)
         {

@@ -1,20 +1,16 @@
-using System.Collections.Concurrent;
+using NodaTime;
 
 namespace ProductPlatform.Catalogue;
 
 /// <summary>The days of the shop, for Insights, the weekly mail and the dates of imported sales.</summary>
-public sealed class ShopCalendar(TimeZoneInfo zone)
+public sealed class ShopCalendar(DateTimeZone zone)
 {
-    public static readonly ShopCalendar Utc = new(TimeZoneInfo.Utc);
+    public static readonly ShopCalendar Utc = new(DateTimeZone.Utc);
 
-    /// <summary>Each counted visit needs the calendar, and the search for an unknown zone reads files.</summary>
-    private static readonly ConcurrentDictionary<string, ShopCalendar> Known = new();
+    public DateTimeZone Zone => zone;
 
-    public TimeZoneInfo Zone => zone;
-
-    /// <summary>A zone that this system doesn't know counts as UTC.</summary>
-    public static ShopCalendar For(ShopIdentity shop) =>
-        shop.TimeZone is null ? Utc : Known.GetOrAdd(shop.TimeZone, name => ZoneTime.Find(name) is { } found ? new(found) : Utc);
+    /// <summary>An unknown zone counts as UTC.</summary>
+    public static ShopCalendar For(ShopIdentity shop) => shop.TimeZone is { } name && ZoneTime.Find(name) is { } found ? new(found) : Utc;
 
     public static async Task<ShopCalendar> ReadAsync(DbContext db, CancellationToken cancellationToken) =>
         For((await StoredShop.ReadAsync(db, cancellationToken)).Identity);

@@ -1,46 +1,34 @@
+using NodaTime;
 using NodaTime.TimeZones;
 
 namespace ProductPlatform.Catalogue;
 
-/// <summary>Finds time zones, and converts their times. Zones with daylight saving time skip and repeat hours.</summary>
+/// <summary>Finds time zones, and converts their times. It uses the rules of NodaTime, because those of the system can be old or missing.</summary>
 public static class ZoneTime
 {
-    /// <summary>Finds a time zone by any of its names. A browser can send an old name (Asia/Calcutta) while the system knows only the new
-    /// one (Asia/Kolkata), or the reverse.</summary>
-    public static TimeZoneInfo? Find(string name) =>
-        GetNames(name)
-            .Select(other => TimeZoneInfo.TryFindSystemTimeZoneById(other, out var found) ? found : null)
-            .FirstOrDefault(found => found is not null);
+    /// <summary>Daylight saving time skips and repeats hours.</summary>
+    private static readonly ZoneLocalMappingResolver Resolver = Resolvers.CreateMappingResolver(
+        Resolvers.ReturnEarlier,
+        Resolvers.ReturnStartOfIntervalAfter
+    );
 
-    /// <summary>Returns the names that a system can have for a time zone, with the most exact one first.</summary>
-    public static IEnumerable<string> GetNames(string name)
+    /// <summary>Finds a time zone by any of its IANA names. A browser can send an old one, such as Asia/Calcutta.</summary>
+    public static DateTimeZone? Find(string name) =>
+        name == DateTimeZone.Utc.Id ? DateTimeZone.Utc
+        : IsName(name) ? DateTimeZoneProviders.Tzdb[name]
+        : null;
+
+    public static bool IsName(string name) => TzdbDateTimeZoneSource.Default.CanonicalIdMap.ContainsKey(name);
+
+    public static DateTime ToLocal(DateTime utc, DateTimeZone zone)
     {
-        yield return name;
-        var names = TzdbDateTimeZoneSource.Default;
-        if (!names.CanonicalIdMap.TryGetValue(name, out var current))
-            yield break;
-
-        foreach (var other in names.Aliases[current].Prepend(current))
-            yield return other;
-
-        // The ICU of Windows can be too old to convert a name.
-        if (names.TzdbToWindowsIds.TryGetValue(current, out var windowsName))
-            yield return windowsName;
+        var offset = zone.GetUtcOffset(Instant.FromDateTimeUtc(DateTime.SpecifyKind(utc, DateTimeKind.Utc)));
+        return new DateTime(Math.Clamp(utc.Ticks + offset.Ticks, 0, DateTime.MaxValue.Ticks), DateTimeKind.Unspecified);
     }
-
-    public static DateTime ToLocal(DateTime utc, TimeZoneInfo zone) =>
-        TimeZoneInfo.ConvertTimeFromUtc(DateTime.SpecifyKind(utc, DateTimeKind.Utc), zone);
 
     /// <summary>Converts a local time to UTC. A skipped time becomes the first valid time after it, and a repeated one is its first occurrence.</summary>
-    public static DateTime ToUtc(DateTime local, TimeZoneInfo zone)
-    {
-        // Daylight saving time can skip the first hour of a day.
-        while (zone.IsInvalidTime(local))
-            local = local.AddMinutes(30);
-        local = DateTime.SpecifyKind(local, DateTimeKind.Unspecified);
-        var offset = zone.IsAmbiguousTime(local) ? zone.GetAmbiguousTimeOffsets(local).Max() : zone.GetUtcOffset(local);
-        return DateTime.SpecifyKind(local - offset, DateTimeKind.Utc);
-    }
+    public static DateTime ToUtc(DateTime local, DateTimeZone zone) =>
+        zone.ResolveLocal(LocalDateTime.FromDateTime(local), Resolver).ToDateTimeUtc();
 
-    public static DateTime GetStartOfDay(DateTime utc, TimeZoneInfo zone) => ToUtc(ToLocal(utc, zone).Date, zone);
+    public static DateTime GetStartOfDay(DateTime utc, DateTimeZone zone) => ToUtc(ToLocal(utc, zone).Date, zone);
 }

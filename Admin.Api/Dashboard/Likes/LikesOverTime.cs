@@ -1,4 +1,5 @@
 using Admin.Data.Insights;
+using NodaTime;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Likes;
@@ -7,7 +8,7 @@ namespace Admin.Api.Dashboard.Likes;
 internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Likes of all products or of one, per hour for a single day and otherwise per day.</summary>
-    internal async Task<BarChart> ChartAsync(int days, int? product, TimeZoneInfo zone, CancellationToken cancellationToken)
+    internal async Task<BarChart> ChartAsync(int days, int? product, DateTimeZone zone, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow().UtcDateTime;
         var hourly = days == 1;
@@ -31,13 +32,13 @@ internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
         return new BarChart(bars, T("Likes"), Counted(bars.Sum(bar => bar.Value), "{0} like", "{0} likes"), T("No likes in this period"));
     }
 
-    internal async Task<long> TodayAsync(TimeZoneInfo zone, CancellationToken cancellationToken)
+    internal async Task<long> TodayAsync(DateTimeZone zone, CancellationToken cancellationToken)
     {
         var since = ZoneTime.GetStartOfDay(time.GetUtcNow().UtcDateTime, zone);
         return await db.LikePeriods.Where(likes => likes.Start >= since).SumAsync(likes => (long)likes.Likes, cancellationToken);
     }
 
-    internal async Task<IReadOnlyList<TopProduct>> TopAsync(int days, int count, TimeZoneInfo zone, CancellationToken cancellationToken)
+    internal async Task<IReadOnlyList<TopProduct>> TopAsync(int days, int count, DateTimeZone zone, CancellationToken cancellationToken)
     {
         var since = ZoneTime.ToUtc(Begin(time.GetUtcNow().UtcDateTime, zone, hourly: false).AddDays(1 - days), zone);
         var sums = db
@@ -53,7 +54,7 @@ internal sealed class LikesOverTime(AdminDbContext db, TimeProvider time)
             .ToListAsync(cancellationToken);
     }
 
-    private static DateTime Begin(DateTime utc, TimeZoneInfo zone, bool hourly)
+    private static DateTime Begin(DateTime utc, DateTimeZone zone, bool hourly)
     {
         var local = ZoneTime.ToLocal(utc, zone);
         return hourly ? local.Date.AddHours(local.Hour) : local.Date;

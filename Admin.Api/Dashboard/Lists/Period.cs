@@ -1,3 +1,4 @@
+using NodaTime;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Lists;
@@ -15,7 +16,7 @@ internal readonly record struct Period(string Text, DateOnly Start, DateOnly End
         : null;
 
     /// <summary>Returns the UTC times of the period in a time zone; the end is exclusive.</summary>
-    internal (DateTime Start, DateTime End) ToUtc(TimeZoneInfo zone) =>
+    internal (DateTime Start, DateTime End) ToUtc(DateTimeZone zone) =>
         (ZoneTime.ToUtc(Start.ToDateTime(TimeOnly.MinValue), zone), ZoneTime.ToUtc(End.ToDateTime(TimeOnly.MinValue), zone));
 
     /// <summary>Rejects years that can't be converted between time zones.</summary>

@@ -23,7 +23,7 @@ internal sealed class ShopSetting
         Text(
             ShopRules.TimeZone,
             Translatable("Time zone"),
-            field => field.ReadChoice(TimeZones.Contains, T("Choose a time zone from the list."))
+            field => field.ReadChoice(ZoneTime.IsName, T("Choose a time zone from the list."))
         ),
         Text(ShopRules.Tagline, Translatable("Tagline"), field => field.ReadLine()),
         Picture(ShopRules.Logo, Translatable("Logo")),

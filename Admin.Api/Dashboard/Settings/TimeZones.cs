@@ -1,23 +1,22 @@
 using NodaTime.TimeZones;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Settings;
 
-/// <summary>The time zones that a shop can have, by their IANA names.</summary>
+/// <summary>The time zones that a shop or a user can choose, by their IANA names.</summary>
 internal static class TimeZones
 {
-    private static readonly Lazy<string[]> Names = new(() =>
-        [.. TzdbDateTimeZoneSource.Default.ZoneLocations!.Select(place => place.ZoneId).Where(Contains)]
-    );
-
-    /// <summary>The system also finds the names of Windows, which other programs wouldn't understand.</summary>
-    internal static bool Contains(string name) =>
-        TzdbDateTimeZoneSource.Default.CanonicalIdMap.ContainsKey(name) && ZoneTime.Find(name) is not null;
+    private static readonly TzdbDateTimeZoneSource Source = TzdbDateTimeZoneSource.Default;
+    private static readonly string[] Names = [.. Source.ZoneLocations!.Select(place => place.ZoneId)];
 
     /// <param name="current">The stored zone, which can have an older name.</param>
     internal static IEnumerable<(string Value, string Label)> List(string? current) =>
-        Names.Value.Union(current is null ? [] : [current]).Order(StringComparer.Ordinal).Select(name => (name, name)).Prepend(("", "UTC"));
+        Names.Union(current is null ? [] : [current]).Order(StringComparer.Ordinal).Select(name => (name, name)).Prepend(("", "UTC"));
 
     /// <summary>Returns the user's zone under its name in the list; null for UTC.</summary>
-    internal static string? Propose(HttpContext context) => ZoneTime.GetNames(context.Zone().Id).FirstOrDefault(Names.Value.Contains);
+    internal static string? Propose(HttpContext context)
+    {
+        var name = context.Zone().Id;
+        var current = Source.CanonicalIdMap[name];
+        return Source.Aliases[current].Prepend(current).Prepend(name).FirstOrDefault(Names.Contains);
+    }
 }

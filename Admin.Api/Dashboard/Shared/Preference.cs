@@ -1,3 +1,4 @@
+using NodaTime;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shared;
@@ -60,12 +61,12 @@ internal static class Preference
     internal static Language? ChosenLanguage(HttpRequest request) => Language.Find(request.Cookies[LanguageCookie]);
 
     /// <summary>The time zone that the user chose, or else the browser's, which a script stores; UTC without both.</summary>
-    internal static TimeZoneInfo Zone(this HttpContext context) =>
-        context.ChosenZone() ?? FindZone(context.Request.Cookies[ZoneCookie]) ?? TimeZoneInfo.Utc;
+    internal static DateTimeZone Zone(this HttpContext context) =>
+        context.ChosenZone() ?? FindZone(context.Request.Cookies[ZoneCookie]) ?? DateTimeZone.Utc;
 
-    internal static TimeZoneInfo? ChosenZone(this HttpContext context) => FindZone(context.Request.Cookies[ChosenZoneCookie]);
+    internal static DateTimeZone? ChosenZone(this HttpContext context) => FindZone(context.Request.Cookies[ChosenZoneCookie]);
 
-    internal static TimeZoneInfo? FindZone(string? name) =>
+    internal static DateTimeZone? FindZone(string? name) =>
         name is { Length: > 0 and < 64 } ? ZoneTime.Find(Uri.UnescapeDataString(name)) : null;
 
     internal static void Store(HttpResponse response, string cookie, string? value)

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Html;
 using Microsoft.AspNetCore.Mvc.Rendering;
+using NodaTime;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shared;
@@ -28,7 +29,7 @@ internal static class Times
         var time = new TagBuilder("time");
         time.Attributes["datetime"] = known.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
         time.Attributes["title"] = $"{Date(local)}, {local.ToString("T", PageCulture.Current)} {GetZoneName(zone)}";
-        time.InnerHtml.Append(Moment(local) + (zone == TimeZoneInfo.Utc ? " UTC" : ""));
+        time.InnerHtml.Append(Moment(local) + (zone == DateTimeZone.Utc ? " UTC" : ""));
         return time;
     }
 
@@ -52,5 +53,5 @@ internal static class Times
 
     internal static string Moment(DateTime local) => $"{Date(local)}, {local.ToString("t", PageCulture.Current)}";
 
-    internal static string GetZoneName(TimeZoneInfo zone) => zone == TimeZoneInfo.Utc ? "UTC" : zone.Id;
+    internal static string GetZoneName(DateTimeZone zone) => zone.Id;
 }
