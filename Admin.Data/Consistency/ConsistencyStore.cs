@@ -76,9 +76,14 @@ public sealed class ConsistencyStore(AdminDbContext db, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Makes the next round compare everything, and discards the result of a running one.</summary>
+    /// <summary>
+    /// Makes the next round compare everything, and discards the result of a running one. Main's position stays, because it shows a restore.
+    /// </summary>
     public Task RequestCompletePassAsync(CancellationToken cancellationToken) =>
-        db.Database.ExecuteSqlAsync($"UPDATE consistency SET round = NULL, progress = NULL WHERE id = 1", cancellationToken);
+        db.Database.ExecuteSqlAsync(
+            $"UPDATE consistency SET round = NULL, progress = JSON_SET(progress, '$.CompleteAt', '2000-01-01T00:00:00Z') WHERE id = 1",
+            cancellationToken
+        );
 
     private async Task<bool> SaveStateAsync(Guid round, RoundResult result, TimeSpan pause, CancellationToken cancellationToken) =>
         await db.Database.ExecuteSqlAsync(

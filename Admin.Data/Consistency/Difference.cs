@@ -35,7 +35,7 @@ public enum DifferenceCause
     /// <summary>Admin can't prove that it hasn't counted a like.</summary>
     Undecided,
 
-    /// <summary>Admin has counted likes that Main has lost in a restore.</summary>
+    /// <summary>Admin has counted likes that Main lacks, as after a restore of Main.</summary>
     LostInMain,
 }
 

@@ -13,7 +13,7 @@ public enum CopyState
     /// <summary>The last event is in transit or lost.</summary>
     Behind,
 
-    /// <summary>Main has a change that Admin lacks, as after a restore of Admin. It ignores Admin's next events.</summary>
+    /// <summary>Main has a change that Admin lacks, as after a restore of Admin. It can ignore Admin's next events.</summary>
     Ahead,
 }
 
@@ -71,12 +71,13 @@ public sealed record AnnouncedProduct(int Id, long Version, ProductState? Shown,
         var isInNeitherShop = Shown is null && copy.Deleted;
         if (copied < Version)
             return IsVersionAssumed && (isInNeitherShop || copied == 0) ? CopyState.Current : CopyState.Behind;
-        if (isInNeitherShop || Version == 0)
+        if (isInNeitherShop || (Version == 0 && !copy.IsFromAdmin))
             return CopyState.Current;
 
-        // After a restore, Admin gives a version to a second change. The time tells this from a later change by another producer.
+        // After a restore, Admin gives a version to a second change, and its events leave out the members that it has lost.
+        // Other content is no difference only if another producer can have changed it later.
         var isEarlier = copy.ChangedAt > DateTime.UnixEpoch && copy.ChangedAt < ChangedAt;
-        var hasOtherChange = isEarlier && copy.Hash != (Shown is null ? null : ContentHash.From(Shown.Content));
+        var hasOtherChange = (copy.IsFromAdmin || isEarlier) && copy.Hash != (Shown is null ? null : ContentHash.From(Shown.Content));
         return copied > LatestVersion || hasOtherChange ? CopyState.Ahead : CopyState.Current;
     }
 
@@ -87,7 +88,7 @@ public sealed record AnnouncedProduct(int Id, long Version, ProductState? Shown,
     {
         var current = From(product);
 
-        // A version without an entry comes from resync or from HiddenProductAnnouncer. Both send an event.
+        // A version without an entry comes from resync, which sends an event.
         if (history is [.., var last] && last.Version < product.Version)
             return current;
 

@@ -13,6 +13,9 @@ public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDet
     /// <summary>The <see cref="ContentHash"/>; null if the product is deleted.</summary>
     public string? Hash { get; init; }
 
+    /// <summary>Whether Main knows that an event of Admin made the last change.</summary>
+    public bool IsFromAdmin { get; init; }
+
     internal MemberSet Filled =>
         new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
 

@@ -22,14 +22,21 @@ internal sealed class CatalogueComparison(AdminDbContext db, MainClient main) : 
     public IReadOnlyList<string> Queues => Topology.WorkerQueues(Topology.MainQueue);
 
     /// <summary>Compares the settings, the pages and some products.</summary>
-    internal async Task<List<Mismatch>> CompareAsync(IEnumerable<int> products, CancellationToken cancellationToken)
+    internal async Task<List<Mismatch>> CompareAsync(IEnumerable<int> products, CancellationToken cancellationToken) =>
+        [.. await CompareShopAsync(cancellationToken), .. await CompareProductsAsync(products, cancellationToken)];
+
+    internal async Task<List<Mismatch>> CompareProductsAsync(IEnumerable<int> products, CancellationToken cancellationToken)
     {
-        var found = await CompareShopAsync(cancellationToken);
+        List<Mismatch> found = [];
         foreach (var ids in products.Order().Chunk(ChunkSize))
         {
             var copies = (await main.FindProductsAsync(ids, cancellationToken)).ToDictionary(copy => copy.Id);
+            var announced = await AnnouncedProduct.ReadAsync(db, ids, cancellationToken);
+
+            // Admin has announced nothing for a product that it has lost in a restore.
+            var unknown = copies.Keys.Except(announced.Select(product => product.Id));
             found.AddRange(
-                from product in await AnnouncedProduct.ReadAsync(db, ids, cancellationToken)
+                from product in announced.Concat(unknown.Select(id => new AnnouncedProduct(id, Version: 0, Shown: null, DateTime.MinValue)))
                 let state = product.Compare(copies.GetValueOrDefault(product.Id) ?? MainProduct.Unknown(product.Id))
                 where state != CopyState.Current
                 select new Mismatch(new Subject(SubjectKind.Product, product.Id), product.Version, state)

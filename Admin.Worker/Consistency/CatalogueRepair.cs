@@ -43,6 +43,14 @@ internal sealed class CatalogueRepair(
             round.Keep(item.Subject, DifferenceCause.InTransit, item.Version);
         foreach (var batch in lost.Chunk(BatchSize))
             await DeliverAsync(round, batch, cancellationToken);
+
+        // An event doesn't remove the values that Admin has lost in a restore.
+        var repaired = round.Repaired.Keys.Where(subject => subject.Kind == SubjectKind.Product).Select(subject => subject.Id);
+        foreach (var item in await comparison.CompareProductsAsync(repaired, cancellationToken))
+        {
+            if (item.State == CopyState.Ahead)
+                round.Keep(item.Subject, DifferenceCause.MainIsAhead, item.Version);
+        }
     }
 
     /// <summary>If Main refuses a batch, its halves are delivered, so that one event doesn't hold up the others.</summary>

@@ -34,8 +34,9 @@ internal static class DifferenceText
                     + $"Remove it, and replay any dead letters: '{letters}'.",
                 DifferenceCause.Locked =>
                     $"{receiver} can't apply the events for {subjects}. End the transaction that holds a lock in its database.",
-                DifferenceCause.LostInMain => $"Main was restored, and lacks some of {subjects} that Admin has counted. "
-                    + $"To subtract them, and those of other producers, run '{correction}'.",
+                DifferenceCause.LostInMain =>
+                    $"Main lacks some of {subjects} that Admin has counted: Main was restored, or an import isn't finished. "
+                        + $"To subtract them, and those of other producers, run '{correction}'.",
                 _ when mayRepair => $"{receiver} lacks events for {subjects}. A later round delivers them.",
                 _ => $"{receiver} lacks events for {subjects}. Set Consistency:Repair to true, "
                     + $"or run '{correction}', which also removes the data of other producers.",

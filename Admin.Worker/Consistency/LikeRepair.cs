@@ -48,10 +48,15 @@ internal sealed class LikeRepair(
 
     private static Subject GetSubject(ProductLikeCount product) => new(SubjectKind.Like, product.ProductId);
 
-    /// <summary>Reports likes that Main has lost. They would otherwise pass for foreign ones.</summary>
+    private static bool HasAllEvents(ProductLikeCount product) => product.Missing.Count == 0 && !product.HasUnseenRemoval;
+
+    /// <summary>Reports likes that Main has lost. A restore isn't noticed if it has lost only likes since the last round.</summary>
     private static bool TryKeepSurplus(Round round, ProductLikeCount product)
     {
-        var isSuspected = round.IsAfterRestore || round.FindKnown(GetSubject(product)) is { Cause: DifferenceCause.LostInMain };
+        var isSuspected =
+            round.IsAfterRestore
+            || round.FindKnown(GetSubject(product)) is { Cause: DifferenceCause.LostInMain }
+            || (HasAllEvents(product) && !round.IsFirst);
         if (!isSuspected || product.Drift <= product.Foreign || product.HasCounted(product.Missing))
             return false;
 
@@ -90,11 +95,11 @@ internal sealed class LikeRepair(
         }
     }
 
-    /// <summary>If Admin has applied all of Main's events, the rest of a count is foreign. Workers of version 1.3.0 don't record it.</summary>
+    /// <summary>Records the foreign likes from before the first round. Later, it only subtracts those that were removed.</summary>
     private async Task UpdateForeignLikesAsync(List<ProductLikeCount> counts, CancellationToken cancellationToken)
     {
         var differences = counts
-            .Where(product => product.Missing.Count == 0 && !product.HasUnseenRemoval)
+            .Where(HasAllEvents)
             .Select(product => (product.ProductId, Likes: Math.Max(0, product.Drift) - product.Foreign))
             .Where(difference => difference.Likes != 0);
         foreach (var chunk in differences.Chunk(LikeCountCorrector.ChunkSize))

@@ -6,7 +6,11 @@ namespace Admin.Worker.Consistency;
 /// <param name="Feed">The position in Admin's list of product changes.</param>
 /// <param name="Main">Main's position after the last round.</param>
 /// <param name="CompleteAt">When the next complete pass is due, in UTC.</param>
-internal sealed record Progress(long Feed, MainPosition Main, LikeProgress Likes, DateTime CompleteAt);
+internal sealed record Progress(long Feed, MainPosition Main, LikeProgress Likes, DateTime CompleteAt)
+{
+    /// <summary>The start of the last round by Main's clock. A restore of Admin sets it back, so that all later changes are compared.</summary>
+    public DateTime StartedAt { get; init; } = DateTime.UnixEpoch;
+}
 
 /// <summary>Likes aren't committed in the order of their IDs and times, so a position is passed only when it is old enough.</summary>
 /// <param name="Settled">All likes and removals up to this position were compared.</param>

@@ -19,6 +19,9 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Whether the round compares everything instead of the changes.</summary>
     internal bool IsComplete { get; set; }
 
+    /// <summary>Whether no round has succeeded before.</summary>
+    internal bool IsFirst { get; set; }
+
     /// <summary>Whether Main lacks rows that it had after the previous round.</summary>
     internal bool IsAfterRestore { get; set; }
 

@@ -38,13 +38,15 @@ internal sealed class RoundRunner(
                 ? stored
                 : new Progress(Feed: 0, start, LikeProgress.Start(start), DateTime.MinValue);
         round.IsAfterRestore = stored is not null && !start.FollowsPrevious;
+        round.IsFirst = state.ComparedAt is null;
         round.IsComplete = Now >= progress.CompleteAt || Now - state.ComparedAt > options.Value.Interval + MaxGap;
 
         var feed = await FindEndOfFeedAsync(progress.Feed, cancellationToken);
         var (products, restored) = round.IsComplete
             ? (await ListAllAsync(cancellationToken), [])
             : await ListChangedAsync(progress.Feed, feed, cancellationToken);
-        await catalogue.RunAsync(round, products, cancellationToken);
+        var copies = await main.GetChangedProductsAsync(round.IsComplete ? DateTime.UnixEpoch : progress.StartedAt, cancellationToken);
+        await catalogue.RunAsync(round, products.Union(copies), cancellationToken);
         var haveArrived = await likes.RunAsync(round, progress.Likes.Settled, restored, cancellationToken);
 
         // The next round must notice if Main loses what it has applied during this one. If it already has, the start stays and shows it.
@@ -54,7 +56,10 @@ internal sealed class RoundRunner(
             end.FollowsPrevious ? end : start,
             haveArrived ? progress.Likes.Advance(start) : progress.Likes,
             round.IsComplete ? Now + GetCompletePause(round.Rows) : progress.CompleteAt
-        );
+        )
+        {
+            StartedAt = start.Time,
+        };
         var lasting = round.GetLasting();
         var report = DifferenceText.Describe(lasting, commands, options.Value.Repair);
         return new RoundResult(JsonSerializer.Serialize(next), round.GetChangedDifferences(), lasting.Count, report);

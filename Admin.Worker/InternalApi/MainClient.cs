@@ -80,6 +80,10 @@ internal sealed class MainClient(HttpClient http)
     internal Task<List<MainProduct>> FindProductsAsync(int[] ids, CancellationToken cancellationToken) =>
         PostAsync<List<MainProduct>>("internal/products/find", ids, cancellationToken);
 
+    /// <summary>Returns the IDs of the products that Main has changed since a UTC time by its clock.</summary>
+    internal Task<List<int>> GetChangedProductsAsync(DateTime since, CancellationToken cancellationToken) =>
+        GetAsync<int>($"internal/products/changed?since={since.ToString("s", CultureInfo.InvariantCulture)}Z", cancellationToken);
+
     internal Task<MainPosition> GetPositionAsync(MainPosition? previous, CancellationToken cancellationToken) =>
         PostAsync<MainPosition>("internal/position", previous, cancellationToken);
 

@@ -53,7 +53,11 @@ public static class ProductTotals
 
                 // No like is added or removed, so the shop learns of the total as of a changed product.
                 await db.Database.ExecuteSqlAsync(
-                    $"UPDATE product SET likes = {likes}, changed_at = UTC_TIMESTAMP(6) WHERE id = {productId}",
+                    $"""
+                    UPDATE product SET likes = {likes},
+                        admin_changed_at = IF(admin_changed_at = changed_at, UTC_TIMESTAMP(6), NULL), changed_at = UTC_TIMESTAMP(6)
+                    WHERE id = {productId}
+                    """,
                     token
                 );
                 await db.CountChangeAsync(token);

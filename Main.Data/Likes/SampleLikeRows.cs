@@ -16,7 +16,9 @@ internal static class SampleLikeRows
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO product (id, title, image, version, deleted_at, changed_at)
-            VALUES ({count.Id}, '', '', 0, UTC_TIMESTAMP(), UTC_TIMESTAMP()) ON DUPLICATE KEY UPDATE changed_at = UTC_TIMESTAMP(6)
+            VALUES ({count.Id}, '', '', 0, UTC_TIMESTAMP(), UTC_TIMESTAMP())
+            ON DUPLICATE KEY UPDATE
+                admin_changed_at = IF(admin_changed_at = changed_at, UTC_TIMESTAMP(6), NULL), changed_at = UTC_TIMESTAMP(6)
             """,
             cancellationToken
         );

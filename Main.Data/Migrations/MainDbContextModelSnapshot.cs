@@ -103,6 +103,15 @@ namespace Main.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("id");
 
+                    b.Property<DateTime?>("AdminChangedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("admin_changed_at");
+
+                    b.Property<long>("AdminMembers")
+                        .HasColumnType("bigint")
+                        .HasDefaultValue(0L)
+                        .HasColumnName("admin_members");
+
                     b.Property<string>("Category")
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")

@@ -71,6 +71,8 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             product.FeedId = Guid.NewGuid();
         }
 
+        product.AdminMembers = change.Members.Bits | (product.IsFromAdmin ? product.AdminMembers : 0);
+        product.AdminChangedAt = change.IsFromAdmin ? now : null;
         product.Version = change.Version ?? product.Version;
         product.ChangedAt = now;
         product.DeletedAt = change.Content is null ? now : null;

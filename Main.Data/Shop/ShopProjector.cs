@@ -21,7 +21,8 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
                 shop.Identity = shop.Identity.With(change.Members);
             }
 
-            if (change.Renames is { } renames && renames.Version > shop.RenamesVersion)
+            // After a restore, Admin gives a version to a second list.
+            if (change.Renames is { } renames && renames.Version >= shop.RenamesVersion)
             {
                 shop.RenamesVersion = renames.Version;
                 shop.Renames = renames.Names;

@@ -13,6 +13,7 @@ internal static class ProductEndpoints
     {
         app.MapGet("/products", ListAsync);
         app.MapPost("/products/find", FindAsync);
+        app.MapGet("/products/changed", ListChangedAsync);
     }
 
     private static Task<Ok<List<ProductBody>>> ListAsync(
@@ -29,6 +30,18 @@ internal static class ProductEndpoints
     private static Task<Ok<List<ProductBody>>> FindAsync(List<int> ids, MainDbContext db, CancellationToken cancellationToken) =>
         ReadAsync(db.Products.Where(product => ids.Contains(product.Id)), cancellationToken);
 
+    private static async Task<Ok<List<int>>> ListChangedAsync(
+        DateTimeOffset since,
+        MainDbContext db,
+        CancellationToken cancellationToken
+    ) =>
+        TypedResults.Ok(
+            await db
+                .Products.Where(product => product.ChangedAt >= since.UtcDateTime)
+                .Select(product => product.Id)
+                .ToListAsync(cancellationToken)
+        );
+
     private static async Task<Ok<List<ProductBody>>> ReadAsync(IQueryable<Product> products, CancellationToken cancellationToken) =>
         TypedResults.Ok(
             await products
@@ -40,13 +53,14 @@ internal static class ProductEndpoints
                     product.DeletedAt != null,
                     MemberSet.FindFilled(product.Content).Bits,
                     product.ChangedAt,
-                    product.DeletedAt is null ? ContentHash.From(product.Content) : null
+                    product.DeletedAt is null ? ContentHash.From(product.GetComparedContent()) : null,
+                    product.IsFromAdmin
                 ))
                 .ToListAsync(cancellationToken)
         );
 
     /// <param name="Members">The bits of the members that have a value.</param>
-    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash)
+    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash, bool IsFromAdmin)
     {
         // Admin.Worker of earlier releases reads these instead of the members.
         public bool HasDetails => new MemberSet(Members).Overlaps(MemberSet.First);

@@ -1,5 +1,3 @@
-using Admin.Data;
-using Admin.Worker.Resync;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
@@ -67,7 +65,7 @@ public sealed class CatalogueRepairTests : IAsyncLifetime
         Assert.Equal(["Newer mug", "Newer vase"], await _loss.ReadShopAsync());
         Assert.Matches($"products {untouched}, {edited} .* run '.* resync'", await _loss.ReadProblemAsync());
 
-        await ResyncAsync();
+        await _loss.ResyncAsync();
         await _loss.LoseAsync();
         await _loss.CompareAsync();
         Assert.Equal(["Older", "Ignored by Main"], await _loss.ReadShopAsync());
@@ -132,19 +130,5 @@ public sealed class CatalogueRepairTests : IAsyncLifetime
         {
             await _loss.Platform.MainSqlAsync($"DROP INDEX one_title ON product");
         }
-    }
-
-    private async Task ResyncAsync()
-    {
-        var host = await _loss.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddResync(_loss.Platform.MainUrl);
-            }
-        );
-        await using var scope = host.Services.CreateAsyncScope();
-        await ResyncCommand.RunAsync(scope.ServiceProvider, default);
     }
 }

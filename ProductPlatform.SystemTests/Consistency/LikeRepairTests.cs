@@ -40,7 +40,7 @@ public sealed class LikeRepairTests : IAsyncLifetime
         await _loss.DeliverAsync([OutgoingEvents.ProductLiked(product, null, DateTime.UnixEpoch)], producer: "kiosk");
         if (isCountedByEarlierVersion)
         {
-            await _loss.Platform.AdminSqlAsync($"DELETE FROM foreign_likes");
+            await _loss.Platform.AdminSqlAsync($"DELETE FROM foreign_likes; DELETE FROM consistency");
             await _loss.CompareAllAsync();
         }
 

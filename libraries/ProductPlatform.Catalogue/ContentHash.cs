@@ -8,7 +8,21 @@ public static class ContentHash
 {
     private const int Bytes = 8;
 
-    public static string From(ProductContent product) => From(JsonSerializer.SerializeToUtf8Bytes(product));
+    /// <summary>Covers what events contain. It leaves out empty members, so that a release with a further one gets the same result.</summary>
+    public static string From(ProductContent product)
+    {
+        var details = DetailMembers.From(product, MemberSet.FindFilled(product));
+        return From(
+            JsonSerializer.SerializeToUtf8Bytes(
+                new
+                {
+                    product.Title,
+                    product.Image,
+                    details,
+                }
+            )
+        );
+    }
 
     public static string From(ShopIdentity shop) => From(JsonSerializer.SerializeToUtf8Bytes(shop));
 

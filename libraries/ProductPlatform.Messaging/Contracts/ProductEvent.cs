@@ -9,6 +9,8 @@ namespace ProductPlatform.Messaging.Contracts;
 /// the event is then newer than the stored product.</param>
 public sealed record ProductEvent(int ProductId, ProductContent? Content, long? Version) : IIncomingEvent<ProductEvent>
 {
+    internal const string OwnProducer = "Admin.Api";
+
     /// <summary>Events without a version must be applied in order of arrival.</summary>
     public static bool NeedsSingleConsumer => true;
 
@@ -18,6 +20,9 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
     /// <summary>The optional fields that the message contains.</summary>
     public MemberSet Members { get; init; }
 
+    /// <summary>Whether Admin has sent the event, and not another producer.</summary>
+    public bool IsFromAdmin { get; init; }
+
     /// <summary>Returns the content after this event. Whatever the event doesn't contain stays as it is.</summary>
     public ProductContent ApplyTo(ProductContent stored) =>
         Content is null ? stored : Members.Copy(Content, stored with { Title = Content.Title, Image = Content.Image });
@@ -26,7 +31,7 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         name switch
         {
             EventNames.ProductCreated or EventNames.ProductUpdated => ReadSaved(message),
-            EventNames.ProductDeleted => new ProductEvent(message.ReadId(), null, message.ReadVersion()),
+            EventNames.ProductDeleted => new ProductEvent(message.ReadId(), null, message.ReadVersion()) { IsFromAdmin = IsOwn(message) },
             _ => null,
         };
 
@@ -41,8 +46,10 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
             Title = ReadText(body, "title", ProductRules.Title),
             Image = ReadText(body, "image", ProductRules.Image),
         };
-        return new ProductEvent(id, content, message.ReadVersion()) { Members = members };
+        return new ProductEvent(id, content, message.ReadVersion()) { Members = members, IsFromAdmin = IsOwn(message) };
     }
+
+    private static bool IsOwn(IncomingMessage message) => message.Producer == OwnProducer && message.ReadVersion() is not null;
 
     private static string ReadText(JsonElement body, string name, TextRule rule)
     {

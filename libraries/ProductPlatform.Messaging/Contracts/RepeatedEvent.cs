@@ -8,7 +8,11 @@ public sealed record RepeatedEvent(string Type, long? Version, ReadOnlyMemory<by
     public TEvent? ReadAs<TEvent>()
         where TEvent : class, IIncomingEvent<TEvent>
     {
-        var properties = new BasicProperties { Headers = new Dictionary<string, object?> { [MessageHeaders.Version] = Version } };
+        var properties = new BasicProperties
+        {
+            AppId = ProductEvent.OwnProducer,
+            Headers = new Dictionary<string, object?> { [MessageHeaders.Version] = Version },
+        };
         return TEvent.Read(Type, new IncomingMessage(properties, Body));
     }
 }

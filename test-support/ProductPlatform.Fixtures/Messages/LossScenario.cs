@@ -1,8 +1,10 @@
 using System.Diagnostics.Metrics;
 using Admin.Data;
+using Admin.Data.Consistency;
 using Admin.Data.Products;
 using Admin.Data.Shop;
 using Admin.Worker.Consistency;
+using Admin.Worker.Resync;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -76,8 +78,23 @@ internal sealed class LossScenario(FullPlatform platform) : IAsyncDisposable
 
     internal async Task<int> CompareAllAsync()
     {
-        await platform.AdminSqlAsync($"UPDATE consistency SET progress = JSON_SET(progress, '$.CompleteAt', '2020-01-01T00:00:00Z')");
+        await using var db = Scenario.OpenAdmin();
+        await new ConsistencyStore(db, TimeProvider.System).RequestCompletePassAsync(default);
         return await CompareAsync();
+    }
+
+    internal async Task ResyncAsync()
+    {
+        var host = await Scenario.StartAsync(
+            "Admin.Worker",
+            builder =>
+            {
+                builder.AddAdminData();
+                builder.AddResync(platform.MainUrl);
+            }
+        );
+        await using var scope = host.Services.CreateAsyncScope();
+        await ResyncCommand.RunAsync(scope.ServiceProvider, default);
     }
 
     /// <summary>Returns the description of the health check; null while it is healthy.</summary>
