@@ -10,7 +10,7 @@ public sealed class ShopCalendarTests
     [Theory]
     [InlineData("America/Toronto", 3, 14, 23)]
     [InlineData("America/Toronto", 11, 7, 25)]
-    [InlineData("America/Havana", 3, 14, 23)]
+    [InlineData("Asia/Beirut", 3, 28, 23)]
     [InlineData("America/Havana", 11, 7, 25)]
     [InlineData("Asia/Kathmandu", 3, 14, 24)]
     public void A_day_with_a_change_of_the_clocks_has_its_own_length(string zone, int month, int number, int hours)
