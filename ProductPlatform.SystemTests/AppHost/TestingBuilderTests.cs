@@ -1,4 +1,3 @@
-using Aspire.Hosting;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.Configuration.UserSecrets;
 using ProductPlatform.TestEnvironment;

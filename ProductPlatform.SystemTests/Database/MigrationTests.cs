@@ -34,7 +34,11 @@ public sealed class MigrationTests
         Assert.Equal(
             rows,
             (await DatabaseImage.ReadRowsAsync(old.Database)).Select(row =>
-                Regex.Replace(row, @" changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,| (reserved|sold_out)=False,", "")
+                Regex.Replace(
+                    row,
+                    @" admin_members=0,| changed_at=0001-01-01T00:00:00.0000000,| likes=\d+,| (reserved|sold_out)=False,",
+                    ""
+                )
             )
         );
         Assert.Equal(await NewSchema.GetAsync<MainDbContext>(), await DatabaseImage.ReadSchemaAsync(old.Database));
