@@ -105,8 +105,6 @@ services:
     ports: ["${LISTEN:-127.0.0.1}:${ADMIN_API_PORT:-8000}:8080"]
     environment:
       <<: *environment
-      # make-secrets turns this on in .env for a new installation.
-      Api__HiddenProductsNeedToken: ${HIDDEN_PRODUCTS_NEED_TOKEN:-false}
       Storefront__Address: &shop ${STOREFRONT_ADDRESS:-http://localhost:${MAIN_API_PORT:-5000}}
       services__main-worker__http__0: http://main-worker:8080
     secrets: &admin-secrets

@@ -29,19 +29,19 @@ public sealed class ManifestDeploymentTests
         using var client = new Visitor(deployment.Admin);
         Assert.StartsWith(deployment.Shop.ToString(), product.Image, StringComparison.Ordinal);
         Assert.Equal(401, await client.StatusAsync("/api/products?visible=false"));
+        Assert.Equal(404, await client.StatusAsync("/metrics"));
         foreach (var name in deployment.Runnable)
             Assert.DoesNotContain("SECRET_NAME", await deployment.ReadLogAsync(name), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_existing_deployment_keeps_its_queues_its_pictures_and_its_access_rules_with_the_documented_parameters()
+    public async Task An_existing_deployment_keeps_its_queues_and_its_pictures_with_the_documented_parameters()
     {
         await using var deployment = await ManifestDeployment.CreateAsync();
-        // The existing broker has a fixed host name instead of a node name, and hidden products are public.
+        // The existing broker has a fixed host name instead of a node name.
         deployment.Resources["messaging"]!["env"]!
             .AsObject()
             .Remove("RABBITMQ_NODENAME");
-        deployment.Resources["admin-api"]!["env"]!.AsObject().Remove("Api__HiddenProductsNeedToken");
         deployment.Options["messaging"] = ["--hostname=broker-0"];
         using var pictures = new TemporaryData();
         await MountPicturesAsync(deployment, pictures.Folder);
@@ -51,12 +51,9 @@ public sealed class ManifestDeploymentTests
         deployment.Resources = ManifestDeployment.ReadResources();
         deployment.Parameters["messaging-node-name"] = (await deployment.ExecuteAsync("messaging", "rabbitmqctl", "eval", "node()."))[0]
             .Trim('\'');
-        deployment.Parameters["hidden-products-need-token"] = "false";
         await deployment.DeployAsync();
 
         await AssertFoundAsync(deployment, product);
-        using var client = new Visitor(deployment.Admin);
-        Assert.Equal(200, await client.StatusAsync("/api/products?visible=false"));
     }
 
     private static async Task MountPicturesAsync(ManifestDeployment deployment, string folder)

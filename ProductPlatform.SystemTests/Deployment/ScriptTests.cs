@@ -110,24 +110,6 @@ public sealed class ScriptTests : IDisposable
         Assert.True(result.IsSuccess, result.StandardError);
     }
 
-    [Fact]
-    public async Task Only_a_new_Compose_installation_requires_a_token_for_hidden_products()
-    {
-        var makeSecrets = CopyMakeSecrets();
-        var settings = Path.Combine(_directory, ".env");
-        await File.WriteAllTextAsync(settings, "VERSION=1");
-
-        var first = await makeSecrets.ExecuteBufferedAsync();
-        Assert.Contains("deploy/secrets/maindb\n", first.StandardOutput, StringComparison.Ordinal);
-        Assert.Equal(["VERSION=1", "HIDDEN_PRODUCTS_NEED_TOKEN=true"], await File.ReadAllLinesAsync(settings));
-
-        File.Delete(settings);
-        await makeSecrets.ExecuteBufferedAsync();
-        Assert.False(File.Exists(settings));
-        var admin = Deployments.Yaml(Path.Combine(Deployments.Folder, "compose.yaml"))[0]["services"]!["admin-api"]!;
-        Assert.Equal("${HIDDEN_PRODUCTS_NEED_TOKEN:-false}", $"{admin["environment"]!["Api__HiddenProductsNeedToken"]}");
-    }
-
     [Theory]
     [InlineData("maindb")]
     [InlineData("admindb")]

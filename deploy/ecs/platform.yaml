@@ -21,8 +21,6 @@ Parameters:
   PlatformSecretArn: { Type: String, Description: "A secret with the keys main-rabbit-mq-url, admin-rabbit-mq-url, internal-secret and admin-password" }
   BrokerName: { Type: String, Default: "", Description: "The name of the Amazon MQ broker. With it, an alarm reports a broker without consumers." }
   AlarmEmail: { Type: String, Default: "", Description: "The email address for alarms. Its owner must confirm the first mail." }
-  HiddenProductsNeedToken:
-    { Type: String, Default: "false", AllowedValues: ["true", "false"], Description: "deploy/ci/deploy-ecs turns this on for a new installation" }
   ShopHost: { Type: String, Default: "", Description: "Another name for mainHost, which it overrides" }
   AdminHost: { Type: String, Default: "", Description: "Another name for adminHost, which it overrides" }
   MainSecretName: { Type: String, Default: "", Description: "Another name for mainSecretName, which it overrides" }
@@ -252,7 +250,6 @@ Resources:
                         - - !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]]
                           - !Join ["", ["https://", !If [HasAdminHost, !Ref AdminHost, !Ref adminHost]]]
                     - { Name: Storefront__Address, Value: !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]] }
-                    - { Name: Api__HiddenProductsNeedToken, Value: !Ref HiddenProductsNeedToken }
                     - { Name: services__admin-api__http__0, Value: !Sub "http://admin-api.${AWS::StackName}.internal:8080" }
                     - { Name: services__main-worker__http__0, Value: !Sub "http://main-worker.${AWS::StackName}.internal:8080" }
                     - { Name: Pictures__Bucket, Value: !Ref Pictures }

@@ -23,7 +23,6 @@ internal sealed class Installation : IDisposable
     private static readonly string[] TestSettings =
     [
         "Api__AnonymousWrites=true",
-        "Api__HiddenProductsNeedToken=false",
         "RateLimits__WritesPerMinute=0",
         "LikeLimits__ApiPerSecond=0",
         "LikeLimits__PagePerMinute=1000000",

@@ -34,8 +34,7 @@ spec:
           matchLabelKeys: [app.kubernetes.io/name]
       containers:
         - name: process
-          # deploy/ci creates 'installation' with the defaults of a new installation. The settings of 'platform' override them.
-          envFrom: [{ configMapRef: { name: installation, optional: true } }, { configMapRef: { name: platform } }]
+          envFrom: [{ configMapRef: { name: platform } }]
           ports: [{ name: http, containerPort: 8080 }, { name: metrics, containerPort: 9090 }]
           # On a busy node, a healthy process needs more than the default timeout of one second.
           startupProbe: { httpGet: { path: /alive, port: http }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 60 }

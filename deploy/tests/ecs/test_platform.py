@@ -6,6 +6,7 @@ Run it with deploy/ci/test-ecs.
 import json
 import logging
 import os
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -131,7 +132,7 @@ class PlatformTest(StackTest):
 
             self.assertNotIn("${", json.dumps(container))
             self.assertEqual({"main": "my-flask-db-secret-us-east-2", "admin": "my-django-db-secret-us-east-2"}[side], settings["SECRET_NAME"])
-            self.assertEqual("true", settings["Api__HiddenProductsNeedToken"])
+            self.assertEqual("Production", settings["ASPNETCORE_ENVIRONMENT"])
             self.assertEqual("/app/rds-ca.pem", settings["SQL_SSL_CA"])
             self.assertEqual({"main": "https://shop.example", "admin": "https://admin.example"}[side], settings["Proxy__PublicAddress"])
             self.assertTrue(secrets["RABBIT_MQ_URL"].endswith(f":{side}-rabbit-mq-url::"))
@@ -196,7 +197,7 @@ class ReleaseTest(StackTest):
 
         self.assertNotIn("staging", [stack["StackName"] for stack in self.client("cloudformation").describe_stacks()["Stacks"]])
 
-    def test_a_successor_keeps_the_parameters_and_the_answers_and_accepts_both_spellings(self):
+    def test_a_successor_keeps_the_parameters_and_accepts_both_spellings(self):
         parameters = dict(parameter.split("=") for parameter in self.network)
         parameters.update(ShopHost="shop.test", AdminHost="admin.test", MainSecretName="m", AdminSecretName="a", PlatformSecretArn="p")
         # The script reads only the parameters of the earlier stack. These are the names of 0f278ec.
@@ -216,7 +217,25 @@ class ReleaseTest(StackTest):
         self.assertEqual("a", settings["SECRET_NAME"])
         self.assertEqual("https://admin.test", settings["Proxy__PublicAddress"])
         self.assertEqual("https://new.test", settings["Storefront__Address"])
-        self.assertEqual("false", settings["Api__HiddenProductsNeedToken"])
+
+    def test_a_parameter_that_the_template_no_longer_has_stops_neither_an_update_nor_a_successor(self):
+        secrets = ("mainSecretName=old-main", "adminSecretName=old-admin", "PlatformSecretArn=old")
+        with tempfile.TemporaryDirectory() as folder:
+            script = Path(folder, "ci/deploy-ecs")
+            template = Path(folder, "ecs/platform.yaml")
+            for file in (script, template):
+                file.parent.mkdir()
+                shutil.copy(SCRIPTS.parent / file.relative_to(folder), file)
+            template.write_text(template.read_text().replace("\nParameters:\n", "\nParameters:\n  Removed: { Type: String }\n"))
+            self.run_script(script, *self.network, *secrets, "mainHost=old.test", "adminHost=b", "Removed=false", version="1", STACK="old")
+
+        self.run_script("deploy-ecs", version="2", STACK="next", REPLACES="old")
+        self.run_script("deploy-ecs", "Removed=true", version="2", STACK="old")
+
+        for stack in ("old", "next"):
+            definition = self.client("ecs").describe_task_definition(taskDefinition=f"{stack}-admin-api")["taskDefinition"]
+            self.assertTrue(definition["containerDefinitions"][0]["image"].endswith(":2"))
+            self.assertEqual("https://old.test", self.settings(stack, "admin-api")["Storefront__Address"])
 
     def test_unchanged_images_only_get_another_tag(self):
         registry = self.client("ecr")

@@ -14,7 +14,6 @@ from cluster import SimulatedCluster
 
 ROOT = Path(__file__).resolve().parents[3]
 RELEASES = [line for line in (ROOT / "eng/releases.txt").read_text().splitlines() if line and not line.startswith("#")]
-NEEDS_TOKEN = "Api__HiddenProductsNeedToken"
 
 
 def git(*arguments: str) -> bytes:
@@ -122,7 +121,7 @@ class ReleasesTest(unittest.TestCase):
                 cluster.script("rollback")
             cluster.script("deploy", "production", version="1.5")
 
-            self.assertEqual("true", cluster.settings("admin-api")[NEEDS_TOKEN])
+            self.assertEqual("Production", cluster.settings("admin-api")["ASPNETCORE_ENVIRONMENT"])
             self.assertEqual("https://admin.example", cluster.settings("admin-api")["Proxy__PublicAddress"])
             self.assertEqual("https://shop.example", cluster.settings("main-api")["Proxy__PublicAddress"])
             self.assertEqual({"request": "300s"}, cluster.get("httproute/admin-api")["spec"]["rules"][0]["timeouts"])
@@ -285,7 +284,7 @@ class ReleasesTest(unittest.TestCase):
                 cluster.install_release(commit, "production")
                 pods = cluster.pods()
                 secrets = cluster.aws_secrets()
-                needs_token = cluster.settings("admin-api").get(NEEDS_TOKEN)
+                settings = cluster.settings("admin-api")
                 admitted = cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"]
 
                 cluster.script("migrate", "production", version="new")
@@ -295,12 +294,12 @@ class ReleasesTest(unittest.TestCase):
                 cluster.script("deploy", "production", version="new")
                 self.assertEqual({"new"}, cluster.versions())
                 self.assertEqual(secrets, cluster.aws_secrets())
-                self.assertEqual(needs_token, cluster.settings("admin-api").get(NEEDS_TOKEN))
                 self.assertEqual(["admin-worker"], cluster.names("scaledobjects"))
                 self.assertEqual(["productplatform"], cluster.names("gateways" if has_gateway else "ingresses"))
 
                 cluster.script("rollback")
                 self.assertEqual(pods, cluster.pods())
+                self.assertEqual(settings, cluster.settings("admin-api"))
 
     def test_staging_shares_neither_secrets_nor_the_cluster_with_production(self) -> None:
         with prepare() as cluster:
