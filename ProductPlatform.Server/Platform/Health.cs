@@ -171,7 +171,8 @@ internal sealed class Health(Site site, SettingsFile settings) : IDisposable
         // The setting AllowedHosts also applies to these requests.
         request.Headers.Host = service == Service.AdminApi ? site.AdminHost : site.Host;
         var isInternal = path.StartsWith(InternalPrefix, StringComparison.Ordinal);
-        if ((isInternal || path == HealthPath) && settings[isInternal ? "Internal__Secret" : "Management__Key"] is { } key)
+        var key = (isInternal ? null : settings["Management__Key"]) ?? settings["Internal__Secret"];
+        if ((isInternal || path == HealthPath) && key is not null)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
         return await _http.SendAsync(request, cancellationToken);
     }

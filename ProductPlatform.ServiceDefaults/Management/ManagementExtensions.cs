@@ -6,7 +6,7 @@ namespace ProductPlatform.ServiceDefaults.Management;
 
 /// <summary>
 /// Restricts access to <c>/metrics</c>, <c>/openapi</c> and the details of <c>/health</c>; configuration section <c>Management</c>. Without
-/// these options, access is unrestricted. If both are set, a request must meet both conditions.
+/// these options, only programs on the same machine get metrics and details. If both are set, a request must meet both conditions.
 /// </summary>
 public sealed class ManagementOptions
 {
@@ -33,6 +33,7 @@ public static class ManagementExtensions
     internal static void AddManagement(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<ManagementOptions>(ManagementOptions.SectionName);
+        builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, LocalRequests>());
         // Endpoints in the Kestrel section replace all addresses, so they must include the management port.
         if (
             builder is WebApplicationBuilder web
@@ -44,24 +45,41 @@ public static class ManagementExtensions
         }
     }
 
-    /// <summary>Returns 404 on ports other than the configured one, and 401 without the configured key.</summary>
-    public static TBuilder ForManagement<TBuilder>(this TBuilder endpoints)
+    /// <summary>Returns 401 if only the configured key is missing, and 404 for other requests without access.</summary>
+    /// <param name="isPublicByDefault">Whether only a configured port or key restricts the endpoints.</param>
+    public static TBuilder ForManagement<TBuilder>(this TBuilder endpoints, bool isPublicByDefault = false)
         where TBuilder : IEndpointConventionBuilder
     {
+        Predicate<HttpContext> isAllowed = isPublicByDefault ? MeetsOptions : HasManagementAccess;
         // The framework creates the delegate of a route handler after all other conventions.
         endpoints.Finally(endpoint =>
         {
             var next = endpoint.RequestDelegate!;
-            endpoint.RequestDelegate = context => context.HasManagementAccess() ? next(context) : RejectAsync(context);
+            endpoint.RequestDelegate = context => isAllowed(context) ? next(context) : RejectAsync(context);
         });
         return endpoints;
     }
 
-    internal static bool HasManagementAccess(this HttpContext context) => IsOnPort(context) && HasKey(context);
+    internal static bool HasManagementAccess(this HttpContext context)
+    {
+        var options = Options(context);
+        if (options.Key is not null)
+            return MeetsOptions(context);
+
+        // A page of another origin can make a browser in the private network send the request.
+        var isFromPage = context.Request.Headers.Origin.Count > 0;
+        return !isFromPage && (options.Port is null ? LocalRequests.Include(context) || HasInternalSecret(context) : IsOnPort(context));
+    }
+
+    private static bool MeetsOptions(HttpContext context) => IsOnPort(context) && HasKey(context);
+
+    private static bool HasInternalSecret(HttpContext context) =>
+        context.RequestServices.GetRequiredService<IOptions<InternalOptions>>().Value.Secret is { } secret
+        && BearerSecret.IsIn(context.Request, secret);
 
     private static Task RejectAsync(HttpContext context)
     {
-        if (IsOnPort(context))
+        if (IsOnPort(context) && !HasKey(context))
             BearerSecret.Reject(context.Response);
         else
             context.Response.StatusCode = StatusCodes.Status404NotFound;

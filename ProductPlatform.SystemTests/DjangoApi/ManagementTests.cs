@@ -12,13 +12,52 @@ public sealed class ManagementTests(AdminApiFixture admin) : IClassFixture<Admin
     private static readonly string[] Hidden = ["/metrics", "/openapi/v1.json"];
 
     [Fact]
-    public async Task By_default_management_endpoints_are_public()
+    public async Task By_default_a_program_on_the_same_machine_gets_everything()
     {
         await using var app = admin.Start((Scenario.DisableTelemetry.Key, "false"));
         using var http = app.NewClient();
         foreach (var path in Hidden)
             Assert.Equal(200, (await Answer.GetAsync(http, "GET", path)).Status);
         Assert.Contains("\"checks\":{", (await Answer.GetAsync(http, "GET", "/health")).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task By_default_proxies_and_pages_get_neither_metrics_nor_details()
+    {
+        await using var app = admin.Start(
+            (Scenario.DisableTelemetry.Key, "false"),
+            ("Proxy:KnownProxies", "127.0.0.1"),
+            ("Proxy:PublicAddress", "https://admin.shop.example"),
+            ("Internal:Secret", Key)
+        );
+        using var http = app.NewClient();
+        (string, string)[] strangers =
+        [
+            ("X-Forwarded-For", "203.0.113.7"),
+            ("X-Forwarded-For", "127.0.0.1"),
+            ("Forwarded", "for=203.0.113.7"),
+            ("Host", "admin.shop.example"),
+            ("Origin", "https://other.example"),
+        ];
+
+        foreach (var header in strangers)
+        {
+            Assert.Equal(404, (await Answer.GetAsync(http, "GET", "/metrics", headers: header)).Status);
+            Assert.Matches("""^\{"status":"[a-z]+"\}$""", (await Answer.GetAsync(http, "GET", "/health", headers: header)).Body);
+            Assert.Equal(200, (await Answer.GetAsync(http, "GET", "/openapi/v1.json", headers: header)).Status);
+        }
+
+        Assert.Equal(200, (await Answer.GetAsync(http, "GET", "/metrics")).Status);
+        var ofServer = await Answer.GetAsync(
+            http,
+            "GET",
+            "/health",
+            headers: [("Host", "admin.shop.example"), ("Authorization", $"Bearer {Key}")]
+        );
+        Assert.Contains("\"checks\":{", ofServer.Body, StringComparison.Ordinal);
+        using var asNginx = new HttpRequestMessage(HttpMethod.Get, "/metrics") { Version = HttpVersion.Version10 };
+        using var refused = await http.SendAsync(asNginx);
+        Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
     }
 
     [Fact]
