@@ -70,7 +70,7 @@ public sealed class ViewerCultureTests(DashboardFixture dashboard) : IClassFixtu
         visitor.Http.DefaultRequestHeaders.TryAddWithoutValidation("Accept-Language", language);
         var csv = await visitor.ReadAsync($"/admin/products/export?format=csv&q=%23{product.Id}");
         Assert.Contains($"\r\n{product.Id},", csv, StringComparison.Ordinal);
-        Assert.Contains(",1234\r\n", csv, StringComparison.Ordinal);
+        Assert.Contains(",1234,", csv, StringComparison.Ordinal);
     }
 
     private async Task<Product> AddAsync()

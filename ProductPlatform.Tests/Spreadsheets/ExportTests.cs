@@ -15,8 +15,7 @@ namespace ProductPlatform.Tests.Spreadsheets;
 public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Basic = "id,title,image,likes";
-    private const string Usual = $"{Basic},visible,description,price,link,sku,category";
-    private const string All = $"{Usual},gallery,soldOut,featured,formerPrice,reserved";
+    private const string All = $"{Basic},visible,description,price,link,sku,category,gallery,soldOut,featured,formerPrice,reserved";
 
     private readonly string _word = Guid.NewGuid().ToString("N");
 
@@ -93,23 +92,23 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
 
         var text = Encoding.UTF8.GetString(await ExportAsync(visitor, "csv"));
 
-        Assert.EndsWith(",/i,0,False\r\n", text, StringComparison.Ordinal);
-        var page = await ImportSteps.PreviewAsync(visitor, text.Replace("False", "yes", StringComparison.Ordinal));
+        Assert.EndsWith(",/i,0,False,,,,,,,False,,,False\r\n", text, StringComparison.Ordinal);
+        var page = await ImportSteps.PreviewAsync(visitor, text.Replace("0,False", "0,yes", StringComparison.Ordinal));
         Assert.Contains("Becomes visible", page, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("csv", Basic, Usual)]
-    [InlineData("xlsx", Usual, Usual)]
-    [InlineData("json", Basic, $"{Basic},description,price,link,sku,category")]
-    public async Task Chosen_columns_do_not_depend_on_the_products(string format, string usual, string usualWithDetails)
+    [InlineData("csv")]
+    [InlineData("xlsx")]
+    [InlineData("json")]
+    public async Task An_export_has_all_columns_unless_the_basic_ones_are_chosen(string format)
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
         await AddAsync(new ProductDraft(null, new(_word, "/i"), 0));
-        Assert.Equal([usual, All, Basic], await ReadColumnsAsync());
+        Assert.Equal([All, All, Basic], await ReadColumnsAsync());
 
         await AddAsync(new ProductDraft(null, new($"{_word} 2", "/i") { Details = new() { Price = 5 } }, 0) { IsHidden = true });
-        Assert.Equal([usualWithDetails, All, Basic], await ReadColumnsAsync());
+        Assert.Equal([All, All, Basic], await ReadColumnsAsync());
 
         async Task<List<string>> ReadColumnsAsync()
         {

@@ -10,15 +10,11 @@ namespace Admin.Api.Dashboard.Products;
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
 {
-    internal const string AllColumns = "all";
+    private const string AllColumns = "all";
     private const string BasicColumns = "basic";
 
     private static readonly ProductField[] BasicFields = [ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes];
 
-    /// <summary>Programs that name no columns rely on these, so later fields aren't among them.</summary>
-    private static readonly ProductField[] DefaultFields = [.. ProductField.All.TakeWhile(field => field != ProductField.Gallery)];
-
-    /// <param name="columns">Without it, the columns of a CSV or JSON file depend on its products.</param>
     public async Task<IActionResult> OnGetAsync(string? format, string? columns, CancellationToken cancellationToken)
     {
         if (format is not ("csv" or "json" or "xlsx"))
@@ -31,15 +27,11 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);
-        var fields = columns switch
-        {
-            BasicColumns => BasicFields,
-            AllColumns => [.. ProductField.All],
-            _ => DefaultFields,
-        };
+        var isBasic = columns == BasicColumns;
+        var fields = isBasic ? BasicFields : [.. ProductField.All];
         if (format == "json")
         {
-            await new JsonRows<JsonProduct>(products.Select(product => JsonProduct.From(product, columns))).ExecuteAsync(HttpContext);
+            await new JsonRows<JsonProduct>(products.Select(product => JsonProduct.From(product, isBasic))).ExecuteAsync(HttpContext);
         }
         else if (format == "xlsx")
         {
@@ -48,26 +40,11 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         }
         else
         {
-            if (columns is null)
-                fields = await FindCsvFieldsAsync(filter, ids, cancellationToken);
             var rows = products.Select(product => Array.ConvertAll(fields, field => ToText(field.Export(product))));
             await Csv.SendAsync(Response, Array.ConvertAll(fields, field => field.Name), rows);
         }
 
         return new EmptyResult();
-    }
-
-    /// <summary>Programs expect four columns. Further ones appear only if the file would otherwise lose the visibility or details.</summary>
-    private async Task<ProductField[]> FindCsvFieldsAsync(ProductFilter filter, List<int> ids, CancellationToken cancellationToken)
-    {
-        if (await ContainsAnyAsync(filter.Rows(db).Where(product => product.HadDetails)))
-            return DefaultFields;
-
-        var hasHidden = await ContainsAnyAsync(db.Products.Where(product => product.HiddenAt != null));
-        return [.. DefaultFields.Where(field => field is not DetailField && (hasHidden || field != ProductField.Visible))];
-
-        async Task<bool> ContainsAnyAsync(IQueryable<Product> products) =>
-            (await products.Select(product => product.Id).ToHashSetAsync(cancellationToken)).Overlaps(ids);
     }
 
     private static string ToText(object value) =>
@@ -97,19 +74,14 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, object?>? Details
     )
     {
-        internal static JsonProduct From(Product product, string? columns)
-        {
-            var basic = new JsonProduct(product.Id, product.Title, product.Image, product.Likes, Visible: null, Details: null);
-            return columns switch
-            {
-                AllColumns => basic with
-                {
-                    Visible = product.HiddenAt is null,
-                    Details = DetailMembers.From(product.Content, MemberSet.Known),
-                },
-                null when product.HadDetails => basic with { Details = DetailMembers.From(product.Content, MemberSet.First) },
-                _ => basic,
-            };
-        }
+        internal static JsonProduct From(Product product, bool isBasic) =>
+            new(
+                product.Id,
+                product.Title,
+                product.Image,
+                product.Likes,
+                Visible: isBasic ? null : product.HiddenAt is null,
+                Details: isBasic ? null : DetailMembers.From(product.Content, MemberSet.Known)
+            );
     }
 }
