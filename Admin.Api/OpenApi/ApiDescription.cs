@@ -43,8 +43,8 @@ internal static class ApiDescription
                             Scheme = "bearer",
                             Description =
                                 "An API token. Create it in the dashboard under /admin/tokens. "
-                                + $"Writes require the scope {Scopes.WriteProducts}, and reads of /api/v2 that or {Scopes.ReadProducts}, "
-                                + "unless Api:AnonymousWrites is true.",
+                                + $"Writes require the scope {Scopes.WriteProducts}, and reads of /api/v2 that or {Scopes.ReadProducts}. "
+                                + "In Development, programs on the same machine need no token.",
                         }
                     );
                     return Task.CompletedTask;
@@ -108,7 +108,12 @@ internal static class ApiDescription
                         Required = true,
                         Content = new Dictionary<string, OpenApiMediaType>
                         {
-                            ["multipart/form-data"] = new() { Schema = form },
+                            // Without an encoding, Kiota generates a method that can't send the form.
+                            ["multipart/form-data"] = new()
+                            {
+                                Schema = form,
+                                Encoding = new Dictionary<string, OpenApiEncoding> { ["file"] = new() { ContentType = "image/*" } },
+                            },
                             ["application/octet-stream"] = new() { Schema = file },
                         },
                     };

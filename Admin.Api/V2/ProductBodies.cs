@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Versioned;
@@ -14,11 +15,12 @@ public sealed class ProductRequest : ProductFields
     public string Title
     {
         get;
-        init => field = SupplyTitle(value);
+        init => field = SupplyTitle(value) ?? "";
     } = "";
 
     /// <summary>Returns the content after a PUT. As in an import, a product keeps its picture if none is supplied.</summary>
     /// <param name="sku">The SKU of the path, which only a new product takes over.</param>
+    /// <exception cref="UnsetFieldsException">Nulls that the caller hasn't chosen would clear stored values.</exception>
     internal ProductContent Replace(ProductContent current, string sku)
     {
         // Don't add fields to this list. Clients that don't know them would erase them.
@@ -29,26 +31,51 @@ public sealed class ProductRequest : ProductFields
             Link = null,
             Category = null,
         };
-        var replaced = ApplyTo(current with { Details = cleared }, current.Details.GetPricing());
+        var start = current with { Details = cleared };
+        if (HasUnsetFields && FindCleared(ProductRules.Sku.Write(start, null)) is [_, ..] lost)
+            throw new UnsetFieldsException(lost);
+
+        var replaced = ApplyTo(start, current.Details.GetPricing());
         return ProductRules.Sku.Write(replaced, Sku ?? current.Details.Sku ?? sku);
     }
 }
 
 /// <summary>A JSON Merge Patch: an absent field keeps its value, and null clears it.</summary>
-public sealed class ProductPatchRequest : ProductFields
+public sealed class ProductPatchRequest : ProductFields, IValidatableObject
 {
     [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(nameof(ProductRules.Title))]
     public string? Title
     {
-        get;
+        // The null of a serializer is no request to clear the title, so it gets the other message.
+        get => IsNull(nameof(Title)) && !HasUnsetFields ? "" : field;
         init => field = SupplyTitle(value);
+    }
+
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (HasUnsetFields)
+            yield return new ValidationResult(UnsetFieldsException.Cause, ["body"]);
     }
 }
 
 /// <summary>The optional fields of a request. Each setter records a change, which distinguishes a field that is null from an absent one.</summary>
 public abstract class ProductFields
 {
-    private readonly List<ProductPatch> _changes = [];
+    /// <summary>The number of fields, including the title, in the first document from which clients were generated.</summary>
+    private const int FieldCount = 13;
+
+    /// <summary>A product never has null in these fields, so a client that sends back what it has read has values for them.</summary>
+    private static readonly string[] NeverNull =
+    [
+        "Title",
+        nameof(Image),
+        nameof(Gallery),
+        nameof(SoldOut),
+        nameof(Reserved),
+        nameof(Visible),
+    ];
+
+    private readonly Dictionary<string, (bool IsNull, ProductPatch Apply)> _changes = [];
 
     /// <summary>The address of the picture. A product without one shows a placeholder.</summary>
     [Text(nameof(ProductRules.Image))]
@@ -105,7 +132,7 @@ public abstract class ProductFields
         init
         {
             string[] pictures = [.. (value ?? []).Select(picture => TextRule.Clean(picture) ?? "")];
-            _changes.Add(content => content with { Display = content.Display with { Gallery = new(pictures) } });
+            Record(value, content => content with { Display = content.Display with { Gallery = new(pictures) } });
             field = pictures;
         }
     }
@@ -116,7 +143,7 @@ public abstract class ProductFields
         get;
         init
         {
-            _changes.Add(content => content with { Display = content.Display with { SoldOut = value == true } });
+            Record(value, content => content with { Display = content.Display with { SoldOut = value == true } });
             field = value;
         }
     }
@@ -128,7 +155,7 @@ public abstract class ProductFields
         get;
         init
         {
-            _changes.Add(content => content with { Display = content.Display with { Featured = value } });
+            Record(value, content => content with { Display = content.Display with { Featured = value } });
             field = value;
         }
     }
@@ -148,36 +175,65 @@ public abstract class ProductFields
         get;
         init
         {
-            _changes.Add(content => content with { Display = content.Display with { Reserved = value == true } });
+            Record(value, content => content with { Display = content.Display with { Reserved = value == true } });
             field = value;
         }
     }
 
-    /// <summary>Whether the shop shows the product. Without this field, a new product is visible and an existing one stays as it is.</summary>
-    public bool Visible
+    /// <summary>Whether the shop shows the product. Without a value, a new product is visible and an existing one stays as it is.</summary>
+    public bool? Visible
     {
-        get => IsHidden != true;
-        init => IsHidden = !value;
+        get;
+        init
+        {
+            Record(value, content => content);
+            field = value;
+        }
     }
 
-    internal bool? IsHidden { get; private init; }
+    internal bool? IsHidden => !Visible;
+
+    /// <summary>Whether a serializer has written null for each property that its caller hasn't set, as NSwag's clients do by default.</summary>
+    private protected bool HasUnsetFields => _changes.Count >= FieldCount && Array.Exists(NeverNull, IsNull);
 
     /// <summary>Returns the content with the supplied fields.</summary>
     internal ProductContent ApplyTo(ProductContent current) => ApplyTo(current, current.Details.GetPricing());
 
     private protected ProductContent ApplyTo(ProductContent start, Pricing stored)
     {
-        var changed = _changes.Aggregate(start, (content, change) => change(content));
+        var changed = _changes.Values.Aggregate(start, (content, change) => change.Apply(content));
         var pricing = stored.Store(changed.Details.Price, changed.Details.FormerPrice);
         return pricing == stored ? changed : changed.With(pricing);
     }
 
-    private protected string SupplyTitle(string? value) => Supply(value, (content, text) => content with { Title = text ?? "" }) ?? "";
+    private protected bool IsNull(string name) => _changes.GetValueOrDefault(name).IsNull;
 
-    private string? Supply(string? value, Func<ProductContent, string?, ProductContent> change)
+    /// <summary>Returns the JSON names of the nulls that would change the content.</summary>
+    private protected List<string> FindCleared(ProductContent content) =>
+        [
+            .. _changes
+                .Where(change => change.Value.IsNull && change.Value.Apply(content) != content)
+                .Select(change => JsonNamingPolicy.CamelCase.ConvertName(change.Key)),
+        ];
+
+    private protected string? SupplyTitle(string? value) =>
+        Supply(value, (content, text) => content with { Title = text ?? "" }, "Title") ?? (value is null ? null : "");
+
+    private string? Supply(string? value, Func<ProductContent, string?, ProductContent> change, [CallerMemberName] string name = "")
     {
         var text = TextRule.Clean(value);
-        _changes.Add(content => change(content, text));
+        Record(value, content => change(content, text), name);
         return text;
     }
+
+    private void Record(object? value, ProductPatch change, [CallerMemberName] string name = "") =>
+        _changes[name] = (value is null, change);
+}
+
+/// <summary>A request would clear fields only because its serializer writes null for properties without a value.</summary>
+internal sealed class UnsetFieldsException(List<string> names) : Exception($"This would clear {string.Join(", ", names)}. {Cause}")
+{
+    internal const string Cause =
+        "The body names every field, and null clears a field. Let your serializer omit the fields that you haven't set. "
+        + "With System.Text.Json, set DefaultIgnoreCondition to WhenWritingNull.";
 }

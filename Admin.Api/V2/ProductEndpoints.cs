@@ -13,7 +13,7 @@ internal static class ProductEndpoints
 
     internal static void Map(RouteGroupBuilder api)
     {
-        var products = api.MapGroup("/products").AddEndpointFilter(ReportSkuInUseAsync);
+        var products = api.MapGroup("/products").AddEndpointFilter(ReportRefusalAsync);
         products
             .MapGetAndHead("/", ListAsync)
             .WithName("listProductsV2")
@@ -136,7 +136,7 @@ internal static class ProductEndpoints
         ProductCreator creator
     )
     {
-        var creation = ToCreation(body.ApplyTo, body.Visible, context);
+        var creation = ToCreation(body.ApplyTo, body.IsHidden, context);
         return context.Request.Headers.TryGetValue(IdempotentCreation.Header, out var key)
             ? await IdempotentCreation.RunAsync(key.ToString(), creation, context)
             : await SaveNewAsync(creation, context, creator);
@@ -177,7 +177,7 @@ internal static class ProductEndpoints
 
             try
             {
-                return await SaveNewAsync(ToCreation(replace, body.Visible, context), context, creator);
+                return await SaveNewAsync(ToCreation(replace, body.IsHidden, context), context, creator);
             }
             catch (SkuInUseException)
             {
@@ -197,8 +197,8 @@ internal static class ProductEndpoints
         return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome, context);
     }
 
-    private static ProductCreation ToCreation(ProductPatch fields, bool isVisible, HttpContext context) =>
-        new(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), !isVisible);
+    private static ProductCreation ToCreation(ProductPatch fields, bool? isHidden, HttpContext context) =>
+        new(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), isHidden == true);
 
     private static async Task<Created<ProductResponse>> SaveNewAsync(
         ProductCreation creation,
@@ -231,7 +231,7 @@ internal static class ProductEndpoints
             ? Preconditions.Refuse(context.Request)
             : TypedResults.Problem("The product doesn't exist.", statusCode: StatusCodes.Status404NotFound);
 
-    private static async ValueTask<object?> ReportSkuInUseAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    private static async ValueTask<object?> ReportRefusalAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         try
         {
@@ -240,6 +240,10 @@ internal static class ProductEndpoints
         catch (SkuInUseException exception)
         {
             return TypedResults.Problem(exception.Message, statusCode: StatusCodes.Status409Conflict);
+        }
+        catch (UnsetFieldsException exception)
+        {
+            return RequestProblems.FromField("body", exception.Message);
         }
     }
 }

@@ -37,7 +37,7 @@ public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<Ve
     [InlineData("""{"title":"t","price":"0.00001"}""", "price")]
     [InlineData("""{"title":"t","price":"1e-30"}""", "price")]
     [InlineData("""{"title":"t","price":[]}""", "price")]
-    [InlineData("""{"title":"t","visible":null}""", "visible")]
+    [InlineData("""{"title":"t","visible":"no"}""", "visible")]
     [InlineData("""{"title":"\ud800"}""", "title")]
     [InlineData("""{"title":""", "body")]
     [InlineData("[]", "body")]
@@ -217,15 +217,13 @@ public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<Ve
         await http.ExpectAsync(403, "POST", Products, Mug, reader);
     }
 
-    [Theory]
-    [InlineData("false", 200)]
-    [InlineData("true", 401)]
-    public async Task With_anonymous_writes_a_token_is_optional_unless_hidden_products_need_one(string needToken, int status)
+    [Fact]
+    public async Task In_Development_a_token_is_optional_but_must_be_valid()
     {
-        await using var app = AdminApp.Start(apis.Scenario.AdminDatabase, apis.Scenario.Broker, ("Api:HiddenProductsNeedToken", needToken));
+        await using var app = AdminApp.Start(apis.Scenario.AdminDatabase, apis.Scenario.Broker);
         using var http = app.NewClient();
 
-        await http.ExpectAsync(status, "GET", Products);
+        await http.ExpectAsync(200, "GET", Products);
         await http.ExpectAsync(401, "GET", Products, null, ("Authorization", "Bearer revoked"));
     }
 
