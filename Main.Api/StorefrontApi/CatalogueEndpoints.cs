@@ -71,6 +71,7 @@ internal static class CatalogueEndpoints
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
         HttpContext context,
         CatalogueReader catalogue,
+        CurrentShop shop,
         RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductRules.Category))] string? category,
@@ -85,27 +86,29 @@ internal static class CatalogueEndpoints
         var snapshot = state.Snapshot;
         var matches = string.IsNullOrWhiteSpace(search) ? null : state.Titles.Find(new TitleQuery(search));
         var name = await renamed.FindNewNameAsync(snapshot.Categories, category) ?? category;
-        var order = ProductOrder.Parse(sort)!.Value;
+        var identity = await shop.GetIdentityAsync();
+        var order = ProductOrder.Parse(sort)!.Value.ForApi(identity);
         var selection = snapshot.Select(order, string.IsNullOrEmpty(name) ? null : snapshot.Categories.Find(name).Name, matches);
         var ids = after is { } cursor ? selection.After(Rank.From(cursor.Position, order)) : selection.From(0);
 
         // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
         List<Listing> listed = [.. snapshot.Find(ids.Take(limit + 1))];
-        var (products, next) = listed.ToPage(limit, product => product, product => product.GetPosition(order));
+        var (products, next) = listed.ToPage(limit, product => product, product => product.GetPosition(order, identity));
         var items = await catalogue.ReadAsync(products, cancellationToken);
-        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(ProductResponse.From)], next));
+        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(item => ProductResponse.From(item, identity))], next));
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> GetAsync(
         int id,
         HttpContext context,
         CatalogueReader catalogue,
+        CurrentShop shop,
         CancellationToken cancellationToken
     )
     {
         var snapshot = await catalogue.GetAsync(context);
         return await catalogue.ReadAsync(snapshot.Find([id]), cancellationToken) is [var item]
-            ? TypedResults.Ok(ProductResponse.From(item))
+            ? TypedResults.Ok(ProductResponse.From(item, await shop.GetIdentityAsync()))
             : ProductNotFound();
     }
 }

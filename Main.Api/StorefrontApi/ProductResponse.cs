@@ -1,11 +1,12 @@
 using Main.Api.Catalogue;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.StorefrontApi;
 
 /// <summary>A product of the shop. A missing value is null.</summary>
 /// <param name="Image">The address of the picture. It can be relative to the shop.</param>
 /// <param name="Description">Plain text with line breaks.</param>
-/// <param name="Price">An exact decimal number in the shop's currency, such as "19.90".</param>
+/// <param name="Price">An exact decimal number in the shop's currency, such as "19.90". A sold single piece has none.</param>
 /// <param name="Link">The http, https, mailto or tel address at which visitors buy the product or ask about it.</param>
 /// <param name="Gallery">The addresses of the pictures after `image`.</param>
 /// <param name="SoldOut">Whether the shop shows no link button.</param>
@@ -31,13 +32,13 @@ internal sealed record ProductResponse(
     DateTime? PublishedAt
 )
 {
-    internal static ProductResponse From(Item item) =>
+    internal static ProductResponse From(Item item, ShopIdentity shop) =>
         new(
             item.Id,
             item.Content.Title,
             item.Content.Image,
             item.Details.Description,
-            item.Details.Price?.ToString(CultureInfo.InvariantCulture),
+            Format(item.Details.Price, item, shop),
             item.Details.Link,
             item.Details.Sku,
             item.Details.Category,
@@ -45,8 +46,11 @@ internal sealed record ProductResponse(
             item.Content.Display.Gallery,
             item.Content.Display.SoldOut,
             item.Content.Display.Featured,
-            item.Details.FormerPrice?.ToString(CultureInfo.InvariantCulture),
+            Format(item.Details.FormerPrice, item, shop),
             item.Content.Display.Reserved,
             item.PublishedAt is { } time ? DateTime.SpecifyKind(time, DateTimeKind.Utc) : null
         );
+
+    private static string? Format(decimal? price, Item item, ShopIdentity shop) =>
+        shop.HidesPrice(item.Content.Display.SoldOut) ? null : price?.ToString(CultureInfo.InvariantCulture);
 }

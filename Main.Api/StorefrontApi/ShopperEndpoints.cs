@@ -31,6 +31,7 @@ internal static class ShopperEndpoints
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
         [Text(MaxReferenceLength)] string reference,
         MainDbContext db,
+        CurrentShop shop,
         Cursor<long>? after,
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
         CancellationToken cancellationToken = default
@@ -47,7 +48,8 @@ internal static class ShopperEndpoints
             .ToListAsync(cancellationToken);
         var (ids, next) = likes.ToPage(limit, like => like.ProductId, like => like.Id);
         var items = await Item.ReadAsync(db, ids, cancellationToken);
-        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(ProductResponse.From)], next));
+        var identity = await shop.GetIdentityAsync();
+        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(item => ProductResponse.From(item, identity))], next));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LikeAsync(

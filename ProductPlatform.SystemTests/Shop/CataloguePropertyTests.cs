@@ -171,11 +171,11 @@ public sealed class CataloguePropertyTests
             Assert.Equal(expected.Count, selection.Count);
             Assert.Equal(expected, selection.From(0));
             Assert.Equal(expected.Skip(skip), selection.From(skip));
-            if (skip > 0 && sort is not (Sorting.SoldOutLast or Sorting.Published or >= Sorting.PublishedThenSold))
+            if (skip > 0 && sort is not (Sorting.SoldOutLast or Sorting.Published or Sorting.PublishedThenSold))
             {
                 Assert.Equal(
                     expected.Skip(skip),
-                    selection.After(Rank.From(snapshot.Find(expected[skip - 1])!.Value.GetPosition(sort), sort))
+                    selection.After(Rank.From(snapshot.Find(expected[skip - 1])!.Value.GetPosition(sort, ShopIdentity.Default), sort))
                 );
             }
         }

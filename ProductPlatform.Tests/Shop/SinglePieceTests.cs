@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Text;
 using System.Text.Json.Nodes;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
@@ -69,6 +71,25 @@ public sealed class SinglePieceTests : IAsyncLifetime
             order,
             string.Join(' ', (await ReadAsync($"/?sort={sort}")).QuerySelectorAll(".products h2").Select(title => title.TextContent))
         );
+    }
+
+    [Theory]
+    [InlineData("price", "b c d a")]
+    [InlineData("-price", "c b d a")]
+    [InlineData("newest", "d c b a")]
+    public async Task The_public_API_reveals_no_price_of_a_sold_piece(string sort, string order)
+    {
+        await _main.SetIdentityAsync(ShopIdentity.Default with { SinglePieces = true });
+        await _main.AddProductAsync("a", details: new() { Price = 1.75m, FormerPrice = 9.75m }, display: new() { SoldOut = true }, id: 1);
+        await _main.AddProductAsync("b", details: new() { Price = 2 }, id: 2);
+        await _main.AddProductAsync("c", details: new() { Price = 3 }, id: 3);
+        await _main.AddProductAsync("d", details: new() { Price = 2.75m }, display: new() { SoldOut = true }, id: 4);
+
+        Assert.Equal(order.Split(' '), await _main.Http.ListTitlesAsync($"/storefront/v1/products?sort={sort}&limit=1"));
+        foreach (var path in (string[])[$"?sort={sort}", "/1"])
+            Assert.DoesNotContain(".75\"", await _main.Http.GetStringAsync($"/storefront/v1/products{path}"), StringComparison.Ordinal);
+        var cursor = (await _main.Http.ExpectAsync(200, "GET", "/storefront/v1/products?limit=1"))["next"];
+        Assert.DoesNotContain("2.75", Encoding.UTF8.GetString(Base64Url.DecodeFromChars($"{cursor}")), StringComparison.Ordinal);
     }
 
     [Fact]

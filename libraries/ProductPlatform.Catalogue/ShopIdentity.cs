@@ -92,9 +92,10 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     /// <summary>Returns the prices that visitors see; null for none.</summary>
     public (decimal Price, decimal? Former)? FindShownPrice(ProductContent product) =>
-        product.Details.Price is { } price && !(SinglePieces && product.Display.SoldOut)
-            ? (price, product.Details.FindStruckPrice())
-            : null;
+        product.Details.Price is { } price && !HidesPrice(product.Display.SoldOut) ? (price, product.Details.FindStruckPrice()) : null;
+
+    /// <summary>Whether the public must not learn the prices of a product.</summary>
+    public bool HidesPrice(bool isSoldOut) => SinglePieces && isSoldOut;
 
     public IEnumerable<string> GetPictureNames() => new[] { Logo?.Picture, OpeningPicture?.Picture }.OfType<string>();
 

@@ -28,6 +28,10 @@ internal readonly record struct Listing : IComparable<Listing>
 
     public int CompareTo(Listing other) => Id.CompareTo(other.Id);
 
-    internal ProductPosition GetPosition(Sorting sort) =>
-        new(Id, Likes, Price is { } price ? Prices.Normalize(price) : null) { Featured = sort == Sorting.Featured ? Featured : null };
+    internal ProductPosition GetPosition(Sorting sort, ShopIdentity shop) =>
+        new(Id, Likes, Price is { } price && !shop.HidesPrice(IsSoldOut) ? Prices.Normalize(price) : null)
+        {
+            Featured = sort == Sorting.Featured ? Featured : null,
+            PublishedAtIfSold = IsSoldOut && sort >= Sorting.PublishedThenSold ? PublishedAt.GetValueOrDefault() : null,
+        };
 }

@@ -34,6 +34,10 @@ internal sealed record ProductPosition(int Id, int Likes, decimal? Price)
     /// <summary>Only the order <see cref="Sorting.Featured"/> sets it, because earlier versions refuse a cursor with this member.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Featured { get; init; }
+
+    /// <summary>Only the orders that end with the sold pieces set it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTime? PublishedAtIfSold { get; init; }
 }
 
 /// <summary>Converts the values of the URL parameter <c>sort</c>.</summary>
@@ -49,7 +53,11 @@ internal static class ProductOrder
             _ => "featured",
         };
 
-    /// <summary>Returns the order of the shop's pages. Those of the API never change, because clients keep its cursors.</summary>
+    /// <summary>Returns the order of the API. The place of a sold piece must not reveal its price.</summary>
+    internal static Sorting ForApi(this Sorting sort, ShopIdentity shop) =>
+        sort is Sorting.LowestPrice or Sorting.HighestPrice ? sort.ForPages(shop) : sort;
+
+    /// <summary>Returns the order of the shop's pages.</summary>
     internal static Sorting ForPages(this Sorting sort, ShopIdentity shop) =>
         sort switch
         {

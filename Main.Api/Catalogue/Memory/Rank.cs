@@ -48,6 +48,8 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
                 Likes = position.Likes,
                 Price = position.Price is { } price ? Math.Clamp(price, -Prices.Max - 1, Prices.Max + 1) : null,
                 Featured = position.Featured,
+                IsSoldOut = position.PublishedAtIfSold is not null,
+                PublishedAt = position.PublishedAtIfSold,
             },
             sort
         );
