@@ -17,7 +17,7 @@ internal enum ProviderRefusal
     NotActive,
     NoRole,
 
-    /// <summary>A role in the settings doesn't exist.</summary>
+    /// <summary>A role in the settings doesn't exist, or the provider has left out the roles.</summary>
     UnknownRole,
 }
 
@@ -48,8 +48,8 @@ internal sealed partial class ProviderAccounts(
             return (null, ProviderRefusal.NoEmail);
 
         var existing = connected ?? await FindByEmailAsync(identity.Email!, cancellationToken);
-        var getsRoles = existing is null || (options.Value.Roles.Count > 0 && !existing.IsSuperuser && !identity.AreRolesOmitted);
-        if (getsRoles && !await HasKnownRolesAsync(identity, cancellationToken))
+        var getsRoles = existing is null || (options.Value.Roles.Count > 0 && !existing.IsSuperuser);
+        if (getsRoles && (identity.AreRolesOmitted || !await HasKnownRolesAsync(identity, cancellationToken)))
             return (existing, ProviderRefusal.UnknownRole);
 
         if (connected is null)
@@ -58,7 +58,7 @@ internal sealed partial class ProviderAccounts(
             ProviderRefusal? refusal =
                 getsRoles && identity.Roles.Count == 0 ? ProviderRefusal.NoRole
                 : existing is null ? null
-                : await FindRefusalAsync(existing, identity, cancellationToken);
+                : await FindRefusalAsync(existing, identity, getsRoles, cancellationToken);
             if (refusal is not null)
                 return (existing, refusal);
 
@@ -86,17 +86,36 @@ internal sealed partial class ProviderAccounts(
         };
     }
 
-    private async Task<ProviderRefusal?> FindRefusalAsync(User user, ProviderIdentity identity, CancellationToken cancellationToken)
+    private async Task<ProviderRefusal?> FindRefusalAsync(
+        User user,
+        ProviderIdentity identity,
+        bool getsRoles,
+        CancellationToken cancellationToken
+    )
     {
         if (await logins.HasAsync(user.Id, identity.Issuer, cancellationToken))
             return ProviderRefusal.OtherPerson;
         // The database also finds addresses with other accents, which can belong to somebody else.
         var ownsAddress = identity.IsEmailVerified && identity.Email!.Equals(user.Email, StringComparison.OrdinalIgnoreCase);
         // Access to the mailbox must not replace a second factor.
-        if (ownsAddress && !user.HasSecondFactor)
+        if (ownsAddress && !user.HasSecondFactor && !(getsRoles && await WouldPasswordGainRightsAsync(user, identity, cancellationToken)))
             return null;
 
         return user.PasswordHash is null ? ProviderRefusal.NoPassword : ProviderRefusal.NotConnected;
+    }
+
+    /// <summary>A colleague who can add users may have chosen the account's address and password, to get the roles of that person.</summary>
+    private async Task<bool> WouldPasswordGainRightsAsync(User user, ProviderIdentity identity, CancellationToken cancellationToken)
+    {
+        if (user.PasswordHash is null)
+            return false;
+
+        var rights = await UserRights.ReadAsync(db, user, cancellationToken);
+        var granted = await FindGroups(identity)
+            .SelectMany(group => group.Permissions)
+            .Select(grant => grant.Permission)
+            .ToListAsync(cancellationToken);
+        return !user.IsStaff || !granted.TrueForAll(rights.Can);
     }
 
     /// <summary>Returns the account that has an email address, or the user name that a new account with this address would get.</summary>

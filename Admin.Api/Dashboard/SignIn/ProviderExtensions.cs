@@ -31,11 +31,11 @@ internal static class ProviderExtensions
         if (string.IsNullOrWhiteSpace(builder.Configuration[$"{ProviderOptions.SectionName}:{nameof(ProviderOptions.Authority)}"]))
             return;
 
-        if (builder.Configuration.GetSection(ProviderOptions.SectionName).Get<ProviderOptions>() is { HasUnlimitedDefaultRole: true })
+        if (builder.Configuration.GetSection(ProviderOptions.SectionName).Get<ProviderOptions>() is { HasDefaultRoleWithoutDomains: true })
         {
             builder.Services.AddStartWarning(
-                "People of any organization who can sign in to the provider get OpenIdConnect:DefaultRole. "
-                    + "Set OpenIdConnect:AllowedDomains to your domains."
+                "OpenIdConnect:DefaultRole has no effect without OpenIdConnect:AllowedDomains. "
+                    + "Set it to your domains, or to * if the provider has only your people."
             );
         }
 

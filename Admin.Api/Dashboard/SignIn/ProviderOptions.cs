@@ -7,6 +7,8 @@ internal sealed class ProviderOptions : IValidatableObject
 {
     internal const string SectionName = "OpenIdConnect";
 
+    private const string AnyDomain = "*";
+
     /// <summary>The URL of the provider, where <c>/.well-known/openid-configuration</c> exists.</summary>
     public string? Authority { get; set; }
     public string? ClientId { get; set; }
@@ -27,10 +29,10 @@ internal sealed class ProviderOptions : IValidatableObject
     /// <summary>The role of users for whom <see cref="Roles"/> has none. Without it, they can't sign in.</summary>
     public string? DefaultRole { get; set; }
 
-    /// <summary>The domains whose people get <see cref="DefaultRole"/>, separated by commas. Without them, all organizations do.</summary>
+    /// <summary>The domains whose people get <see cref="DefaultRole"/>, separated by commas, or <c>*</c> for all.</summary>
     public string? AllowedDomains { get; set; }
 
-    internal bool HasUnlimitedDefaultRole => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
+    internal bool HasDefaultRoleWithoutDomains => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
 
     private string[] Domains => (AllowedDomains ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
@@ -53,11 +55,12 @@ internal sealed class ProviderOptions : IValidatableObject
     }
 
     private bool GetsDefaultRole(ProviderClaims person) =>
-        !person.IsPersonalAccount && (Domains.Length == 0 || Domains.Contains(person.VerifiedDomain, StringComparer.OrdinalIgnoreCase));
+        !person.IsPersonalAccount
+        && (Domains.Contains(AnyDomain) || Domains.Contains(person.VerifiedDomain, StringComparer.OrdinalIgnoreCase));
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        foreach (var wrong in Domains.Where(domain => Uri.CheckHostName(domain) != UriHostNameType.Dns))
+        foreach (var wrong in Domains.Where(domain => domain != AnyDomain && Uri.CheckHostName(domain) != UriHostNameType.Dns))
             yield return new ValidationResult($"{SectionName}:{nameof(AllowedDomains)}: '{wrong}' is not a domain such as example.com.");
         if (IsConfigured && !Uri.TryCreate(Authority, UriKind.Absolute, out _))
             yield return new ValidationResult($"{SectionName}:{nameof(Authority)} must be a URL such as https://login.example.com.");

@@ -184,7 +184,7 @@ internal sealed partial class ProviderSignIn(
 
         [LoggerMessage(
             LogLevel.Warning,
-            "The provider left out the claim {Claim} of {Subject} because of an overage, so the groups of the account were not updated. "
+            "The provider left out the claim {Claim} of {Subject} because of an overage, so only a superuser can sign in. "
                 + "Let the provider send only the groups that are assigned to the application, or use application roles."
         )]
         internal static partial void RolesOmitted(ILogger logger, string claim, string subject);

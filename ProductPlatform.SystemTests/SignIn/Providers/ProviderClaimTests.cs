@@ -11,11 +11,12 @@ namespace ProductPlatform.SystemTests.SignIn.Providers;
 public sealed class ProviderClaimTests(ProviderFixture contoso) : IClassFixture<ProviderFixture>
 {
     [Theory]
-    [InlineData(true, "", "email=a@other.example")]
-    [InlineData(true, "", "iss=https://accounts.google.com hd=other.example")]
-    [InlineData(false, "", "iss=https://accounts.google.com email=a@gmail.com email_verified=true")]
-    [InlineData(false, "", "tid=9188040d-6c67-4c5b-b112-36a304b66dad")]
-    [InlineData(false, "", "idp=live.com")]
+    [InlineData(false, "", "email=a@other.example email_verified=true")]
+    [InlineData(false, "", "iss=https://accounts.google.com hd=other.example")]
+    [InlineData(true, "*", "email=a@other.example")]
+    [InlineData(false, "*", "iss=https://accounts.google.com email=a@gmail.com email_verified=true")]
+    [InlineData(false, "*", "tid=9188040d-6c67-4c5b-b112-36a304b66dad")]
+    [InlineData(false, "*", "idp=live.com")]
     [InlineData(true, "a.example, shop.example", "email=a@Shop.Example email_verified=true")]
     [InlineData(true, "shop.example", "email=a@shop.example xms_edov=1")]
     [InlineData(true, "shop.example", "iss=accounts.google.com hd=shop.example")]
@@ -32,17 +33,17 @@ public sealed class ProviderClaimTests(ProviderFixture contoso) : IClassFixture<
     }
 
     [Theory]
-    [InlineData("AllowedDomains", "", true)]
-    [InlineData("AllowedDomains", "contoso.example", false)]
-    [InlineData("AllowedDomains:0", "contoso.example", false)]
-    public async Task The_overview_warns_of_a_default_role_without_domains(string key, string domains, bool warns)
+    [InlineData("AllowedDomains", "", false)]
+    [InlineData("AllowedDomains", "contoso.example", true)]
+    [InlineData("AllowedDomains:0", "contoso.example", true)]
+    public async Task The_default_role_needs_domains(string key, string domains, bool isAdmitted)
     {
         await using var app = contoso.Start(("OpenIdConnect:DefaultRole", "Administrator"), ($"OpenIdConnect:{key}", domains));
         using var visitor = app.NewVisitor();
 
         await contoso.SignInAsync(visitor, NewPerson());
 
-        Assert.Equal(warns, (await visitor.ReadAsync("/admin")).Contains("OpenIdConnect__AllowedDomains", StringComparison.Ordinal));
+        Assert.Equal(isAdmitted ? 200 : 302, await visitor.StatusAsync("/admin"));
     }
 
     [Theory]
@@ -58,17 +59,30 @@ public sealed class ProviderClaimTests(ProviderFixture contoso) : IClassFixture<
     }
 
     [Fact]
-    public async Task An_editor_with_too_many_groups_in_Entra_ID_is_connected_and_keeps_the_role()
+    public async Task An_editor_with_too_many_groups_in_Entra_ID_is_refused_and_the_account_stays_as_it_is()
     {
         (string, string)[] person = [.. Unverified(NewPerson()), ("xms_edov", "true"), ("_claim_names", """{"groups":"src1"}""")];
         await contoso.AddEditorAsync(Email(person));
         var log = contoso.App.CollectLog();
         using var visitor = contoso.App.NewVisitor();
 
-        Assert.Equal("/admin", await contoso.SignInAsync(visitor, person));
+        Assert.Contains("not configured correctly", await contoso.SignInAsync(visitor, person), StringComparison.Ordinal);
 
         await contoso.AssertIsEditorAsync(person);
         Assert.Contains("left out the claim groups", log.All(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_password_that_a_colleague_has_chosen_does_not_get_the_roles_of_the_owner_of_the_address()
+    {
+        var person = NewPerson("shop-editors");
+        var planted = await contoso.Dashboard.AddUserAsync(user => user.Email = Email(person));
+        using var visitor = contoso.App.NewVisitor();
+
+        Assert.NotEqual("/admin", await contoso.SignInAsync(visitor, person));
+
+        using var colleague = await contoso.Dashboard.VisitAsync(planted);
+        Assert.Equal(403, await colleague.StatusAsync("/admin/products/add"));
     }
 
     [Fact]

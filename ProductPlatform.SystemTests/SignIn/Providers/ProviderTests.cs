@@ -50,7 +50,7 @@ public sealed class ProviderTests(ProviderFixture contoso) : IClassFixture<Provi
     [Fact]
     public async Task If_the_provider_has_no_roles_everybody_starts_with_the_default_and_administrators_change_it()
     {
-        await using var app = contoso.Start(("OpenIdConnect:DefaultRole", "Viewer"));
+        await using var app = contoso.Start(("OpenIdConnect:DefaultRole", "Viewer"), ("OpenIdConnect:AllowedDomains", "*"));
         using var visitor = app.NewVisitor();
         var person = NewPerson();
         await contoso.SignInAsync(visitor, person);
