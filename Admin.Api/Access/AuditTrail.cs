@@ -24,6 +24,18 @@ internal static class AuditTrail
         AuditText? details = null
     ) => audit.WriteAsync(kind, context.User.Name(), ClientAddress.From(context), subject, details, CancellationToken.None);
 
+    /// <summary>Saves a refused sign-in. It never has the typed name, because people also type their passwords into that field.</summary>
+    /// <param name="user">The account that has the name; null if there is none.</param>
+    internal static Task WriteRefusalAsync(this AuditLog audit, User? user, string address, AuditText reason) =>
+        audit.WriteAsync(
+            AuditKind.SignInRefused,
+            user?.Label ?? AuditPhrase.UnknownUser.English,
+            address,
+            user is null ? AuditPhrase.UnknownUser.With() : AuditText.FromUser(user.Label),
+            reason,
+            CancellationToken.None
+        );
+
     /// <summary>Runs an action that is not covered by a transaction. The entry is saved before the action starts.</summary>
     internal static Task<T> RunAsync<T>(
         this AuditLog audit,

@@ -15,6 +15,10 @@ internal static class Permissions
     internal const string AddProducts = "products.add";
     internal const string ChangeProducts = "products.change";
     internal const string DeleteProducts = "products.delete";
+
+    /// <summary>Allows changing the settings, the home page and the text pages, and seeing the state of the server and its backups.</summary>
+    internal const string ChangeShop = "shop.change";
+    internal const string ChangeWebhooks = "webhooks.change";
     internal const string ViewUsers = "users.view";
     internal const string AddUsers = "users.add";
     internal const string ChangeUsers = "users.change";
@@ -36,15 +40,14 @@ internal static class Permissions
     /// <summary>A policy for users who can view at least one model. It can't be granted.</summary>
     internal const string ViewChanges = "changes.view";
 
-    /// <summary>A policy for administrators, who are the users that can change roles. It can't be granted.</summary>
-    internal const string ChangeShop = "shop.change";
-
     internal static readonly IReadOnlyList<Permission> All =
     [
         new(AddProducts, Translatable("Can add product")),
         new(ChangeProducts, Translatable("Can change product")),
         new(DeleteProducts, Translatable("Can delete product")),
         new(ViewProducts, Translatable("Can view product")),
+        new(ChangeShop, Translatable("Can change shop settings and pages")),
+        new(ChangeWebhooks, Translatable("Can change webhooks")),
         new(AddUsers, Translatable("Can add user")),
         new(ChangeUsers, Translatable("Can change user")),
         new(DeleteUsers, Translatable("Can delete user")),
@@ -73,6 +76,8 @@ internal static class Permissions
     internal static readonly Dictionary<string, string> ModelLabels = new()
     {
         ["products"] = Translatable("Products"),
+        ["shop"] = Translatable("Shop settings and pages"),
+        ["webhooks"] = Translatable("Webhooks"),
         ["users"] = Translatable("Users"),
         ["groups"] = Translatable("Roles"),
         ["tokens"] = Translatable("API tokens"),
@@ -85,7 +90,6 @@ internal static class Permissions
         permission switch
         {
             ViewChanges => [.. All.Where(view => view.Action == "view").SelectMany(view => GetSufficient(view.Name))],
-            ChangeShop => [ChangeGroups],
             _ when permission.EndsWith(".view", StringComparison.Ordinal) =>
             [
                 permission,

@@ -9,10 +9,10 @@ internal static class Scopes
     /// <summary>All scopes, and the permissions that the token's owner needs to create and to use a token with them.</summary>
     internal static readonly IReadOnlyList<Scope> All =
     [
-        new(ReadProducts, Translatable("Read products"), [Permissions.ViewProducts]),
+        new(ReadProducts, Translatable("Read all products, also hidden ones, and Insights"), [Permissions.ViewProducts]),
         new(
             WriteProducts,
-            Translatable("Create, change and delete products"),
+            Translatable("Also create, change and delete products"),
             [Permissions.AddProducts, Permissions.ChangeProducts, Permissions.DeleteProducts]
         ),
     ];

@@ -12,6 +12,7 @@ public sealed class AuditPhrase
 
     // Subjects. Links and filters find entries by these English texts, so they can't change either.
     public static readonly AuditPhrase User = Define("user", "user {0}");
+    public static readonly AuditPhrase UnknownUser = Define("unknown-user", "unknown user");
     public static readonly AuditPhrase Group = Define("group", "group {0}");
     public static readonly AuditPhrase Token = Define("token", "token {0}");
     public static readonly AuditPhrase Products = Define("products", "products");

@@ -41,7 +41,7 @@ public sealed class SignInFailure
 {
     public long Id { get; private set; }
 
-    /// <summary>The normalized user name of the attempt.</summary>
+    /// <summary>The normalized user name of the attempt, or a keyed hash of a name that no account has.</summary>
     public required string Account { get; init; }
 
     /// <summary>The client's IP address, or the ID of a browser that this account has signed in with.</summary>

@@ -20,7 +20,7 @@ public sealed partial class BackupStatusTests(DashboardFixture dashboard) : IDis
     public async Task Administrators_see_the_age_of_the_last_backup_and_what_to_do_about_a_problem()
     {
         await using var app = dashboard.Start(("Backups:StatusFile", StatusFile));
-        using var administrator = await SignInAsync(app, Permissions.ChangeGroups);
+        using var administrator = await SignInAsync(app, Permissions.ChangeShop);
 
         await AssertWarningAsync(administrator, "The state of the backups can't be read.");
         foreach (var broken in (string[])["", "null", "{\"lastGood\":", "{\"lastGood\":\"yesterday\"}"])

@@ -21,7 +21,7 @@ public sealed class ServerReportTests(DashboardFixture dashboard) : IDisposable,
     public async Task Only_administrators_see_the_problems_and_notes_of_the_server_and_the_time_of_its_last_copy()
     {
         await using var app = dashboard.Start(("ServerReport:File", ReportFile));
-        using var administrator = await SignInAsync(app, Permissions.ChangeGroups);
+        using var administrator = await SignInAsync(app, Permissions.ChangeShop);
         Assert.Empty(await SelectAsync(administrator, "#copy, #server-problems, #server-notes"));
 
         await WriteAsync(

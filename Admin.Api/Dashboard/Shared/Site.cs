@@ -36,7 +36,7 @@ internal static class Site
                 new(Translatable("Home page"), "photos", "/admin/front", Permissions.ChangeShop),
                 new(Translatable("Text pages"), "edit", "/admin/pages", Permissions.ChangeShop),
                 new(Translatable("Shop settings"), "site", "/admin/shop", Permissions.ChangeShop),
-                new(Translatable("Webhooks"), "outbox", "/admin/webhooks", Permissions.ChangeShop),
+                new(Translatable("Webhooks"), "outbox", "/admin/webhooks", Permissions.ChangeWebhooks),
             ]
         ),
         new(

@@ -19,7 +19,6 @@ internal static class DashboardAccess
         builder.Services.AddScoped<PasswordSignIn>();
         builder.Services.AddScoped<CredentialCheck>();
         builder.Services.AddScoped<CodePrompt>();
-        builder.Services.AddScoped<AccessWarnings>();
         builder.AddPasswordLinks();
         builder.Services.AddActivatedSingleton<SignInMetrics>();
         builder.Services.AddSingleton<DeviceCookie>();
@@ -34,8 +33,7 @@ internal static class DashboardAccess
         builder.Services.AddAuthorization(policies =>
         {
             policies.AddPolicy(Staff, ForStaff(_ => true));
-            string[] derived = [Permissions.ViewChanges, Permissions.ChangeShop];
-            foreach (var permission in Permissions.All.Select(permission => permission.Name).Concat(derived))
+            foreach (var permission in Permissions.All.Select(permission => permission.Name).Append(Permissions.ViewChanges))
                 policies.AddPolicy(permission, ForStaff(user => user.Can(permission)));
         });
     }

@@ -28,14 +28,7 @@ internal sealed partial class PasswordLinkSender(
             : null;
         if (refusal is not null || user is null)
         {
-            await audit.WriteAsync(
-                AuditKind.SignInRefused,
-                request.Name,
-                request.Address,
-                AuditText.FromUser(request.Name),
-                AuditPhrase.Labeled.With(AuditPhrase.ForgottenLinkRefused, refusal!),
-                CancellationToken.None
-            );
+            await audit.WriteRefusalAsync(user, request.Address, AuditPhrase.Labeled.With(AuditPhrase.ForgottenLinkRefused, refusal!));
             return null;
         }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using ProductPlatform.ServiceDefaults.Monitoring;
 
@@ -21,6 +22,8 @@ internal sealed class PasswordSignIn(
     TimeProvider time
 )
 {
+    private static readonly byte[] DisguiseKey = RandomNumberGenerator.GetBytes(32);
+
     /// <summary>Checks a password, and returns its user; null if the sign-in is refused. The user may still have to enter a code.</summary>
     internal async Task<User?> CheckAsync(HttpContext context, string name, string password)
     {
@@ -28,7 +31,7 @@ internal sealed class PasswordSignIn(
         var address = ClientAddress.From(context);
         var user = await FindAsync(name, cancellationToken);
         // The attempts with the user name and with the email address have the same count.
-        var account = user?.NormalizedUserName ?? users.NormalizeName(user?.Email ?? name)!;
+        var account = user is null ? Disguise(users.NormalizeName(name)) : user.NormalizedUserName ?? users.NormalizeName(user.Email)!;
         var device = user is null ? null : devices.Find(context, user.Id);
         var attempt = await failures.TryAddAttemptAsync(account, address, device, user is { HasSecondFactor: true }, cancellationToken);
         var result = await passwords.VerifyAsync(user, password, cancellationToken);
@@ -42,7 +45,7 @@ internal sealed class PasswordSignIn(
         if (reason is not null || user is null)
         {
             metrics.Refused(reason!);
-            await audit.WriteAsync(AuditKind.SignInRefused, name, address, AuditText.FromUser(name), reason, CancellationToken.None);
+            await audit.WriteRefusalAsync(user, address, reason!);
             return null;
         }
 
@@ -52,6 +55,9 @@ internal sealed class PasswordSignIn(
             await passwords.ReplaceHashAsync(user, password, cancellationToken);
         return user;
     }
+
+    /// <summary>Returns the text under which attempts with an unknown name are counted. That name can be a password.</summary>
+    private static string Disguise(string name) => Convert.ToHexString(HMACSHA256.HashData(DisguiseKey, Encoding.UTF8.GetBytes(name)));
 
     /// <summary>Finds an account by its user name, or an active account by its email address.</summary>
     private async Task<User?> FindAsync(string name, CancellationToken cancellationToken)

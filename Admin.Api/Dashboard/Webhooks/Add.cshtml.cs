@@ -2,7 +2,7 @@ using Admin.Data.Webhooks;
 
 namespace Admin.Api.Dashboard.Webhooks;
 
-[Authorize(Policy = Permissions.ChangeShop)]
+[Authorize(Policy = Permissions.ChangeWebhooks)]
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class AddModel(AdminDbContext db, WebhookStore store, AuditLog audit) : PageModel
 {

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc.Filters;
 namespace Admin.Api.Dashboard.Webhooks;
 
 /// <summary>Shows and controls one endpoint. Admin.Worker sends what this page asks for.</summary>
-[Authorize(Policy = Permissions.ChangeShop)]
+[Authorize(Policy = Permissions.ChangeWebhooks)]
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLog audit) : PageModel
 {

@@ -3,7 +3,7 @@ using Admin.Data.Webhooks;
 
 namespace Admin.Api.Dashboard.Webhooks;
 
-[Authorize(Policy = Permissions.ChangeShop)]
+[Authorize(Policy = Permissions.ChangeWebhooks)]
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class IndexModel(AdminDbContext db, WebhookStore store, AuditLog audit, TimeProvider time) : PageModel
 {

@@ -67,7 +67,7 @@ internal sealed class PauseNotifier(IServiceProvider services, Mailer mailer, IC
         List<PauseMail> mails = [];
         foreach (var user in await db.Users.AsNoTracking().Where(user => user.IsActive && user.IsStaff).ToListAsync(cancellationToken))
         {
-            if (!user.CanReceiveMail || !(await UserRights.ReadAsync(db, user, cancellationToken)).Can(Permissions.ChangeGroups))
+            if (!user.CanReceiveMail || !(await UserRights.ReadAsync(db, user, cancellationToken)).Can(Permissions.ChangeWebhooks))
                 continue;
 
             // Only a subscription of the weekly mail records the language of a user.

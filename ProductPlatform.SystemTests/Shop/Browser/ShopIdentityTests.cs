@@ -89,7 +89,7 @@ public sealed class ShopIdentityTests(BrowserFixture dashboard) : IClassFixture<
     }
 
     [Theory]
-    [InlineData("ada|groups.change", 200)]
+    [InlineData("ada|shop.change", 200)]
     [InlineData("ed|products.change", 403)]
     public async Task Only_administrators_open_the_page(string person, int status)
     {

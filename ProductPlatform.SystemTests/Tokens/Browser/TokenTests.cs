@@ -12,7 +12,7 @@ public sealed class TokenTests(AccountsFixture accounts) : IClassFixture<Account
         await tab.GoAsync("/admin/tokens");
         await tab.Link("Add token").ClickAsync();
         await tab.Page.FillAsync("[name=name]", name);
-        await tab.Field("Create, change and delete products").CheckAsync();
+        await tab.Field("Also create, change and delete products").CheckAsync();
         await tab.Button("Create token").ClickAsync();
         await Expect(tab.Heading).ToHaveTextAsync("Copy the token now");
         var key = await tab.Page.Locator("#token").InnerTextAsync();
@@ -38,7 +38,7 @@ public sealed class TokenTests(AccountsFixture accounts) : IClassFixture<Account
         await tab.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await tab.GoAsync("/admin/tokens/add");
         await tab.Page.FillAsync("[name=name]", DashboardFixture.NewName("token"));
-        await tab.Field("Read products").CheckAsync();
+        await tab.Field("Read all products, also hidden ones, and Insights").CheckAsync();
         await tab.Button("Create token").ClickAsync();
         await tab.AssertAccessibleAsync();
         await tab.Button("Copy").ClickAsync();
@@ -56,7 +56,7 @@ public sealed class TokenTests(AccountsFixture accounts) : IClassFixture<Account
     {
         await using var tab = await accounts.OpenWithAsync("tokens.add", "products.view");
         await tab.GoAsync("/admin/tokens/add");
-        await Expect(tab.Field("Create, change and delete products")).ToBeDisabledAsync();
+        await Expect(tab.Field("Also create, change and delete products")).ToBeDisabledAsync();
         await tab.Page.FillAsync("[name=name]", "no scope");
         await tab.Button("Create token").ClickAsync();
 

@@ -2,6 +2,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Deletes the selected products, or all that match the filter, after the user has confirmed their number.</summary>
 [Authorize(Policy = Permissions.DeleteProducts)]
+[Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class DeleteSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
 {
     private const int MaxShown = 20;

@@ -4,6 +4,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Restores one product, the products of a bulk deletion, or the selected products.</summary>
 [Authorize(Policy = Permissions.AddProducts)]
+[Authorize(Policy = Permissions.ViewProducts)]
 [SkuInUse]
 internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
 {

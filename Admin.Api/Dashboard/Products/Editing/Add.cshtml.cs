@@ -13,6 +13,8 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
     /// <param name="from">The ID of a product whose content fills the form, except for its SKU, place, sale and availability.</param>
     public async Task OnGetAsync(int? from, CancellationToken cancellationToken)
     {
+        if (!User.Can(Permissions.ViewProducts))
+            return;
         if (await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == from, cancellationToken) is not { } original)
             return;
 

@@ -1,6 +1,7 @@
 namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.DeleteProducts)]
+[Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageModel
 {
     [BindProperty(SupportsGet = true)]
