@@ -43,17 +43,15 @@ internal sealed record CodedColorSpace(int Primaries, int Transfer)
         };
 
     /// <summary>Reads codes such as "9/16/9/1". Returns null if the colors can be shown as sRGB.</summary>
-    internal static CodedColorSpace? Parse(string? codes)
-    {
-        if (codes?.Split('/') is not [var primaries, var transfer, ..])
-        {
-            return null;
-        }
+    internal static CodedColorSpace? Parse(string? codes) =>
+        codes?.Split('/') is [var primaries, var transfer, ..]
+            ? From(int.Parse(primaries, CultureInfo.InvariantCulture), int.Parse(transfer, CultureInfo.InvariantCulture))
+            : null;
 
-        var space = new CodedColorSpace(
-            int.Parse(primaries, CultureInfo.InvariantCulture),
-            int.Parse(transfer, CultureInfo.InvariantCulture)
-        );
+    /// <summary>Returns null if the colors can be shown as sRGB.</summary>
+    internal static CodedColorSpace? From(int primaries, int transfer)
+    {
+        var space = new CodedColorSpace(primaries, transfer);
         return space.Matrix is not null || space.IsHdr || space.Transfer is Gamma22 or Gamma28 or Linear ? space : null;
     }
 

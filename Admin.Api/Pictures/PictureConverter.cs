@@ -30,6 +30,7 @@ internal sealed class PictureConverter : IDisposable
         "Unsupported feature",
         "Unsupported JPEG",
         "Security limit",
+        "not supported by this decoder",
         "arithmetic coding",
     ];
 
@@ -92,7 +93,10 @@ internal sealed class PictureConverter : IDisposable
         var started = Stopwatch.GetTimestamp();
         try
         {
-            using var image = HeifHeader.Read(bytes) is { } header ? ShrinkHeif(bytes, header) : Shrink(bytes);
+            using var image =
+                HeifHeader.Read(bytes) is { } header ? ShrinkHeif(bytes, header)
+                : PngFile.Read(bytes) is { } png ? ShrinkPng(png)
+                : Shrink(bytes);
             using var limit = new Timer(_ => image.SetKill(true), null, MaxTime, Timeout.InfiniteTimeSpan);
             using var large = image.CopyMemory();
             return new ConvertedPicture(
@@ -156,8 +160,15 @@ internal sealed class PictureConverter : IDisposable
         return header.Colors?.ToSrgb(large) ?? large.Copy();
     }
 
+    private static Image ShrinkPng(PngFile png)
+    {
+        using var large = Shrink(png.Bytes);
+        return png.Colors?.ToSrgb(large) ?? large.Copy();
+    }
+
     private static Image Shrink(byte[] bytes)
     {
+        PictureLimits.CheckParts(bytes);
         if (bytes.Length == 0 || string.IsNullOrEmpty(Image.FindLoadBuffer(bytes)))
         {
             throw new PictureException(PictureFault.NotAPicture);

@@ -17,6 +17,14 @@ internal static class PictureLimits
     private const int MaxJpegPixels = 208_000_000;
     private const int MaxProgressiveMemory = 700_000_000;
 
+    /// <summary>The limit of the JPEG format, so every panorama of a camera passes. The converter keeps many whole rows in memory.</summary>
+    private const int MaxSide = 65_535;
+
+    // The libraries need memory for each segment, and time for each scan and frame, in which they can't be interrupted.
+    private const int MaxJpegSegments = 10_000;
+    private const int MaxJpegScans = 100;
+    private const int MaxWebpFrames = 5_000;
+
     private static ReadOnlySpan<byte> JpegStart => [0xFF, 0xD8];
 
     /// <exception cref="PictureException">The file is too large.</exception>
@@ -38,7 +46,21 @@ internal static class PictureLimits
     internal static void CheckAnyFormat(long length) => RefuseIf(length > MaxJpegBytes, PictureFault.TooManyJpegBytes);
 
     /// <exception cref="PictureException">The picture is too large.</exception>
-    internal static void CheckPixels(long width, long height) => RefuseIf(width * height > MaxPixels, PictureFault.TooManyPixels);
+    internal static void CheckPixels(long width, long height)
+    {
+        RefuseIf(Math.Max(width, height) > MaxSide, PictureFault.SideTooLong);
+        RefuseIf(width * height > MaxPixels, PictureFault.TooManyPixels);
+    }
+
+    /// <summary>Call it before a library reads the header, which already loads these parts.</summary>
+    /// <exception cref="PictureException">The file has too many parts.</exception>
+    internal static void CheckParts(ReadOnlySpan<byte> file)
+    {
+        if (file.StartsWith(JpegStart))
+            CheckSegments(file[JpegStart.Length..]);
+        else if (file.StartsWith("RIFF"u8))
+            RefuseIf(file.Count("ANMF"u8) > MaxWebpFrames, PictureFault.Unsupported);
+    }
 
     /// <exception cref="PictureException">The picture is too large.</exception>
     internal static void CheckHeader(Image header, ReadOnlySpan<byte> file)
@@ -56,6 +78,30 @@ internal static class PictureLimits
             // The decoder keeps all samples of a progressive file, and its own copy of the file.
             var samples = pixels * (FindSamplesPerPixel(file) ?? header.Bands);
             RefuseIf(samples * sizeof(short) + 2 * file.Length > MaxProgressiveMemory, PictureFault.LargeProgressiveJpeg);
+        }
+    }
+
+    /// <summary>Counts the segments up to the end of the first picture (ITU-T T.81, B.1.1). A video or further pictures can follow it.</summary>
+    private static void CheckSegments(ReadOnlySpan<byte> jpeg)
+    {
+        const byte FirstRestart = 0xD0;
+        const byte Start = 0xD8;
+        const byte End = 0xD9;
+        const byte Scan = 0xDA;
+
+        var segments = 0;
+        var scans = 0;
+        while (jpeg.IndexOf((byte)0xFF) is >= 0 and var next && jpeg[next..] is [_, not End and var marker, _, _, ..])
+        {
+            jpeg = jpeg[(next + 1)..];
+            // Escaped data, fill bytes and markers without a length.
+            if (marker is 0 or 1 or 0xFF or (>= FirstRestart and <= Start))
+                continue;
+
+            segments++;
+            scans += marker == Scan ? 1 : 0;
+            RefuseIf(segments > MaxJpegSegments || scans > MaxJpegScans, PictureFault.Unsupported);
+            jpeg = jpeg[Math.Min(jpeg.Length, 1 + BinaryPrimitives.ReadUInt16BigEndian(jpeg[1..]))..];
         }
     }
 

@@ -44,7 +44,9 @@ internal sealed class TextFile : Spreadsheet
         }
 
         // An import reads the rows several times, and detecting the separator takes long if the first lines are long.
-        var rows = ReadRows(_utf8, DetectSeparator(_utf8));
+        var separator = DetectSeparator(_utf8);
+        CheckWidth(_utf8.Span, separator);
+        var rows = ReadRows(_utf8, separator);
         Sheets = [new Sheet(null, new RowCache(SheetLimits.Enforce(rows, cancellationToken)))];
     }
 
@@ -104,6 +106,30 @@ internal sealed class TextFile : Spreadsheet
 
         using var reader = CsvReader.Create(utf8, new CsvReaderOptions { HasHeader = false });
         return reader.Separator;
+    }
+
+    /// <summary>Refuses a row that is wider than a sheet before the reader has stored the positions of all its values.</summary>
+    /// <param name="detected">Null if the first line names the separator.</param>
+    private static void CheckWidth(ReadOnlySpan<byte> text, char? detected)
+    {
+        if (text.Length < SheetLimits.SheetWidth)
+            return;
+
+        var separator = (byte?)detected ?? text["sep=".Length];
+        for (var values = 1; ; )
+        {
+            // A doubled quotation mark looks like the end of a quoted part and the start of the next one.
+            while (text is [(byte)'"', .. var quoted] && quoted.IndexOf((byte)'"') is >= 0 and var closing)
+                text = quoted[(closing + 1)..];
+
+            var end = text.IndexOfAny(separator, (byte)'\r', (byte)'\n');
+            if (end < 0 || text[0] == '"')
+                return;
+
+            values = text[end] == separator ? values + 1 : 1;
+            SheetLimits.CheckColumns(values, SheetLimits.SheetWidth);
+            text = text[(end + 1)..];
+        }
     }
 
     private static void ReadCells(CsvReader reader, List<Cell> cells)

@@ -7,6 +7,8 @@ namespace Main.Api.Likes;
 /// <param name="Mine">Whether the button is on the page "My likes".</param>
 internal sealed record LikeButtonFields(string? Q, string? Category, string? Sort, int Page, bool Alone, bool Mine)
 {
+    private const int MaxBytes = 64 * 1024;
+
     /// <summary>The products of the shared list that contains the button.</summary>
     internal string? Products { get; private init; }
 
@@ -22,6 +24,7 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         IFormCollection form;
         try
         {
+            await FormText.CheckAsync(context.Request, MaxBytes, context.RequestAborted);
             form = context.Request.HasFormContentType ? await context.Request.ReadFormAsync(context.RequestAborted) : FormCollection.Empty;
         }
         catch (Exception exception) when (exception is InvalidDataException or IOException)

@@ -15,6 +15,7 @@ public static class PageRequests
         pages.AddMvcOptions(mvc =>
         {
             mvc.Filters.Add<HandlerFilter>();
+            mvc.Filters.Add<LongFormFilter>(LongFormFilter.Order);
             mvc.Filters.Add<UnreadableFormFilter>();
         });
 
@@ -36,6 +37,40 @@ public static class PageRequests
             }
         );
 
+    /// <summary>Returns null if the body isn't a form, or has too many fields.</summary>
+    private static StatusCodeResult? Refuse(HttpContext context, Exception readError)
+    {
+        if (readError is BadHttpRequestException refusal)
+            return new StatusCodeResult(refusal.StatusCode);
+        if (!RequestBuffers.IsFailure(readError))
+            return null;
+
+        RequestBuffers.ReportFailure(context, readError);
+        return new StatusCodeResult(StatusCodes.Status503ServiceUnavailable);
+    }
+
+    private sealed class LongFormFilter : IAsyncAuthorizationFilter
+    {
+        /// <summary>After the filters that set the limits of a request, and before the antiforgery check reads the form.</summary>
+        internal const int Order = 950;
+
+        public async Task OnAuthorizationAsync(AuthorizationFilterContext context)
+        {
+            var http = context.HttpContext;
+            var limit = http.GetEndpoint()?.Metadata.GetMetadata<FormTextLimitAttribute>()?.MaxBytes ?? FormText.DefaultMaxBytes;
+            try
+            {
+                await FormText.CheckAsync(http.Request, limit, http.RequestAborted);
+            }
+            catch (Exception exception) when (exception is InvalidDataException or IOException or UnauthorizedAccessException)
+            {
+                // The error page must not read the form either.
+                http.Request.Form = FormCollection.Empty;
+                context.Result = Refuse(http, exception) ?? new StatusCodeResult(StatusCodes.Status400BadRequest);
+            }
+        }
+    }
+
     /// <summary>Returns the status of the read error, such as 408, where the framework would report an antiforgery error.</summary>
     private sealed class UnreadableFormFilter : IAsyncAlwaysRunResultFilter
     {
@@ -48,18 +83,9 @@ public static class PageRequests
                     // The framework has stored the form or the exception, so the body isn't read again.
                     await context.HttpContext.Request.ReadFormAsync(context.HttpContext.RequestAborted);
                 }
-                catch (BadHttpRequestException exception)
-                {
-                    context.Result = new StatusCodeResult(exception.StatusCode);
-                }
-                catch (IOException exception) when (RequestBuffers.IsFailure(exception))
-                {
-                    RequestBuffers.ReportFailure(context.HttpContext, exception);
-                    context.Result = new StatusCodeResult(StatusCodes.Status503ServiceUnavailable);
-                }
                 catch (Exception exception) when (exception is InvalidDataException or IOException)
                 {
-                    // The body isn't a form, or it has too many fields.
+                    context.Result = Refuse(context.HttpContext, exception) ?? context.Result;
                 }
             }
 

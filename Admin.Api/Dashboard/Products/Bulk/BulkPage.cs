@@ -4,6 +4,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Shows the preview of a change of many products, and saves exactly what it has shown.</summary>
 [RequestSizeLimit(SeenPlan.MaxLength)]
+[FormTextLimit(SeenPlan.MaxLength)]
 [RequestFormLimits(ValueLengthLimit = SeenPlan.MaxLength)]
 internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : PageModel
 {

@@ -11,6 +11,7 @@ namespace Admin.Api.Dashboard.Products.Importing;
 [Authorize(Policy = Permissions.AddProducts)]
 [Authorize(Policy = Permissions.ChangeProducts)]
 [RequestSizeLimit(MaxFormBytes)]
+[FormTextLimit(SheetLimits.MaxFileBytes + FormText.DefaultMaxBytes)]
 [RequestFormLimits(ValueLengthLimit = MaxFormBytes)]
 internal sealed class ImportModel(
     AdminDbContext db,
