@@ -74,6 +74,7 @@ internal static class PictureEndpoints
         {
             try
             {
+                await FormText.CheckAsync(request, FormText.DefaultMaxBytes, cancellationToken);
                 var form = await request.ReadFormAsync(
                     new FormOptions { MultipartBodyLengthLimit = PictureLimits.MaxRequestBytes },
                     cancellationToken
@@ -125,6 +126,10 @@ internal static class PictureEndpoints
                 StatusCodes.Status413PayloadTooLarge,
                 "The picture has more than 50 megapixels. Send a smaller one."
             ),
+            PictureFault.SideTooLong => new(
+                StatusCodes.Status413PayloadTooLarge,
+                "The picture is too wide or too tall. Send a smaller one."
+            ),
             PictureFault.TooManyJpegBytes => new(
                 StatusCodes.Status413PayloadTooLarge,
                 "The picture is larger than 64 MB. Send a smaller one."
@@ -143,6 +148,10 @@ internal static class PictureEndpoints
             ),
             PictureFault.TooSlow => new(StatusCodes.Status422UnprocessableEntity, "Reading the picture took too long. Send a smaller one."),
             PictureFault.Damaged => new(StatusCodes.Status422UnprocessableEntity, "The picture is damaged. Send another copy of it."),
+            PictureFault.StorageFull => new(
+                StatusCodes.Status503ServiceUnavailable,
+                "There is no room for pictures. Tell your administrator."
+            ),
             _ => new(StatusCodes.Status503ServiceUnavailable, "The picture can't be stored at the moment. Try again in a few seconds."),
         };
 }

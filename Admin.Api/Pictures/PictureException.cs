@@ -6,6 +6,7 @@ internal enum PictureFault
     NotAPicture,
     TooManyBytes,
     TooManyPixels,
+    SideTooLong,
     TooManyJpegBytes,
     TooManyJpegPixels,
     LargeProgressiveJpeg,
@@ -17,6 +18,7 @@ internal enum PictureFault
 
     /// <summary>Too many pictures are waiting, or the storage is unavailable.</summary>
     Unavailable,
+    StorageFull,
 }
 
 internal sealed class PictureException(PictureFault fault, Exception? cause = null) : Exception(fault.ToString(), cause)

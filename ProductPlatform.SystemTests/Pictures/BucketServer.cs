@@ -19,6 +19,9 @@ internal sealed class BucketServer : IAsyncDisposable
     /// <summary>Replaces the responses of the server while it is set.</summary>
     internal RequestDelegate? Fault { get; set; }
 
+    /// <summary>A larger object is refused as a full storage refuses it.</summary>
+    internal int MaxObjectBytes { get; set; } = int.MaxValue;
+
     internal string Address => _app.Urls.Single();
 
     /// <param name="address">The address on which it listens, instead of the loopback address.</param>
@@ -46,6 +49,10 @@ internal sealed class BucketServer : IAsyncDisposable
         else if (Fault is { } fault)
         {
             await fault(context);
+        }
+        else if (request.ContentLength > MaxObjectBytes)
+        {
+            await RefuseAsync(response, StatusCodes.Status400BadRequest, "QuotaExceeded");
         }
         else if (HttpMethods.IsPut(request.Method))
         {

@@ -1,3 +1,5 @@
+using Admin.Api.Pictures;
+using Admin.Data.Products;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -35,6 +37,9 @@ public sealed class StorageFailureTests(DashboardFixture dashboard) : IClassFixt
         await using var app = Start(bucket);
         var log = app.CollectLog();
         using var visitor = app.NewVisitor();
+        await dashboard.WithAsync(services =>
+            services.GetRequiredService<ProductStore>().CreateAsync(new("Vase", $"/pictures/{Picture}"), 0, "test", default)
+        );
         bucket.Fault = Faults[cause];
 
         Assert.Equal(503, await visitor.StatusAsync($"/pictures/{Picture}"));
@@ -67,6 +72,30 @@ public sealed class StorageFailureTests(DashboardFixture dashboard) : IClassFixt
 
         bucket.Fault = context => BucketServer.RefuseAsync(context.Response, 404, "NoSuchKey");
         Assert.Null(await Record.ExceptionAsync(() => storage.DeleteAsync("missing", CancellationToken.None)));
+    }
+
+    [Fact]
+    public async Task A_full_storage_keeps_nothing_of_a_refused_photo_and_is_degraded_until_it_has_room()
+    {
+        await using var bucket = await BucketServer.StartAsync();
+        await using var app = Start(bucket);
+        await using var scope = app.Services.CreateAsyncScope();
+        var uploads = scope.ServiceProvider.GetRequiredService<PictureUploads>();
+        var stored = TestPictures.CameraJpeg(1600, 1200);
+        await Eventually.GetAsync(() => Record.ExceptionAsync(() => SaveAsync(stored)), failure => failure is null);
+        await app.WaitForHealthAsync("pictures", HealthStatus.Healthy);
+        var files = bucket.Objects.Keys.Order().ToList();
+        bucket.MaxObjectBytes = bucket.Objects.Values.Max(file => file.Length) / 2;
+
+        foreach (var photo in (byte[][])[TestPictures.CameraJpeg(1600, 1202), stored])
+            Assert.Equal(PictureFault.StorageFull, (await Assert.ThrowsAsync<PictureException>(() => SaveAsync(photo))).Fault);
+
+        Assert.Equal(files, bucket.Objects.Keys.Order());
+        await app.WaitForHealthAsync("pictures", HealthStatus.Degraded);
+        bucket.MaxObjectBytes = int.MaxValue;
+        await app.WaitForHealthAsync("pictures", HealthStatus.Healthy);
+
+        Task SaveAsync(byte[] photo) => uploads.SaveAsync(new MemoryStream(photo), null, "test", default);
     }
 
     [Fact]

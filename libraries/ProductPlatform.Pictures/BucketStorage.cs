@@ -1,3 +1,4 @@
+using System.Net;
 using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
@@ -13,6 +14,11 @@ internal sealed class BucketStorage(PictureOptions options) : IPictureStorage, I
 
     // Creating the client fails while the SDK finds no region or credentials. This mode doesn't keep the exception.
     private readonly Lazy<AmazonS3Client> _client = new(() => CreateClient(options), LazyThreadSafetyMode.PublicationOnly);
+
+    internal static bool IsFull(Exception exception) =>
+        exception
+            is AmazonServiceException { StatusCode: HttpStatusCode.InsufficientStorage }
+                or AmazonServiceException { ErrorCode: "QuotaExceeded" or "XMinioAdminBucketQuotaExceeded" };
 
     private static AmazonS3Client CreateClient(PictureOptions options)
     {

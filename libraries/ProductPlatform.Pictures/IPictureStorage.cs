@@ -14,4 +14,8 @@ public interface IPictureStorage
 }
 
 /// <summary>The storage has failed, and has logged why. There is no inner exception, because network errors count as database errors.</summary>
-public sealed class PictureStorageException(string message) : Exception(message);
+public sealed class PictureStorageException(string message, bool isFull) : Exception(message)
+{
+    /// <summary>Whether the disk or the quota has no room, so that another attempt doesn't help.</summary>
+    public bool IsFull => isFull;
+}

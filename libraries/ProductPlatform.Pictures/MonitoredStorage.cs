@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Amazon.Runtime;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.ServiceDefaults.Monitoring;
@@ -16,7 +17,9 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
     private readonly string _place;
     private readonly ILogger _logger;
     private readonly LastingFailure _failure = new(TimeProvider.System);
-    private volatile bool _hasFailedWrite;
+
+    /// <summary>The size of the file that the health check must write; 0 unless a write has failed.</summary>
+    private volatile int _probeBytes;
 
     public MonitoredStorage(IOptions<PictureOptions> options, ILogger<MonitoredStorage> logger)
     {
@@ -47,11 +50,11 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
         try
         {
             await RunAsync($"store {file}", token => _storage.SaveAsync(file, content, token), Timeout, cancellationToken);
-            _hasFailedWrite = false;
         }
         catch (PictureStorageException)
         {
-            _hasFailedWrite = true;
+            // A smaller file can fit where this one didn't, so only the health check ends the failure.
+            _probeBytes = Math.Max(_probeBytes, Math.Max(content.Length, _storage is FolderStorage ? FolderStorage.PhotoBytes : 1));
             throw;
         }
     }
@@ -68,12 +71,14 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
     private async Task ProbeAsync(CancellationToken cancellationToken)
     {
         (_storage as FolderStorage)?.CheckFolder();
+        (_storage as FolderStorage)?.CheckRoom();
         await using var content = await _storage.OpenAsync(CheckFile, cancellationToken);
-        if (!_hasFailedWrite)
+        if (_probeBytes == 0)
             return;
 
-        await _storage.SaveAsync(CheckFile, [0], cancellationToken);
-        _hasFailedWrite = false;
+        // A file system can compress zeros.
+        await _storage.SaveAsync(CheckFile, RandomNumberGenerator.GetBytes(_probeBytes), cancellationToken);
+        _probeBytes = 0;
         await _storage.DeleteAsync(CheckFile, cancellationToken);
     }
 
@@ -91,7 +96,7 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
         {
             // A network folder and the SDK's search for credentials can block without observing the token.
             await Task.Run(() => operation(token), token).WaitAsync(token);
-            if (_failure.End())
+            if (_probeBytes == 0 && _failure.End())
                 Log.Recovered(_logger, _place);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
@@ -105,7 +110,10 @@ internal sealed partial class MonitoredStorage : IPictureStorage, IDisposable
             };
             var level = _failure.Add($"{action} {cause}");
             Log.Failed(_logger, level, _place, action, cause);
-            throw new PictureStorageException($"The picture {_place} failed to {action}: {cause}");
+            throw new PictureStorageException(
+                $"The picture {_place} failed to {action}: {cause}",
+                FolderStorage.IsFull(exception) || BucketStorage.IsFull(exception)
+            );
         }
     }
 

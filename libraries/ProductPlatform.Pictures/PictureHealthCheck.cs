@@ -33,9 +33,9 @@ internal sealed class PictureHealthCheck(MonitoredStorage storage, TimeProvider 
             await storage.CheckAsync();
             return HealthCheckResult.Healthy("available");
         }
-        catch (PictureStorageException)
+        catch (PictureStorageException exception)
         {
-            return HealthCheckResult.Degraded("unavailable; the log names the cause");
+            return HealthCheckResult.Degraded(exception.IsFull ? "no room for pictures" : "unavailable; the log names the cause");
         }
     }
 }

@@ -76,6 +76,7 @@ internal static class PictureInput
             PictureFault.NotAPicture => T("This file isn’t a picture. Use JPEG, HEIC, PNG, WebP, GIF or AVIF."),
             PictureFault.TooManyBytes => T("This picture is larger than 25 MB. Make it smaller first."),
             PictureFault.TooManyPixels => T("This picture has more than 50 megapixels. Save it as a JPEG or make it smaller."),
+            PictureFault.SideTooLong => T("This picture is too wide or too tall. Make it smaller first."),
             PictureFault.TooManyJpegBytes => T("This picture is larger than 64 MB. Make it smaller first."),
             PictureFault.TooManyJpegPixels => T("This picture has more than 200 megapixels. Make it smaller first."),
             PictureFault.LargeProgressiveJpeg => T(
@@ -84,6 +85,7 @@ internal static class PictureInput
             PictureFault.Unsupported => T("This variant of the format isn’t supported. Save the picture as an ordinary JPEG."),
             PictureFault.TooSlow => T("Reading this picture took too long. Make it smaller first."),
             PictureFault.Damaged => T("This picture is damaged. Try another copy."),
+            PictureFault.StorageFull => T("There is no room for pictures. Tell your administrator."),
             _ => T("The picture can’t be saved right now. Try again in a minute."),
         };
 }

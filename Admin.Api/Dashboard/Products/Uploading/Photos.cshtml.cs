@@ -172,7 +172,11 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         catch (PictureException exception)
         {
             return new JsonResult(
-                new { error = PictureInput.Describe(exception.Fault), canRetry = exception.Fault == PictureFault.Unavailable }
+                new
+                {
+                    error = PictureInput.Describe(exception.Fault),
+                    canRetry = exception.Fault is PictureFault.Unavailable or PictureFault.StorageFull,
+                }
             );
         }
     }
