@@ -2,15 +2,18 @@
 // and the AWS CLI. For the branch main, it needs Debian, root and micromamba.
 // Jenkins needs the credentials 'kubeconfig-staging' and 'kubeconfig-production' (files) and 'notify-url' (text). The agent's role gives access
 // to AWS.
+// Plugins: Pipeline, Git, Credentials Binding, Timestamper and MSTest. The setup of Jenkins suggests all but MSTest.
+// To deploy after each push to main, set PRODUCTPLATFORM_REGISTRY, PRODUCTPLATFORM_STAGING and PRODUCTPLATFORM_PRODUCTION under Manage Jenkins > System >
+// Global properties. The parameters replace them for one build.
 pipeline {
     // Don't occupy an agent while the pipeline waits for the approval.
     agent none
 
     parameters {
-        string(name: 'REGISTRY', defaultValue: '', description: 'The ECR registry, for example 123456789012.dkr.ecr.us-east-2.amazonaws.com. If it is empty, the pipeline only tests.')
+        string(name: 'REGISTRY', defaultValue: '', description: 'The ECR registry, for example 123456789012.dkr.ecr.us-east-2.amazonaws.com. The default is PRODUCTPLATFORM_REGISTRY. Without either, the pipeline only tests.')
         booleanParam(name: 'OTHER_SERVERS', defaultValue: false, description: 'Also run the tests with newer servers. This requires agents that run as root.')
-        string(name: 'STAGING', defaultValue: 'staging.example', description: 'The domain of staging. The pipeline tests its hosts shop and admin after the deployment.')
-        string(name: 'PRODUCTION', defaultValue: 'example', description: 'The domain of production, which the pipeline tests in the same way.')
+        string(name: 'STAGING', defaultValue: '', description: 'The domain of staging, whose hosts shop and admin are tested after the deployment. The default is PRODUCTPLATFORM_STAGING.')
+        string(name: 'PRODUCTION', defaultValue: '', description: 'The domain of production, which is tested in the same way. The default is PRODUCTPLATFORM_PRODUCTION.')
     }
 
     options {
@@ -23,6 +26,10 @@ pipeline {
         DOTNET_NOLOGO = '1'
         REQUIRE_ALL_TESTS = '1'
         NOTIFY_URL = credentials('notify-url')
+        // Only the stages that deploy get this as REGISTRY, because deploy/images/build pushes its images there.
+        DEPLOY_REGISTRY = "${params.REGISTRY ?: env.PRODUCTPLATFORM_REGISTRY ?: ''}"
+        STAGING_DOMAIN = "${params.STAGING ?: env.PRODUCTPLATFORM_STAGING ?: ''}"
+        PRODUCTION_DOMAIN = "${params.PRODUCTION ?: env.PRODUCTPLATFORM_PRODUCTION ?: ''}"
     }
 
     stages {
@@ -84,9 +91,14 @@ pipeline {
                 stage('Images') {
                     when {
                         branch 'main'
-                        expression { params.REGISTRY }
+                        expression { env.DEPLOY_REGISTRY }
+                    }
+                    environment {
+                        REGISTRY = "${env.DEPLOY_REGISTRY}"
                     }
                     steps {
+                        // Without a domain, the test after a deployment would fail and roll it back.
+                        sh '[ -n "$STAGING_DOMAIN" ] && [ -n "$PRODUCTION_DOMAIN" ] || { echo "Set PRODUCTPLATFORM_STAGING and PRODUCTPLATFORM_PRODUCTION." >&2; exit 1; }'
                         sh 'deploy/ci/push-images'
                         sh 'for image in admin-api admin-worker main-api main-worker; do deploy/ci/scan-image "$REGISTRY/productplatform/$image:$VERSION" || exit 1; done'
                     }
@@ -99,12 +111,15 @@ pipeline {
                 stage('Staging') {
                     when {
                         branch 'main'
-                        expression { params.REGISTRY }
+                        expression { env.DEPLOY_REGISTRY }
+                    }
+                    environment {
+                        REGISTRY = "${env.DEPLOY_REGISTRY}"
                     }
                     steps {
                         withCredentials([file(credentialsId: 'kubeconfig-staging', variable: 'KUBECONFIG')]) {
                             sh 'deploy/ci/migrate staging'
-                            sh 'deploy/ci/deploy staging && deploy/ci/smoke-test "https://shop.$STAGING" "https://admin.$STAGING" || { deploy/ci/rollback; exit 1; }'
+                            sh 'deploy/ci/deploy staging && deploy/ci/smoke-test "https://shop.$STAGING_DOMAIN" "https://admin.$STAGING_DOMAIN" || { deploy/ci/rollback; exit 1; }'
                         }
                     }
                 }
@@ -157,7 +172,7 @@ pipeline {
         stage('Approve production') {
             when {
                 branch 'main'
-                expression { params.REGISTRY }
+                expression { env.DEPLOY_REGISTRY }
                 beforeInput true
             }
             // The next build of this branch must wait until the approval or the timeout.
@@ -177,20 +192,21 @@ pipeline {
             when {
                 beforeAgent true
                 branch 'main'
-                expression { params.REGISTRY }
+                expression { env.DEPLOY_REGISTRY }
             }
             agent any
             options {
                 timeout(time: 2, unit: 'HOURS')
             }
             environment {
+                REGISTRY = "${env.DEPLOY_REGISTRY}"
                 VERSION = "${env.GIT_COMMIT}"
             }
             steps {
                 sh 'deploy/ci/notify "Deploying ProductPlatform $VERSION to production"'
                 withCredentials([file(credentialsId: 'kubeconfig-production', variable: 'KUBECONFIG')]) {
                     sh 'deploy/ci/migrate production'
-                    sh 'deploy/ci/deploy production && deploy/ci/smoke-test "https://shop.$PRODUCTION" "https://admin.$PRODUCTION" || { deploy/ci/rollback; exit 1; }'
+                    sh 'deploy/ci/deploy production && deploy/ci/smoke-test "https://shop.$PRODUCTION_DOMAIN" "https://admin.$PRODUCTION_DOMAIN" || { deploy/ci/rollback; exit 1; }'
                 }
             }
         }

@@ -63,7 +63,8 @@ services:
       - ./messaging/rabbitmq.conf:/etc/rabbitmq/conf.d/20-platform.conf:ro
       - ./messaging/policies.json:/etc/rabbitmq/definitions/policies.json:ro
     secrets: [{ source: messaging-definitions.json, target: /etc/rabbitmq/definitions/accounts.json }]
-    healthcheck: { <<: *healthcheck, test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity], timeout: 20s }
+    # As root, an early check would create an Erlang cookie that the server can't read.
+    healthcheck: { <<: *healthcheck, test: [CMD, gosu, rabbitmq, rabbitmq-diagnostics, -q, check_port_connectivity], timeout: 20s }
     stop_grace_period: 60s
 
   # A new volume belongs to root, and the services run as another user.

@@ -74,6 +74,15 @@ public sealed class AgreementTests
             Assert.Equal($"{programs[process.Split('-')[0]]![process.Split('-')[1]]}", $"{compose[process]!["healthcheck"]!["test"]![2]}");
     }
 
+    /// <summary>As root, the check can create an Erlang cookie that the starting server can't read.</summary>
+    [Fact]
+    public void Compose_checks_the_broker_as_its_own_user()
+    {
+        var broker = Assert.Single(Deployments.Yaml(Path.Combine(Deployments.Folder, "compose.yaml")))["services"]!["messaging"]!;
+
+        Assert.StartsWith("CMD gosu rabbitmq ", string.Join(' ', broker["healthcheck"]!["test"]!.AsArray()), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Compose_uses_the_MySQL_version_of_the_manifest()
     {
@@ -102,7 +111,8 @@ public sealed class AgreementTests
         );
         var wrapped = Assert.Single(Deployments.Yaml(Path.Combine(Deployments.Folder, "kubernetes", "monitoring", "rules.yaml")));
 
-        Assert.Equal(rules.ToJsonString(), wrapped["spec"]!.ToJsonString());
+        var withoutNamespace = wrapped["spec"]!.ToJsonString().Replace("\"namespace\":\"productplatform\",", "", StringComparison.Ordinal);
+        Assert.Equal(rules.ToJsonString(), withoutNamespace);
     }
 
     private static void AssertAgree(IReadOnlyList<DeployedProcess> processes)

@@ -15,6 +15,17 @@ public sealed partial class HttpCacheTests(MainApiFixture main) : IClassFixture<
 
     private string Page => $"/?category={_category}";
 
+    [Fact]
+    public async Task The_cache_alone_does_not_publish_the_routes_for_operators()
+    {
+        await using var nginx = await FrontServer.StartAsync(FrontServer.ShopCache, main.Http.BaseAddress);
+        using var visitor = nginx.CreateVisitor();
+
+        Assert.Equal(404, await visitor.StatusAsync("/health"));
+        Assert.Equal(404, await visitor.StatusAsync("/metrics"));
+        Assert.Equal(200, await visitor.StatusAsync("/alive"));
+    }
+
     [Theory]
     [InlineData(FrontServer.BothHosts)]
     [InlineData(FrontServer.ShopCache)]

@@ -16,7 +16,10 @@ const string Resource = "apiVersion: monitoring.coreos.com/v1\nkind: PrometheusR
 var groups = File.ReadAllText("deploy/observability/templates/figures.yml") + File.ReadAllText("deploy/observability/templates/alerts.yml");
 var rules = "groups:\n" + Indent(Expand(groups, "platform:target:info"));
 Save("observability/prometheus/rules/platform.yml", Notice + rules);
-Save("kubernetes/monitoring/rules.yaml", Notice + Resource + Indent(rules));
+
+// An AlertmanagerConfig gets only the alerts that have its namespace. Kustomize replaces the value with the overlay's.
+var withNamespace = rules.Replace("labels: { severity:", "labels: { namespace: productplatform, severity:", StringComparison.Ordinal);
+Save("kubernetes/monitoring/rules.yaml", Notice + Resource + Indent(withNamespace));
 
 Write(
     "overview",

@@ -4,3 +4,4 @@ kind: Kustomization
 # The Prometheus of kube-prometheus-stack selects only resources with the name of its Helm release.
 labels: [{ pairs: { release: kube-prometheus-stack } }]
 resources: [monitors.yaml, rules.yaml, ../../observability/grafana]
+configurations: [alert-namespace.yaml]

@@ -87,21 +87,21 @@ spec:
             ((up == 0 or mysql_up == 0) * on (job, instance) group_left (environment, process) platform:target:info)
             unless on (job, instance) platform:target:info{process="rabbitmq-queues"}
           for: 2m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "{{ $labels.process }} on {{ $labels.instance }} is not reachable"
             runbook_url: docs/deploy/monitoring.md#platformservicedown
         - alert: PlatformServiceMissing
           expr: label_replace(platform:expected:info unless on (environment, process) platform:target:info, "job", "$1", "process", "(.+)")
           for: 2m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "no instance of {{ $labels.process }} is running"
             runbook_url: docs/deploy/monitoring.md#platformservicemissing
         - alert: PlatformDatabaseFailing
           expr: max by (environment, job, process) (((health_check_status{check="database"}) * on (job, instance) group_left (environment, process) platform:target:info)) > 0
           for: 2m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "{{ $labels.process }} can't {{ if eq $value 1.0 }}write{{ else }}connect{{ end }} to its database"
             runbook_url: docs/deploy/monitoring.md#platformdatabasefailing
@@ -111,7 +111,7 @@ spec:
             max by (environment, job, process) (
               ((health_check_status{check="messaging"} > 0 unless on (job, instance) health_check_status{check="database"} > 0) * on (job, instance) group_left (environment, process) platform:target:info))
           for: 2m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "{{ $labels.process }} is disconnected from the broker, or blocked by it"
             runbook_url: docs/deploy/monitoring.md#platformbrokerfailing
@@ -123,7 +123,7 @@ spec:
               "process", "$1-worker", "queue", "(main|admin).*")
             unless on (environment, process) platform:outage:info
           for: 3m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "a message of {{ $labels.queue }} has been waiting for {{ $labels.process }} for {{ $value | humanizeDuration }}"
             runbook_url: docs/deploy/monitoring.md#platformmessagestuck
@@ -133,7 +133,7 @@ spec:
             max by (environment, job, process, check) (
               ((health_check_status{check!~"database|messaging|outbox|queues|delivery|consistency"}) * on (job, instance) group_left (environment, process) platform:target:info)) > 0
           for: 3m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "the health check {{ $labels.check }} of {{ $labels.process }} fails"
             runbook_url: docs/deploy/monitoring.md#platformcheckfailing
@@ -158,7 +158,7 @@ spec:
             )
             unless on (environment) platform:outage:info
           for: 10m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "metrics of {{ or $labels.queue $labels.process }} are missing, so their alerts can't fire"
             runbook_url: docs/deploy/monitoring.md#platformmetricsmissing
@@ -170,7 +170,7 @@ spec:
               ((rate(http_server_request_duration_seconds_count{http_route!~"(/flask)?(/api)?/(alive|ready|health|metrics)/?", http_response_status_code=~"5.."}[3m]) > 0) * on (job, instance) group_left (environment, process) platform:target:info)
             unless on (environment, process) platform:outage:info{alertname="PlatformDatabaseFailing"}
           for: 5m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.process }} fail"
             runbook_url: docs/deploy/monitoring.md#platformerrors
@@ -185,7 +185,7 @@ spec:
             unless on (environment) ((min_over_time(up[100s]) == 0 and on (job, instance) platform:target:info{process="admin-api"}) * on (job, instance) group_left (environment, process) platform:target:info)
             unless on (environment) platform:outage:info{process="admin-api"}
           for: 3m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "{{ $labels.process }} saves no change through {{ $labels.http_route }}"
             runbook_url: docs/deploy/monitoring.md#platformchangesfailing
@@ -194,7 +194,7 @@ spec:
             job:http_duration_seconds:p99_5m > 1
             unless on (environment, process) platform:outage:info{alertname="PlatformDatabaseFailing"}
           for: 10m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "one of 100 requests to {{ $labels.process }} takes longer than {{ $value | humanizeDuration }}"
             runbook_url: docs/deploy/monitoring.md#platformslow
@@ -204,7 +204,7 @@ spec:
             (max by (environment, queue) (((messaging_dead_letters) * on (job, instance) group_left (environment, process) platform:target:info))
             or queue:messages:sum{queue=~"main.dead|admin.dead"}) > 0
           for: 1m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "{{ $value }} dead letters in {{ $labels.queue }}"
             runbook_url: docs/deploy/monitoring.md#platformdeadletters
@@ -215,7 +215,7 @@ spec:
             unless on (environment, process) ((messaging_outbox_depth offset 1m - messaging_outbox_depth > 100) * on (job, instance) group_left (environment, process) platform:target:info)
             unless on (environment, process) platform:outage:info
           for: 2m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "the oldest event of {{ $labels.process }} has been waiting for publication for {{ $value | humanizeDuration }}"
             runbook_url: docs/deploy/monitoring.md#platformoutboxold
@@ -226,7 +226,7 @@ spec:
               "process", "$1-worker", "queue", "(main|admin).*")
             unless on (environment, process) platform:outage:info
           for: 3m
-          labels: { severity: critical }
+          labels: { namespace: productplatform, severity: critical }
           annotations:
             summary: "no process consumes the queue {{ $labels.queue }}"
             runbook_url: docs/deploy/monitoring.md#platformnoconsumers
@@ -239,14 +239,14 @@ spec:
               "process", "$1-worker", "queue", "(main|admin).*")
             unless on (environment, process) platform:outage:info
           for: 10m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "{{ $value }} messages are waiting in {{ $labels.queue }}"
             runbook_url: docs/deploy/monitoring.md#platformbacklog
         - alert: PlatformWebhookFailing
           expr: max by (environment) (((webhooks_endpoints{state="failing"}) * on (job, instance) group_left (environment, process) platform:target:info)) > 0
           for: 30m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "failing endpoints of webhooks: {{ $value }}"
             runbook_url: docs/deploy/monitoring.md#platformwebhookfailing
@@ -255,7 +255,7 @@ spec:
           expr: >-
             max by (environment, job, process, name) (((jobs_overdue_seconds) * on (job, instance) group_left (environment, process) platform:target:info)) > 3600
             unless on (environment, process) last_over_time(platform:outage:info{alertname="PlatformDatabaseFailing"}[20m])
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "{{ $labels.name }} in {{ $labels.process }} has not succeeded for more than an hour"
             runbook_url: docs/deploy/monitoring.md#platformjoboverdue
@@ -266,7 +266,7 @@ spec:
             unless on (environment) ((health_check_status{check="delivery"} > 0) * on (job, instance) group_left (environment, process) platform:target:info)
             unless on (environment) last_over_time(ALERTS{alertname=~"PlatformMessageStuck|PlatformDeadLetters"}[2m])
           for: 1m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "differences between Admin and Main that aren't repaired: {{ $value }}"
             runbook_url: docs/deploy/monitoring.md#platformdatadiffers
@@ -275,10 +275,17 @@ spec:
             max by (environment) (((consistency_stalled) * on (job, instance) group_left (environment, process) platform:target:info)) > 0
             unless on (environment) platform:outage:info{process=~".+-worker"}
           for: 3m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "Admin and Main aren't compared, so lost events aren't repaired"
             runbook_url: docs/deploy/monitoring.md#platformcomparisonstalled
+        # One incident can lose many events, so count the periods with a repair.
+        - alert: PlatformEventsLost
+          expr: count_over_time((sum by (environment) (((increase(consistency_repaired_total[10m])) * on (job, instance) group_left (environment, process) platform:target:info)) > 0)[6h:10m]) >= 3
+          labels: { namespace: productplatform, severity: warning }
+          annotations:
+            summary: "events keep getting lost, and sums of visits can't be repaired"
+            runbook_url: docs/deploy/monitoring.md#platformeventslost
         # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
         - alert: PlatformLikeDrift
           expr: >-
@@ -287,20 +294,20 @@ spec:
               or 0 * platform:environment:info)
             unless on (environment) platform:outage:info
           for: 15m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "Admin's counts differ from Main's likes by {{ $value }}"
             runbook_url: docs/deploy/monitoring.md#platformlikedrift
         - alert: PlatformSignInFailures
           expr: sum by (environment) (((increase(signin_refused_total[15m])) * on (job, instance) group_left (environment, process) platform:target:info)) > 50
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "{{ $value | humanize }} sign-in attempts were refused in 15 minutes"
             runbook_url: docs/deploy/monitoring.md#platformsigninfailures
         - alert: PlatformCertificateExpires
           expr: min by (environment, job, process, setting) (((certificate_not_after_seconds) * on (job, instance) group_left (environment, process) platform:target:info)) - time() < 21 * 86400
           for: 10m
-          labels: { severity: warning }
+          labels: { namespace: productplatform, severity: warning }
           annotations:
             summary: "the certificate of {{ $labels.setting }} in {{ $labels.process }} expires in {{ $value | humanizeDuration }}"
             runbook_url: docs/deploy/monitoring.md#platformcertificateexpires

@@ -190,6 +190,13 @@
       annotations:
         summary: "Admin and Main aren't compared, so lost events aren't repaired"
         runbook_url: docs/deploy/monitoring.md#platformcomparisonstalled
+    # One incident can lose many events, so count the periods with a repair.
+    - alert: PlatformEventsLost
+      expr: count_over_time((sum by (environment) (platform(increase(consistency_repaired_total[10m]))) > 0)[6h:10m]) >= 3
+      labels: { severity: warning }
+      annotations:
+        summary: "events keep getting lost, and sums of visits can't be repaired"
+        runbook_url: docs/deploy/monitoring.md#platformeventslost
     # The two gauges can be up to 75 seconds apart, so ignore as many likes as arrive in this time.
     - alert: PlatformLikeDrift
       expr: >-

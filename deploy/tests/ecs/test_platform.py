@@ -229,7 +229,8 @@ class ReleaseTest(StackTest):
             template.write_text(template.read_text().replace("\nParameters:\n", "\nParameters:\n  Removed: { Type: String }\n"))
             self.run_script(script, *self.network, *secrets, "mainHost=old.test", "adminHost=b", "Removed=false", version="1", STACK="old")
 
-        self.run_script("deploy-ecs", version="2", STACK="next", REPLACES="old")
+        # moto describes a list of subnets in another form than AWS.
+        self.run_script("deploy-ecs", *self.network, version="2", STACK="next", REPLACES="old")
         self.run_script("deploy-ecs", "Removed=true", version="2", STACK="old")
 
         for stack in ("old", "next"):

@@ -1,23 +1,12 @@
 """Installs, upgrades and rolls back the platform with the scripts that an operator uses. Run it with deploy/ci/test-kubernetes."""
 
 import base64
-import json
 import shutil
-import subprocess
-import tempfile
 import unittest
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
-from pathlib import Path
 
-from cluster import SimulatedCluster
+from installation import ROOT, git, prepare
 
-ROOT = Path(__file__).resolve().parents[3]
 RELEASES = [line for line in (ROOT / "eng/releases.txt").read_text().splitlines() if line and not line.startswith("#")]
-
-
-def git(*arguments: str) -> bytes:
-    return subprocess.check_output(["git", "-C", ROOT, *arguments])
 
 
 def read_peak_memory() -> dict[str, int]:
@@ -26,89 +15,6 @@ def read_peak_memory() -> dict[str, int]:
     table = result.split("## Peak resident memory under load, MiB")[1].strip().split("\n\n")[0]
     heading, _, *rows = ([cell.strip() for cell in line.split("|")[2:6]] for line in table.splitlines())
     return {name.lower().replace(".", "-"): max(int(row[column] or 0) for row in rows) for column, name in enumerate(heading)}
-
-
-class Installation(SimulatedCluster):
-    """A prepared cluster, and a copy of deploy/ that a test can edit."""
-
-    def script(self, name: str, *arguments: str, version: str = "unused", **variables: str) -> str:
-        return self.run(self.folder / "deploy/ci" / name, *arguments, REGISTRY="registry.example", VERSION=version, **variables)
-
-    def edit(self, overlay: str, old: str, new: str) -> None:
-        file = self.folder / "deploy/kubernetes/overlays" / overlay / "kustomization.yaml"
-        assert old in file.read_text()
-        file.write_text(file.read_text().replace(old, new))
-
-    def fail_at(self, arguments: str) -> str:
-        """Returns a PATH whose kubectl fails if it gets these arguments, as it does when the connection is lost."""
-        program = self.folder / "failing/kubectl"
-        program.parent.mkdir(exist_ok=True)
-        program.write_text(f'#!/bin/sh\ncase "$*" in *"{arguments}"*) exit 1 ;; esac\nexec "{shutil.which("kubectl")}" "$@"\n')
-        program.chmod(0o755)
-        return f"{program.parent}:{self.environment['PATH']}"
-
-    def find_nodes(self, *processes: str) -> set[str]:
-        """Waits until all Pods run, and returns the nodes of these processes."""
-        self.kubectl("rollout", "status", "deployments", "--timeout=2m")
-        pods = [pod for pod in self.get("pods")["items"] if "deletionTimestamp" not in pod["metadata"]]
-        return {pod["spec"]["nodeName"] for pod in pods if pod["metadata"]["labels"]["app.kubernetes.io/name"] in processes}
-
-    def drain(self, node: str) -> None:
-        self.kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=2m")
-
-    def install_release(self, commit: str, overlay: str) -> None:
-        release = self.folder / commit
-        release.mkdir()
-        subprocess.run(["tar", "-x", "-C", release], input=git("archive", commit, "deploy"), check=True)
-        self.run(release / "deploy/ci/deploy", overlay, REGISTRY="registry.example", VERSION=commit)
-
-    def pods(self) -> dict[str, dict]:
-        return {item["metadata"]["name"]: item["spec"]["template"]["spec"] for item in self.get("deployments")["items"]}
-
-    def versions(self) -> set[str]:
-        return {pod["containers"][0]["image"].split(":")[1] for pod in self.pods().values()}
-
-    def names(self, kind: str) -> list[str]:
-        return [item["metadata"]["name"] for item in self.get(kind)["items"]]
-
-    def settings(self, process: str) -> dict[str, str]:
-        container = self.pods()[process]["containers"][0]
-        maps = {item["metadata"]["name"]: item["data"] for item in self.get("configmaps")["items"]}
-        settings = {}
-        for source in container["envFrom"]:
-            settings |= maps.get(source["configMapRef"]["name"], {})
-        return settings | {variable["name"]: variable["value"] for variable in container.get("env", [])}
-
-    def aws_secrets(self) -> set[str]:
-        return {entry["remoteRef"]["key"] for item in self.get("externalsecrets")["items"] for entry in item["spec"]["data"]}
-
-    def report_synchronized(self, name: str) -> None:
-        """Sets the status like the External Secrets operator after it has written a Secret."""
-        generation = self.get(f"externalsecret/{name}")["metadata"]["generation"]
-        status = json.dumps({"status": {"syncedResourceVersion": f"{generation}-0a1b"}})
-        self.kubectl("patch", f"externalsecret/{name}", "--subresource=status", "--type=merge", "--patch", status)
-
-
-@contextmanager
-def prepare(has_gateway: bool = True, has_operators: bool = True) -> Iterator[Installation]:
-    with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
-        for part in ("ci", "images", "kubernetes", "messaging", "observability"):
-            shutil.copytree(ROOT / "deploy" / part, Path(folder, "deploy", part), ignore=shutil.ignore_patterns("tools"))
-        shutil.copy(ROOT / "deploy/make-secrets", Path(folder, "deploy"))
-        cluster = Installation(Path(folder), cleanup)
-        if not has_operators:
-            yield cluster
-            return
-        cluster.define("rabbitmq.com/v1beta1", "RabbitmqCluster")
-        cluster.define("keda.sh/v1alpha1", "ScaledObject", "TriggerAuthentication")
-        cluster.define("monitoring.coreos.com/v1", "PodMonitor", "PrometheusRule")
-        cluster.define("external-secrets.io/v1", "ExternalSecret")
-        if has_gateway:
-            cluster.define("gateway.networking.k8s.io/v1", "Gateway", "HTTPRoute")
-        cluster.kubectl("create", "namespace", "productplatform")
-        for name in ("admin", "main"):
-            cluster.kubectl("create", "secret", "generic", name)
-        yield cluster
 
 
 class ReleasesTest(unittest.TestCase):
@@ -183,6 +89,22 @@ class ReleasesTest(unittest.TestCase):
                 self.assertEqual(["/secrets", "/tmp"], [mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]])
             self.assertEqual("/secrets", cluster.settings("admin-api")["Secrets__Directory"])
             self.assertEqual(["shop.example", "admin.example"], [rule["host"] for rule in cluster.get("ingress/productplatform")["spec"]["rules"]])
+
+    def test_an_ingress_uses_traefik_and_an_upgrade_does_not_take_it_from_its_controller(self) -> None:
+        with prepare(has_gateway=False) as cluster:
+            cluster.edit("production", "components: [", "components: [../../components/ingress")
+            cluster.script("deploy", "production", version="1")
+            self.assertEqual("traefik", cluster.get("ingress/productplatform")["spec"]["ingressClassName"])
+
+            cluster.kubectl("patch", "ingress/productplatform", "--patch", '{"spec": {"ingressClassName": "nginx"}}')
+            with self.assertRaisesRegex(ChildProcessError, "has the class nginx"):
+                cluster.script("deploy", "production", version="2")
+            self.assertEqual("nginx", cluster.get("ingress/productplatform")["spec"]["ingressClassName"])
+            self.assertEqual({"1"}, cluster.versions())
+
+            cluster.kubectl("patch", "ingress/productplatform", "--patch", '{"spec": {"ingressClassName": "traefik"}}')
+            cluster.script("deploy", "production", version="2")
+            self.assertEqual({"2"}, cluster.versions())
 
     def test_standalone_takes_external_servers_and_an_ingress_and_keeps_its_secrets(self) -> None:
         with prepare(has_operators=False) as cluster:

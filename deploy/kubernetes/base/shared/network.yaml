@@ -55,7 +55,7 @@ spec:
   egress:
     - ports: [{ port: 465 }, { port: 587 }, { port: 2465 }, { port: 2587 }]
 ---
-# Allows requests from ingress-nginx and from the gateway, whose proxies can run in any namespace with this label.
+# Allows requests from the gateway or Ingress controller, in any namespace with this label. ingress-nginx keeps its access until it is replaced.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

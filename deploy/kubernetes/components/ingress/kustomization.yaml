@@ -1,4 +1,4 @@
-# Publishes both APIs with an Ingress instead of the Gateway API.
+# Publishes both APIs with an Ingress for Traefik instead of the Gateway API.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [ingress.yaml]

@@ -204,6 +204,20 @@ tests:
     alert_rule_test:
       - { eval_time: 80m, alertname: PlatformLikeDrift, exp_alerts: [] }
 
+  - name: only repeated repairs of lost events cause an alert, however many events the first one had
+    interval: 1m
+    input_series:
+      - { series: 'up{job="admin-worker", instance="a"}', values: "1x130" }
+      - { series: 'consistency_repaired_total{job="admin-worker", instance="a", kind="product"}', values: "0x14 500x29 501x85" }
+      - { series: 'consistency_repaired_total{job="admin-worker", instance="a", kind="like"}', values: "0x104 1x25" }
+    alert_rule_test:
+      - { eval_time: 100m, alertname: PlatformEventsLost, exp_alerts: [] }
+      - eval_time: 115m
+        alertname: PlatformEventsLost
+        exp_alerts:
+          - exp_labels: { severity: warning, environment: production }
+            exp_annotations: { summary: "events keep getting lost, and sums of visits can't be repaired", runbook_url: "docs/deploy/monitoring.md#platformeventslost" }
+
   - name: an alert fires if many sign-in attempts are refused
     interval: 1m
     input_series:
