@@ -71,6 +71,7 @@ app.UseRouting();
 app.UseHttpDefaults();
 app.UseNegotiation();
 app.UsePictures();
+app.UseRemovedPictures();
 
 // Limits and permissions come before the request is read
 app.UseRateLimiter();

@@ -2,6 +2,7 @@ using Main.Api.Catalogue;
 using Main.Api.Http;
 using Main.Api.Likes;
 using Main.Api.OpenApi;
+using Main.Api.Pictures;
 using Main.Api.PythonPair.Likes;
 using Main.Api.PythonPair.Products;
 using Main.Api.PythonPair.Users;
@@ -10,7 +11,6 @@ using Main.Api.Storefront.Branding;
 using Main.Api.Storefront.Caching;
 using Main.Api.StorefrontApi;
 using Main.Api.Visits;
-using ProductPlatform.Pictures;
 using ProductPlatform.ServiceDefaults.Management;
 
 if (args is [Probe.Argument, .. var path])
@@ -27,7 +27,7 @@ builder.AddMainData();
 builder.AddMainPublishing();
 builder.AddMainKeys();
 builder.AddHttpDefaults(isShop: true);
-builder.AddPictureStorage();
+builder.AddPictures(AdminUsersExtensions.FindAdmin);
 builder.AddCatalogue();
 
 // Likes and visits

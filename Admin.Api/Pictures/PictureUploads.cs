@@ -19,18 +19,19 @@ internal sealed class PictureUploads(
         await PictureLimits.CheckLengthAsync(file, cancellationToken);
         file.Position = 0;
         var name = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellationToken))[..PictureName.Length];
-        var (large, small) = (PictureName.LargeFile(name), PictureName.SmallFile(name));
         try
         {
-            // Prevents the clean-up from deleting the new files of an old picture.
-            await pictures.RenewAsync(name, actor, cancellationToken);
             var picture = await converter.ConvertAsync(file, cancellationToken);
-            await storage.SaveAsync(small, picture.Small, cancellationToken);
-            await storage.SaveAsync(PictureName.MediumFile(name), picture.Medium, cancellationToken);
-            await storage.SaveAsync(PictureName.PreviewFile(name), picture.Preview, cancellationToken);
-            await storage.SaveAsync(large, picture.Large, cancellationToken);
             var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length + picture.Preview.Length;
-            var stored = await pictures.AddAsync(name, picture.Width, picture.Height, size, actor, cancellationToken);
+            var stored = await pictures.AddAsync(
+                name,
+                picture.Width,
+                picture.Height,
+                size,
+                actor,
+                isNew => SaveFilesAsync(name, picture, isNew),
+                cancellationToken
+            );
             if (!string.IsNullOrWhiteSpace(fileName))
             {
                 await pictures.AddFileNameAsync(name, fileName, cancellationToken);
@@ -40,7 +41,7 @@ internal sealed class PictureUploads(
         }
         catch (PictureStorageException exception)
         {
-            throw new PictureException(PictureFault.Unavailable, exception);
+            throw new PictureException(exception.IsFull ? PictureFault.StorageFull : PictureFault.Unavailable, exception);
         }
     }
 
@@ -53,15 +54,35 @@ internal sealed class PictureUploads(
 
     internal string GetSmallAddress(string name) => GetFileAddress(PictureName.SmallFile(name));
 
-    /// <summary>Returns a URL of the shop, because clients on any host show it. If the shop's address is unknown or too long, it is a
-    /// path.</summary>
-    private string GetFileAddress(string file)
+    /// <summary>If a file can't be stored, it deletes those of a new picture, because the clean-up finds only pictures with a row.</summary>
+    private async Task SaveFilesAsync(string name, ConvertedPicture picture, bool isNew)
     {
-        var path = $"{PictureName.Path}/{file}";
-        return storefront.Value.Address is { } shop && shop.TrimEnd('/') + path is { Length: <= Product.MaxTextLength } address
-            ? address
-            : path;
+        (string Name, byte[] Content)[] files =
+        [
+            (PictureName.SmallFile(name), picture.Small),
+            (PictureName.MediumFile(name), picture.Medium),
+            (PictureName.PreviewFile(name), picture.Preview),
+            (PictureName.LargeFile(name), picture.Large),
+        ];
+        Stack<string> added = [];
+        try
+        {
+            foreach (var file in files)
+            {
+                // The storage has a deadline of its own. A client that leaves must not stop the work between two files.
+                await storage.SaveAsync(file.Name, file.Content, CancellationToken.None);
+                added.Push(file.Name);
+            }
+        }
+        catch (PictureStorageException) when (isNew)
+        {
+            foreach (var file in added)
+                await storage.DeleteAsync(file, CancellationToken.None);
+            throw;
+        }
     }
+
+    private string GetFileAddress(string file) => PictureAddresses.Create(storefront.Value.Address, file);
 }
 
 internal static class PictureUploadExtensions
@@ -72,6 +93,11 @@ internal static class PictureUploadExtensions
         builder.Services.AddScoped<StoredPictures>();
         builder.Services.AddScoped<PictureUploads>();
         builder.Services.AddSingleton<PictureConverter>();
+        builder.Services.AddSingleton<ProductPictures>();
+        builder.Services.AddScoped<PublicPictures>();
+        builder.Services.AddScoped<IPictureAccess, PictureAccess>();
+        builder.Services.AddScoped<PictureAddresses>();
+        builder.Services.AddHostedService<MovedPictures>();
         builder.Services.AddHostedService<MissingPreviews>();
     }
 }

@@ -865,6 +865,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("int")
                         .HasColumnName("height");
 
+                    b.Property<DateTime?>("PublicUntil")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("public_until");
+
                     b.Property<int>("Size")
                         .HasColumnType("int")
                         .HasColumnName("size");

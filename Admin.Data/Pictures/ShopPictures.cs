@@ -25,7 +25,10 @@ internal static partial class ShopPictures
         {
             await db
                 .Pictures.Where(picture => some.Contains(picture.Name))
-                .ExecuteUpdateAsync(set => set.SetProperty(picture => picture.UploadedAt, now), cancellationToken);
+                .ExecuteUpdateAsync(
+                    set => set.SetProperty(picture => picture.UploadedAt, now).SetProperty(picture => picture.PublicUntil, (DateTime?)null),
+                    cancellationToken
+                );
         }
     }
 

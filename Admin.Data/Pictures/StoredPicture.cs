@@ -18,6 +18,9 @@ public sealed class StoredPicture
 
     /// <summary>The UTC time of the last upload.</summary>
     public DateTime UploadedAt { get; init; }
+
+    /// <summary>The UTC time until which anybody can read a new picture that nothing uses yet; null after its first use.</summary>
+    public DateTime? PublicUntil { get; init; }
 }
 
 internal sealed class StoredPictureModel : IEntityTypeConfiguration<StoredPicture>

@@ -5,6 +5,8 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
 {
     internal const int NamesPerQuery = 1000;
 
+    private static readonly TimeSpan NewPictureTime = TimeSpan.FromDays(1);
+
     private DateTime Now => time.GetUtcNow().UtcDateTime;
 
     /// <summary>Records that a picture was uploaded again, if it exists. Waits if the picture is being deleted.</summary>
@@ -16,13 +18,16 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
                 cancellationToken
             );
 
-    /// <summary>Adds a picture whose files are stored.</summary>
+    /// <summary>Adds a picture, or records that it was uploaded again.</summary>
+    /// <param name="saveFiles">Gets whether the picture is new. It runs while the row is locked, which delays the clean-up and other uploads
+    /// of the same picture.</param>
     public async Task<StoredPicture> AddAsync(
         string name,
         int width,
         int height,
         int size,
         string actor,
+        Func<bool, Task> saveFiles,
         CancellationToken cancellationToken
     )
     {
@@ -34,17 +39,27 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             Size = size,
             Actor = actor.Truncate(150),
             UploadedAt = Now,
+            PublicUntil = Now + NewPictureTime,
         };
-        // The same picture can be uploaded twice at the same time.
-        await db.Database.ExecuteSqlAsync(
-            $"""
-            INSERT INTO pictures (name, width, height, size, actor, uploaded_at)
-            VALUES ({name}, {width}, {height}, {size}, {picture.Actor}, {picture.UploadedAt})
-            ON DUPLICATE KEY UPDATE actor = {picture.Actor}, uploaded_at = {picture.UploadedAt}
-            """,
+        return await db.InTransactionAsync(
+            async token =>
+            {
+                // The server counts two rows for an update that changes a value, which the later time ensures.
+                var rows = await db.Database.ExecuteSqlAsync(
+                    $"""
+                    INSERT INTO pictures (name, width, height, size, actor, uploaded_at, public_until)
+                    VALUES ({name}, {width}, {height}, {size}, {picture.Actor}, {picture.UploadedAt}, {picture.PublicUntil})
+                    ON DUPLICATE KEY UPDATE actor = {picture.Actor},
+                        uploaded_at = GREATEST({picture.UploadedAt}, uploaded_at + INTERVAL 1 MICROSECOND),
+                        public_until = IF(public_until IS NULL, NULL, {picture.PublicUntil})
+                    """,
+                    token
+                );
+                await saveFiles(rows == 1);
+                return picture;
+            },
             cancellationToken
         );
-        return picture;
     }
 
     /// <summary>Returns the next names of all pictures, in their order.</summary>

@@ -7,7 +7,7 @@ internal static class PictureLock
 
     /// <summary>
     /// Makes the deletion of the pictures in these entries wait for the current transaction, which adds them to the history. It also records
-    /// which of them are in galleries.
+    /// that they were used, and which of them are in galleries.
     /// </summary>
     internal static async Task LockPicturesAsync(
         this AdminDbContext db,
@@ -19,14 +19,30 @@ internal static class PictureLock
         if (names.Count == 0)
             return;
 
-        var parameters = string.Join(", ", Enumerable.Range(0, names.Count).Select(number => $"{{{number}}}"));
-        var statement = $"SELECT name FROM pictures WHERE name IN ({parameters}) LOCK IN SHARE MODE";
-        var stored = (await db.ReadRowsAsync(statement, names, reader => reader.GetString(0), cancellationToken)).ToHashSet();
+        // This precedes the shared lock, because two transactions that hold it couldn't change a row.
+        var added = await ReadNamesAsync("AND public_until IS NOT NULL");
+        if (added.Count > 0)
+        {
+            var update = $"UPDATE pictures SET public_until = NULL WHERE name IN ({ListParameters(added.Count)})";
+            await db.Database.ExecuteSqlRawAsync(update, added, cancellationToken);
+        }
+
+        var stored = (await ReadNamesAsync("LOCK IN SHARE MODE")).ToHashSet();
         var inGalleries = entries.SelectMany(
             entry => GetNames(entry.Content.Display.Gallery).Where(stored.Contains),
             (entry, name) => new object[] { name, entry.ProductId }
         );
         await db.AddToGalleriesAsync([.. inGalleries], cancellationToken);
+
+        Task<List<string>> ReadNamesAsync(string clause) =>
+            db.ReadRowsAsync(
+                $"SELECT name FROM pictures WHERE name IN ({ListParameters(names.Count)}) {clause}",
+                names,
+                reader => reader.GetString(0),
+                cancellationToken
+            );
+
+        static string ListParameters(int count) => string.Join(", ", Enumerable.Range(0, count).Select(number => $"{{{number}}}"));
     }
 
     /// <param name="rows">The name of a picture and the ID of a product in each row.</param>

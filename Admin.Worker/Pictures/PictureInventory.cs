@@ -77,7 +77,7 @@ internal sealed class PictureInventory(
         var pictures = scope.ServiceProvider.GetRequiredService<StoredPictures>();
         var present = 0;
         SortedSet<string> missing = new(StringComparer.Ordinal);
-        // An upload adds its row last, so each row has had its files.
+        // An upload commits its row last, so each row has had its files.
         for (var after = ""; await pictures.ListNamesAsync(after, PageSize, cancellationToken) is [.., var last] names; after = last)
         {
             foreach (var name in names)

@@ -1,5 +1,4 @@
 using Admin.Data.Consistency;
-using Admin.Data.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Shop;
 using Admin.Data.Webhooks;
@@ -10,23 +9,21 @@ namespace Admin.Worker.Resync;
 /// <summary>The command <c>resync</c> publishes products and identity again to repair Main's database. It doesn't change likes.</summary>
 internal static class ResyncCommand
 {
-    private static readonly Option<bool> UpdatesPictures = new("--picture-addresses")
+    /// <summary>Scripts can pass this option. It has no effect, because Admin.Api corrects the addresses.</summary>
+    private static readonly Option<bool> PictureAddresses = new("--picture-addresses")
     {
-        Description = "First gives uploaded pictures the address in Storefront:Address. Use it after the shop has moved.",
+        Description = "Has no effect. Pictures follow the shop's address by themselves.",
     };
 
     internal static Command Create() =>
         new Command("resync", "Publishes all products and the shop's identity again, and deletes products in Main that Admin doesn't have.")
         {
             MainAddress.Option,
-            UpdatesPictures,
+            PictureAddresses,
         }.WithAction<AdminWorker>(
             (builder, parse) => builder.AddResync(parse.GetValue(MainAddress.Option)),
             async (services, parse, cancellationToken) =>
             {
-                if (parse.GetValue(UpdatesPictures))
-                    await UpdatePicturesAsync(services, cancellationToken);
-
                 var result = await CommandTrail.RunAsync(services, "resync", () => RunAsync(services, cancellationToken), Describe);
                 await parse.InvocationConfiguration.Output.WriteLineAsync(
                     $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them."
@@ -57,11 +54,6 @@ internal static class ResyncCommand
         await services.GetRequiredService<ConsistencyStore>().RequestCompletePassAsync(cancellationToken);
         return result;
     }
-
-    private static Task UpdatePicturesAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        services.GetRequiredService<IConfiguration>()["Storefront:Address"] is { Length: > 0 } shop
-            ? ActivatorUtilities.CreateInstance<PictureAddresses>(services).UpdateAsync(shop, cancellationToken)
-            : throw new InvalidOperationException("The address of the shop is missing. Set Storefront__Address.");
 
     private static AuditText Describe(ResyncResult result) =>
         AuditText.FromList(AuditPhrase.Announced.With(result.Announced), AuditPhrase.AnnouncedAsDeleted.With(result.Deleted));

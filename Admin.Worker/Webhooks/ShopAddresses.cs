@@ -1,14 +1,16 @@
 using Admin.Data.Webhooks;
+using Microsoft.Extensions.Options;
 using ProductPlatform.Pictures;
+using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Webhooks;
 
 /// <summary>Adds absolute addresses to the data of an event, for receivers that can't put them together.</summary>
-internal sealed class ShopAddresses(IConfiguration settings)
+internal sealed class ShopAddresses(IOptions<StorefrontOptions> storefront)
 {
     internal ProductEventData Complete(ProductEventData data)
     {
-        if (settings["Storefront:Address"]?.TrimEnd('/') is not { Length: > 0 } shop)
+        if (storefront.Value.Address?.TrimEnd('/') is not { } shop)
             return data;
 
         return data with

@@ -21,6 +21,7 @@ internal static class WebhookExtensions
     {
         builder.AddSettings<WebhookOptions>(WebhookOptions.SectionName);
         builder.AddSettings<SendingOptions>(SendingOptions.SectionName);
+        builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
         builder.Services.AddSingleton<WebhookMetrics>();
         builder.Services.AddSingleton<ShopAddresses>();
         builder.Services.AddSingleton<WebhookSender>();

@@ -85,7 +85,6 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         _variables["SECRET_NAME"] = settings["SECRET_NAME"] ?? "";
         _variables[PrintedCommands.PrefixVariable] = CommandPrefix.Create(builder);
         _variables["Internal__Secret"] = RandomNumberGenerator.GetHexString(32);
-        _variables["Storefront__Address"] = settings["Storefront:Address"] ?? $"http://localhost:{settings["Ports:MainApi"] ?? "5000"}";
         _variables["services__admin_api__http__0"] = _addresses[Service.AdminApi];
         _variables["services__main_worker__http__0"] = _addresses[Service.MainWorker];
         if (servers.OfType<NativeRabbitMqResource>().Any())

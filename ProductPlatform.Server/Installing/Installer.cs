@@ -45,30 +45,6 @@ internal static class Installer
     public static async Task<bool> IsPublishedAsync(Site site, CancellationToken cancellationToken) =>
         await Certificates.FindAsync(site.Host, cancellationToken) is not null;
 
-    /// <summary>Writes the address of the shop into the addresses of its uploaded pictures, unless they have it.</summary>
-    public static async Task MovePicturesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
-    {
-        var site = platform.Site;
-        if (await KeepsPicturesAsync(site, cancellationToken))
-            return;
-
-        if (site.PictureAddress != site.Shop && await platform.HasDataAsync(cancellationToken))
-        {
-            Progress.Step($"Giving the pictures the address {site.Shop}");
-            // After an interruption, the pictures can have either address.
-            (site with { PictureAddress = null }).Save();
-            await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
-        }
-
-        (site with { PictureAddress = site.Shop }).Save();
-    }
-
-    /// <summary>Whether the owner's web server doesn't have the new name yet, while the pictures have a former one that keeps working.</summary>
-    private static async Task<bool> KeepsPicturesAsync(Site site, CancellationToken cancellationToken) =>
-        site.WebServer != WebServer.Caddy
-        && site.ShopAliases.Any(name => site.PictureAddress == $"https://{name}")
-        && !await IsPublishedAsync(site, cancellationToken);
-
     /// <summary>An installed shop whose tables are lost must not silently become an empty one. After <c>uninstall</c>, it can.</summary>
     private static async Task RefuseDamagedDataAsync(CancellationToken cancellationToken)
     {
@@ -105,7 +81,6 @@ internal static class Installer
         await RegisterAsync(platform);
 
         await ConfigureWebServerAsync(site, cancellationToken);
-        await MovePicturesAsync(platform, cancellationToken);
         return platform;
 
         async Task StartAsync(InstalledPlatform started, CancellationToken token)
@@ -173,7 +148,7 @@ internal static class Installer
         }
 
         await Caddy.WithdrawAsync(cancellationToken);
-        OwnersWebServer.Publish(site, await KeepsPicturesAsync(site, cancellationToken));
+        OwnersWebServer.Publish(site);
     }
 
     /// <returns>The link with which the first administrator chooses a password; empty if one can sign in.</returns>

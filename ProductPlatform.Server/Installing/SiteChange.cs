@@ -73,11 +73,7 @@ internal sealed class SiteChange(Site published, Site next)
 
         Progress.Step($"Returning to {published.Host} and its options");
         var changed = InstalledPlatform.Open();
-        var platform = changed with
-        {
-            Site = published with { PictureAddress = changed.Site.PictureAddress },
-            Settings = InitialSettings.Apply(changed.Settings, published, earlier: next),
-        };
+        var platform = changed with { Site = published, Settings = InitialSettings.Apply(changed.Settings, published, earlier: next) };
         platform.Site.Save();
         platform.Settings.Save();
         var known = await platform.FindFailuresAsync(none);
@@ -85,6 +81,5 @@ internal sealed class SiteChange(Site published, Site next)
         await (published.WebServer == WebServer.Caddy ? Caddy.PublishAsync(published, none) : Caddy.WithdrawAsync(none));
         await platform.RestartAsync(known, none);
         WorkingSettings.Save(platform.Settings);
-        await Installer.MovePicturesAsync(platform, none);
     }
 }

@@ -16,12 +16,11 @@ internal static class OwnersWebServer
     }
 
     /// <summary>Writes and prints the configuration, and the steps that activate it.</summary>
-    /// <param name="keepsPictures">Whether the pictures keep a former name until the web server has the new one.</param>
-    public static void Publish(Site site, bool keepsPictures)
+    public static void Publish(Site site)
     {
         var file = $"{Paths.Configuration}/{site.WebServer.ToString().ToLowerInvariant()}.conf";
         AtomicFile.Write(file, ProxyConfiguration.Create(site) + CreateRedirects(site, HasCertificate));
-        Console.WriteLine($"\n{Files.Read(file)}\n{DescribeSteps(site, file, keepsPictures)}\n");
+        Console.WriteLine($"\n{Files.Read(file)}\n{DescribeSteps(site, file)}\n");
     }
 
     /// <summary>A further name redirects with HTTPS only if it has a certificate, because a missing file would stop the web server.</summary>
@@ -87,7 +86,7 @@ internal static class OwnersWebServer
             """;
     }
 
-    private static string DescribeSteps(Site site, string file, bool keepsPictures)
+    private static string DescribeSteps(Site site, string file)
     {
         var (plugin, activation) =
             site.WebServer == WebServer.Nginx
@@ -102,12 +101,6 @@ internal static class OwnersWebServer
               1. Get a certificate for each host, for example with: sudo certbot certonly --{plugin} -d {site.Host} (and -d {site.AdminHost} in a second call)
               2. {activation}
             """;
-        if (keepsPictures)
-        {
-            steps += $"\n  3. sudo productplatform install {site.Host} --email \"{site.Email}\"";
-            steps += $"\nUntil step 2, the shop stays at {site.PictureAddress}. Step 3 gives the pictures the new address.";
-        }
-
         if (ListRedirects(site).Select(redirect => redirect.Name).Where(name => !HasCertificate(name)).ToList() is [_, ..] plain)
             steps += $"\nFor HTTPS at {string.Join(" and ", plain)}, get a certificate in the same way, and repeat 'install' and step 2.";
         return steps;

@@ -18,9 +18,6 @@ internal sealed record Site(string Host, string AdminHost, string Email, WebServ
     /// <summary>The loopback port of each service, by its name.</summary>
     public IReadOnlyDictionary<string, int> Ports { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>The address of the shop that the products have in the addresses of their pictures.</summary>
-    public string? PictureAddress { get; init; }
-
     /// <summary>The networks of the proxies in front of the web server, such as those of a CDN.</summary>
     public IReadOnlyList<string> TrustedProxies { get; init; } = [];
 

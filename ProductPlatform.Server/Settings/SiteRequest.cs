@@ -31,7 +31,6 @@ internal sealed partial record SiteRequest(string Host, string Email)
         {
             AcmeDirectory = (AcmeDirectory ?? earlier?.AcmeDirectory) is { Length: > 0 } directory ? directory : null,
             Ports = earlier?.Ports ?? new Dictionary<string, int>(),
-            PictureAddress = earlier?.PictureAddress,
             TrustedProxies = TrustedProxies is null ? earlier?.TrustedProxies ?? [] : ReadNetworks(TrustedProxies),
         };
     }

@@ -126,7 +126,15 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
     {
         AddFiles(digit);
         await using var db = _scenario.OpenAdmin();
-        await new StoredPictures(db, TimeProvider.System).AddAsync(Name(digit), width: 1, height: 1, size: 14, "test", None);
+        await new StoredPictures(db, TimeProvider.System).AddAsync(
+            Name(digit),
+            width: 1,
+            height: 1,
+            size: 14,
+            "test",
+            _ => Task.CompletedTask,
+            None
+        );
         var address = $"https://shop.example/pictures/{Name(digit)}.webp";
         var content = new ProductContent(title, isInGallery ? "mug.png" : address);
         if (isInGallery)

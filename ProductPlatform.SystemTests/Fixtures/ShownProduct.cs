@@ -56,7 +56,7 @@ internal sealed record ShownProduct(int Id, string Image, byte[] Photo)
         using var shopper = new Visitor(shop);
         var listed = await Eventually.GetAsync(
             () => client.Http.GetFromJsonAsync<Listed>($"/api/products/{Id}"),
-            product => product!.Likes >= likes
+            product => product!.Likes >= likes && product.Image == Image
         );
 
         Assert.Equal(new Listed(Id, Title, Image, likes), listed);

@@ -147,9 +147,9 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
         Assert.Contains(NewHost, await host.RunAsync("productplatform logs caddy"), StringComparison.Ordinal);
         Assert.Equal(before, await host.RunAsync(state));
 
-        // This interruption comes after Caddy has got the new names, when the pictures are about to get them.
+        // This interruption comes after Caddy has got the certificates, when the settings have the new names.
         TestNetwork.PointNamesTo(host.Address, host.Address, NewHosts);
-        var interrupted = await host.InterruptAsync(Rename, "grep --quiet '\"pictureAddress\": null' /etc/productplatform/server.json");
+        var interrupted = await host.InterruptAsync(Rename, $"grep --quiet '^Storefront__Address=.*{NewHost}' {Settings}");
         Assert.Contains($"The shop is still at https://{TestNetwork.ShopHost}", interrupted, StringComparison.Ordinal);
         Assert.Equal(before, await host.RunAsync(state));
     }

@@ -129,7 +129,6 @@ public sealed class UsedServerTests
         await host.InstallPackagesAsync("apache2");
         var returned = await host.RunAsync($"{TestNetwork.Install} --web-server apache");
         await RunStepAsync(host, returned, 2);
-        await RunStepAsync(host, returned, 3);
         shop.MoveTo(TestNetwork.ShopHost);
         await FollowStepsAsync(returned);
         await PublicShop.AssertRedirectAsync($"https://{NewHost}/products/1?a=b", $"{TestNetwork.Shop}products/1?a=b");
@@ -176,11 +175,9 @@ public sealed class UsedServerTests
         TestNetwork.PointNamesTo(host.Address, host.Address, NewHost, $"admin.{NewHost}", $"www.{NewHost}");
         var renamed = await host.RunAsync($"productplatform install {NewHost} --email {TestNetwork.Email}");
         await shop.LikeAsync();
-        await shop.AssertFoundAsync();
 
         await GetCertificatesAsync(host, NewHost, $"admin.{NewHost}");
         await RunStepAsync(host, renamed, 2);
-        await RunStepAsync(host, renamed, 3);
 
         shop.MoveTo(NewHost);
         await shop.AssertWholeAsync(host);

@@ -25,11 +25,13 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
 
     public UnusedPictureTests(AdminApiFixture admin)
     {
-        _app = admin.Start(("Pictures:Folder", _folder.FullName), ("Storefront:Address", "https://shop.example"));
+        _app = admin.Start(("Pictures:Folder", _folder.FullName));
         _http = _app.NewClient();
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    /// <summary>With a token, the API serves every stored picture.</summary>
+    public async Task InitializeAsync() =>
+        _http.DefaultRequestHeaders.Authorization = new("Bearer", await _app.CreateTokenAsync("products:read"));
 
     public async Task DisposeAsync()
     {
@@ -90,7 +92,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         var products = scope.ServiceProvider.GetRequiredService<ProductStore>();
         var product = await products.CreateAsync(new("Jug", "/i") { Display = new() { Gallery = new([picture]) } }, 0, "test", default);
 
-        await new PictureAddresses(db).UpdateAsync("https://moved.example", default);
+        await scope.ServiceProvider.GetRequiredService<PictureAddresses>().UpdateAsync("https://moved.example", true, default);
         var moved = await db.Products.AsNoTracking().SingleAsync(row => row.Id == product.Id);
         Assert.Equal([$"https://moved.example/pictures/{PictureName.FromAddress(picture)}.webp"], moved.Content.Display.Gallery);
 
@@ -120,7 +122,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         var product = await products.CreateAsync(new("Pot", "/i") { Display = new() { Gallery = new([picture]) } }, 0, "test", default);
         await UploadAsync(6);
 
-        await new PictureAddresses(db).UpdateAsync("https://moved.example", default);
+        await scope.ServiceProvider.GetRequiredService<PictureAddresses>().UpdateAsync("https://moved.example", true, default);
         await DeleteUnusedAsync(TimeSpan.FromDays(31));
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(picture));
@@ -167,7 +169,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
 
     private async Task<HttpStatusCode> GetStatusAsync(string image)
     {
-        using var response = await _http.GetAsync(new Uri(image).AbsolutePath);
+        using var response = await _http.GetAsync(image);
         return response.StatusCode;
     }
 

@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Pictures;
+using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
-using ProductPlatform.Web;
 
 namespace ProductPlatform.SystemTests.Spreadsheets;
 

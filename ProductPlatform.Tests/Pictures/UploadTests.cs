@@ -62,7 +62,7 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
 
         using var picture = await _http.GetAsync(path);
         Assert.Equal("image/webp", picture.Content.Headers.ContentType?.ToString());
-        Assert.Equal("public, max-age=31536000, immutable", picture.Headers.GetValues("Cache-Control").Single());
+        Assert.Equal("public, max-age=31536000, s-maxage=86400, immutable", picture.Headers.GetValues("Cache-Control").Single());
         Assert.Equal("nosniff", picture.Headers.GetValues("X-Content-Type-Options").Single());
         var bytes = await picture.Content.ReadAsByteArrayAsync();
         using var large = Image.NewFromBuffer(bytes);
@@ -141,6 +141,8 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
         await AssertRefusedAsync(422, "The picture is damaged. Send another copy of it.", photo[..(photo.Length / 2)]);
         await AssertRefusedAsync(413, "The picture has more than 50 megapixels. Send a smaller one.", TestPictures.Png(8700, 6000, 1));
         await AssertRefusedAsync(413, "The picture has more than 50 megapixels. Send a smaller one.", TestPictures.LargeHeic());
+        await AssertRefusedAsync(413, "The picture is too wide or too tall. Send a smaller one.", TestPictures.Png(65_536, 1, 1));
+        await AssertRefusedAsync(413, "The picture is too wide or too tall. Send a smaller one.", TestPictures.Png(1, 65_536, 1));
         await AssertRefusedAsync(413, "The picture is larger than 25 MB. Send a smaller one.", new byte[(25 * 1024 * 1024) + 1]);
         await AssertRefusedAsync(413, "The picture is larger than 64 MB. Send a smaller one.", [.. photo, .. new byte[64 * 1024 * 1024]]);
         Assert.Equal(Answer.Json(HttpStatusCode.BadRequest, """{"file":["No file was submitted."]}"""), await PostAsync([], "image/png"));

@@ -131,7 +131,6 @@ export class Gallery {
   #createItem(address, place, count) {
     const picture = Object.assign(document.createElement('img'), {
       alt: T('Picture {0}', place + 1),
-      referrerPolicy: 'no-referrer',
       draggable: false,
     });
     if (/^(https?:\/\/|\/)/i.test(address)) picture.src = thumbnailOf(address);

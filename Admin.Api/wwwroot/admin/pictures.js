@@ -57,7 +57,6 @@ if (field && preview) {
     if (!image) {
       image = document.createElement('img');
       image.alt = '';
-      image.referrerPolicy = 'no-referrer';
       image.addEventListener('error', () => broken(image));
       image.addEventListener('load', () => preview.classList.remove('missing'));
       preview.prepend(image);
@@ -78,7 +77,6 @@ if (field && preview) {
     if (address === '') return warn('');
     if (!/^(https?:\/\/|\/)/i.test(address)) return warn(T('The picture’s address does not begin with https:// or a slash.'));
     const probe = new Image();
-    probe.referrerPolicy = 'no-referrer';
     probe.addEventListener('load', () => { if (input.value.trim() === address) warn(''); });
     probe.addEventListener('error', () => { if (input.value.trim() === address) warn(T('This picture does not load.')); });
     probe.src = own(address);

@@ -8,6 +8,8 @@ internal static partial class AdminUsersExtensions
 {
     private const int MaxResponseBytes = 64 * 1024;
 
+    internal static Uri FindAdmin(IServiceProvider services) => services.GetRequiredService<IOptions<AdminUsersOptions>>().Value.Address;
+
     internal static void AddAdminUsers(this WebApplicationBuilder builder)
     {
         builder.AddSettings<AdminUsersOptions>(AdminUsersOptions.SectionName);
@@ -15,7 +17,7 @@ internal static partial class AdminUsersExtensions
         var client = builder.Services.AddHttpClient<AdminUsers>(
             (services, http) =>
             {
-                http.BaseAddress = services.GetRequiredService<IOptions<AdminUsersOptions>>().Value.Address;
+                http.BaseAddress = FindAdmin(services);
                 http.MaxResponseContentBufferSize = MaxResponseBytes;
                 // The resilience pipeline below sets the timeouts.
                 http.Timeout = Timeout.InfiniteTimeSpan;

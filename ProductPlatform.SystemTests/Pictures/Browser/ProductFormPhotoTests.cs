@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 using static ProductPlatform.Fixtures.Browser.Uploads;
 
@@ -74,6 +75,12 @@ public sealed class ProductFormPhotoTests(BrowserFixture dashboard) : IClassFixt
         await tab.Button("Save").ClickAsync();
         await Expect(tab.Message).ToHaveTextAsync($"The product {_word} was changed.");
         await Expect(tab.Page.Locator($"tr:has-text('{_word}') img")).ToHaveAttributeAsync("src", second.Replace(".webp", "-small.webp"));
+
+        // The replaced photo is no longer public, but the dashboard still shows it.
+        using var stranger = new Visitor(new Uri(tab.Page.Url));
+        var replaced = first.Replace(".webp", "-preview.jpg");
+        await TestEnvironment.Eventually.GetAsync(() => stranger.StatusAsync(replaced), status => status == 404);
+        await tab.Page.EvaluateAsync("address => Object.assign(new Image(), { src: address }).decode()", replaced);
         tab.AssertNoErrors();
     }
 }

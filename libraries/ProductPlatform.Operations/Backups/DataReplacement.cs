@@ -68,7 +68,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
         await platform.RunAsync(Service.MainWorker, ["database", "purge"], cancellationToken);
         _hasStartedWorker = true;
         await platform.StartAsync([Service.MainWorker], cancellationToken);
-        await platform.RunAsync(Service.AdminWorker, ["resync", "--picture-addresses"], cancellationToken);
+        await platform.RunAsync(Service.AdminWorker, ["resync"], cancellationToken);
     }
 
     public async Task CommitAsync(CancellationToken cancellationToken)

@@ -5,9 +5,19 @@ using ProductPlatform.Pictures;
 
 namespace ProductPlatform.Web.Images;
 
-/// <summary>Serves the uploaded pictures and those of the demonstration products under <c>/pictures</c>.</summary>
+/// <summary>Decides which uploaded pictures a service gives to anybody.</summary>
+public interface IPictureAccess
+{
+    /// <summary>Returns null if that can't be found out now.</summary>
+    ValueTask<bool?> IsPublicAsync(string name, CancellationToken cancellationToken);
+}
+
+/// <summary>Serves the public uploaded pictures and those of the demonstration products under <c>/pictures</c>.</summary>
 public static partial class Pictures
 {
+    /// <summary>A file never changes, but shared caches must learn that it was removed.</summary>
+    private const string PublicCaching = "public, max-age=31536000, s-maxage=86400, immutable";
+
     public static void UsePictures(this WebApplication app)
     {
         app.Use(ServeUploadedAsync);
@@ -21,51 +31,61 @@ public static partial class Pictures
         );
     }
 
+    /// <summary>Returns the file of an uploaded picture that a request reads; null for other requests.</summary>
+    public static string? FindFile(HttpRequest request) =>
+        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && request.Path.StartsWithSegments(PictureName.Path, out var rest)
+        && rest.Value is ['/', .. var file]
+        && FindName(file) is not null
+            ? file
+            : null;
+
+    /// <summary>Serves any stored picture to a client that the caller has authorized. Returns false if there is no such file.</summary>
+    public static async Task<bool> TryServePrivateAsync(HttpContext context, string file) =>
+        FindName(file) is { } name && await TryServeWithFallbackAsync(context, name, file, CacheRules.PrivateRevalidated);
+
+    private static string? FindName(string file) => PictureName.FromFile(file) ?? PictureName.FromPreviewFile(file);
+
     private static async Task ServeUploadedAsync(HttpContext context, RequestDelegate next)
     {
-        if (
-            (HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method))
-            && context.Request.Path.StartsWithSegments(PictureName.Path, out var rest)
-            && rest.Value is ['/', .. var file]
-            && await TryServeWithFallbackAsync(context, file)
-        )
-        {
-            return;
-        }
-
-        await next(context);
+        if (FindFile(context.Request) is not { } file || !await TryServePublicAsync(context, FindName(file)!, file))
+            await next(context);
     }
 
-    private static async Task<bool> TryServeWithFallbackAsync(HttpContext context, string file)
+    private static async Task<bool> TryServePublicAsync(HttpContext context, string name, string file)
     {
-        if (PictureName.FromPreviewFile(file) is { } previewed)
+        if (await context.RequestServices.GetRequiredService<IPictureAccess>().IsPublicAsync(name, context.RequestAborted) is { } isPublic)
+            return isPublic && await TryServeWithFallbackAsync(context, name, file, PublicCaching);
+
+        SetUnavailable(context.Response);
+        return true;
+    }
+
+    private static async Task<bool> TryServeWithFallbackAsync(HttpContext context, string name, string file, string caching)
+    {
+        if (await TryServeAsync(context, file, caching))
+            return true;
+
+        if (file == PictureName.PreviewFile(name))
         {
             // Admin.Api creates missing previews later, so clients must not keep this answer.
-            if (!await TryServeAsync(context, file))
-            {
-                context.Response.Headers.CacheControl = "no-store";
-                context.Response.Redirect($"{context.Request.PathBase}{PictureName.Path}/{PictureName.LargeFile(previewed)}");
-            }
-
+            context.Response.Headers.CacheControl = "no-store";
+            context.Response.Redirect($"{context.Request.PathBase}{PictureName.Path}/{PictureName.LargeFile(name)}");
             return true;
         }
 
-        return PictureName.FromFile(file) is { } name
-            && (
-                await TryServeAsync(context, file)
-                // Not every stored picture has a medium file.
-                || (file == PictureName.MediumFile(name) && await TryServeAsync(context, PictureName.LargeFile(name)))
-            );
+        // Not every stored picture has a medium file.
+        return file == PictureName.MediumFile(name) && await TryServeAsync(context, PictureName.LargeFile(name), caching);
     }
 
     /// <summary>Returns false if the storage has no such picture.</summary>
-    private static async Task<bool> TryServeAsync(HttpContext context, string file)
+    private static async Task<bool> TryServeAsync(HttpContext context, string file, string caching)
     {
         var tag = new EntityTagHeaderValue($"\"{file}\"");
         // A picture never changes, so the client's copy is valid also while the storage is unavailable.
         if (context.Request.GetTypedHeaders().IfNoneMatch.Any(known => known.Compare(tag, useStrongComparison: false)))
         {
-            SetHeaders(context.Response, tag);
+            SetHeaders(context.Response, tag, caching);
             context.Response.StatusCode = StatusCodes.Status304NotModified;
             return true;
         }
@@ -83,23 +103,28 @@ public static partial class Pictures
                 return false;
             }
 
-            SetHeaders(context.Response, tag);
+            SetHeaders(context.Response, tag, caching);
             await TypedResults
                 .Stream(picture, PictureName.GetMediaType(file), entityTag: tag, enableRangeProcessing: true)
                 .ExecuteAsync(context);
         }
         catch (PictureStorageException)
         {
-            context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
-            context.Response.Headers.RetryAfter = "5";
+            SetUnavailable(context.Response);
         }
 
         return true;
     }
 
-    private static void SetHeaders(HttpResponse response, EntityTagHeaderValue tag)
+    private static void SetUnavailable(HttpResponse response)
     {
-        response.Headers.CacheControl = "public, max-age=31536000, immutable";
+        response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+        response.Headers.RetryAfter = "5";
+    }
+
+    private static void SetHeaders(HttpResponse response, EntityTagHeaderValue tag, string caching)
+    {
+        response.Headers.CacheControl = caching;
         response.Headers.XContentTypeOptions = "nosniff";
         response.Headers.ETag = tag.ToString();
     }

@@ -15,18 +15,18 @@ internal static class WebhookScenario
         this Scenario scenario,
         string allowedHosts = WebhookReceiver.Host,
         string timeout = "00:00:15",
-        string shop = ""
+        string? shop = null
     ) =>
         scenario.StartAsync(
             "Admin.Worker",
             builder =>
             {
+                builder.Configuration["Storefront:Address"] = shop;
                 builder.AddAdminData();
                 builder.AddWebhooks();
             },
             ("Webhooks:AllowedHosts", allowedHosts),
-            ("Webhooks:Timeout", timeout),
-            ("Storefront:Address", shop)
+            ("Webhooks:Timeout", timeout)
         );
 
     internal static async Task<int[]> AddMugsAsync(this Scenario scenario, int count = 1)

@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace ProductPlatform.Web;
+namespace ProductPlatform.ServiceDefaults;
 
-/// <summary>Both APIs know all keys of this section, because deployments can give them the same settings.</summary>
+/// <summary>Both APIs and Admin.Worker know all keys of this section, because deployments can give them the same settings.</summary>
 public sealed class StorefrontOptions
 {
     public const string SectionName = "Storefront";
