@@ -25,7 +25,6 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WithArgs("migrate")
         .WithEnvironment("Admin__Password", adminPassword)
         .WithSignInLink()
-        .WithNewInstallationCheck(adminDb.Resource)
         .WithReference(adminDb)
         .WithSecretName("admin-secret-name")
         .WaitFor(adminDb);

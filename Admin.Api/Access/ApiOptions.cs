@@ -7,8 +7,6 @@ internal sealed class ApiOptions
     /// <summary>Whether clients without credentials can write. The default is true in Development and false elsewhere.</summary>
     public bool? AnonymousWrites { get; set; }
 
-    /// <summary>Whether only clients with a token get hidden products. The default is false.</summary>
-    public bool? HiddenProductsNeedToken { get; set; }
-
-    internal static ApiOptions From(IServiceProvider services) => services.GetRequiredService<IOptions<ApiOptions>>().Value;
+    /// <summary>The networks from which the routes of the Python service accept writes without credentials, separated by commas.</summary>
+    public string? AnonymousWriteNetworks { get; set; }
 }

@@ -6,7 +6,8 @@ internal static class TokenErrors
     internal static ApiError Missing(HttpContext context)
     {
         context.Response.Headers.WWWAuthenticate = TokenHandler.Bearer;
-        return new ApiError(StatusCodes.Status401Unauthorized, "Authentication credentials were not provided.");
+        var reason = AnonymousAccess.From(context.RequestServices).Explain(context);
+        return new ApiError(StatusCodes.Status401Unauthorized, $"Authentication credentials were not provided. {reason}".TrimEnd());
     }
 
     internal static ApiError Invalid(HttpContext context)

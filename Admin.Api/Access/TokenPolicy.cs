@@ -10,10 +10,9 @@ namespace Admin.Api.Access;
 /// </summary>
 internal static class TokenPolicy
 {
-    /// <param name="isOptional">Whether a request without a token is allowed. A token that is sent must always be valid, because the
+    /// <param name="unless">The right that allows a request without a token. A token that is sent must always be valid, because the
     /// history records its name, and because its client would otherwise take hidden products for deleted ones.</param>
-    /// <param name="variesByToken">Whether the response depends on the token, which caches must know.</param>
-    internal static TBuilder RequireToken<TBuilder>(this TBuilder routes, Predicate<ApiOptions> isOptional, bool variesByToken = false)
+    internal static TBuilder RequireToken<TBuilder>(this TBuilder routes, AnonymousRight unless)
         where TBuilder : IEndpointConventionBuilder
     {
         return routes
@@ -21,7 +20,7 @@ internal static class TokenPolicy
             .AddOpenApiOperationTransformer(
                 (operation, context, _) =>
                 {
-                    operation.Security = Describe(context.Document, isOptional(ApiOptions.From(context.ApplicationServices)));
+                    operation.Security = Describe(context.Document, AnonymousAccess.From(context.ApplicationServices).Offers(unless));
                     return Task.CompletedTask;
                 }
             );
@@ -29,11 +28,14 @@ internal static class TokenPolicy
         async Task<bool> IsAllowedAsync(AuthorizationHandlerContext context)
         {
             var http = (HttpContext)context.Resource!;
-            if (variesByToken)
+            // Caches must know that a token adds the hidden products.
+            if (unless == AnonymousRight.ReadVisible)
                 http.Response.AddVary(HeaderNames.Authorization);
 
             var token = await http.AuthenticateAsync(TokenHandler.Bearer);
-            return token.None ? isOptional(ApiOptions.From(http.RequestServices)) : HasScope(context.User, GetRequiredScope(http.Request));
+            return token.None
+                ? AnonymousAccess.From(http.RequestServices).Allows(http, unless)
+                : HasScope(context.User, GetRequiredScope(http.Request));
         }
     }
 

@@ -4,7 +4,6 @@ using Admin.Api.Dashboard.Insights;
 using Admin.Api.Dashboard.Installation;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
-using Admin.Api.Dashboard.SignIn;
 using Admin.Data.Insights;
 using Admin.Data.Seeding;
 using Admin.Data.Webhooks;
@@ -23,7 +22,6 @@ internal sealed class IndexModel(
     OverviewHealth health,
     QueueDepth depth,
     SampleRemoval samples,
-    AccessWarnings warnings,
     BackupStatusFile backups,
     ServerReportFile reports,
     LastSeen seen,
@@ -45,12 +43,10 @@ internal sealed class IndexModel(
 
     internal NextSteps? Steps { get; private set; }
 
-    internal IReadOnlyList<string> Warnings { get; private set; } = [];
-
-    /// <summary>Null unless the user is an administrator and the server records its backups.</summary>
+    /// <summary>Null unless the user can change the shop and the server records its backups.</summary>
     internal BackupStatus? Backup { get; private set; }
 
-    /// <summary>Null unless the user is an administrator and the server checks itself.</summary>
+    /// <summary>Null unless the user can change the shop and the server checks itself.</summary>
     internal ServerReport? Server { get; private set; }
 
     /// <summary>Null without permission for dead letters.</summary>
@@ -91,17 +87,17 @@ internal sealed class IndexModel(
             Request.Cookies[Preference.PasswordNoticeCookie] is null && await db.HasInitialPasswordAsync(User.Id(), cancellationToken);
         if (User.Can(Permissions.DeleteProducts) && User.Can(Permissions.DeleteUsers))
             OffersSampleRemoval = !(await samples.FindAsync(cancellationToken)).IsEmpty;
-        Warnings = await warnings.FindAsync(User, cancellationToken);
-        if (User.Can(Permissions.ChangeGroups))
+        if (User.Can(Permissions.ChangeShop))
         {
             Backup = await backups.ReadAsync(cancellationToken);
             Server = await reports.ReadAsync(cancellationToken);
             // The backup has a warning of its own.
             if (Backup is { NeedsAttention: true })
                 Server = Server?.Without("Backup");
-            FailingWebhooks = await db.Webhooks.AsNoTracking().Where(row => row.Failures > 0 && !row.IsHeld).ToListAsync(cancellationToken);
         }
 
+        if (User.Can(Permissions.ChangeWebhooks))
+            FailingWebhooks = await db.Webhooks.AsNoTracking().Where(row => row.Failures > 0 && !row.IsHeld).ToListAsync(cancellationToken);
         if (SeesSystem)
         {
             Health = await health.CheckAsync(cancellationToken);

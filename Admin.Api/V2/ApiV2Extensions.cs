@@ -21,7 +21,7 @@ internal static class ApiV2Extensions
     {
         var routes = app.MapGroup(Negotiation.VersionedRoot)
             // Any of these routes can reveal a hidden product.
-            .RequireToken(isOptional: api => api is { AnonymousWrites: true, HiddenProductsNeedToken: not true })
+            .RequireToken(unless: AnonymousRight.Everything)
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));

@@ -1,7 +1,6 @@
 using System.IO.Pipelines;
 using Main.Api.Catalogue;
 using Main.Api.Http;
-using Main.Api.Likes;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Web.Visits;

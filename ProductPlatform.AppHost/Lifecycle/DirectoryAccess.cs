@@ -10,18 +10,12 @@ internal sealed class DirectoryAccess(string folder, IConfiguration settings)
     /// <summary>Has the rules of the latest start. A backup can be made in a shell that lacks the settings of that start.</summary>
     private const string LastStart = "access-of-last-start";
 
-    private static readonly Dictionary<AccessRule, string> Markers = new()
-    {
-        [AccessRule.HiddenProducts] = "hidden-products-need-token",
-        [AccessRule.SecondFactor] = "require-second-factor",
-    };
-
-    public static DirectoryAccess From(IDistributedApplicationBuilder builder) => new(builder.GetDataFolder(), builder.Configuration);
+    private static readonly Dictionary<AccessRule, string> Markers = new() { [AccessRule.SecondFactor] = "require-second-factor" };
 
     /// <summary>Returns the variables of Admin.Api for a start, and records them for later backups.</summary>
     public Dictionary<string, string> ChooseVariables(IHostEnvironment environment)
     {
-        Dictionary<string, string> variables = new() { [AccessRule.HiddenProducts.Variable] = "false" };
+        Dictionary<string, string> variables = [];
         foreach (var rule in AccessRule.All)
         {
             if (ReadSetting(rule) is { } value)
@@ -40,7 +34,6 @@ internal sealed class DirectoryAccess(string folder, IConfiguration settings)
     {
         var file = Path.Combine(folder, LastStart);
         var last = AccessRule.ParseStrict(File.Exists(file) ? File.ReadAllText(file) : "");
-        // Data that Production has never used has no clients that rely on reading hidden products.
         var isNewToProduction = Installation.Read(folder).Environment != Environments.Production;
         return new() { [AccessRule.RuleFile] = AccessRule.Serialize(IsStrict) };
 
@@ -55,7 +48,7 @@ internal sealed class DirectoryAccess(string folder, IConfiguration settings)
     public List<string> Restore(Backup backup) => [.. AccessRule.FindStrict(backup).Where(LacksMarker).Select(TurnOn)];
 
     /// <returns>The path of the file.</returns>
-    public string TurnOn(AccessRule rule)
+    private string TurnOn(AccessRule rule)
     {
         var marker = Path.Combine(folder, Markers[rule]);
         Disk.CreatePrivateFolder(folder);
@@ -68,4 +61,22 @@ internal sealed class DirectoryAccess(string folder, IConfiguration settings)
     private bool LacksMarker(AccessRule rule) => Markers.ContainsKey(rule) && !HasMarker(rule);
 
     private string? ReadSetting(AccessRule rule) => settings[rule.Key] is { Length: > 0 } value ? value : null;
+}
+
+internal static class DirectoryAccessExtensions
+{
+    /// <summary>Passes the access rules of the data directory to Admin.Api.</summary>
+    public static IResourceBuilder<ProjectResource> WithAccessRules(this IResourceBuilder<ProjectResource> api)
+    {
+        var builder = api.ApplicationBuilder;
+        if (!builder.ExecutionContext.IsRunMode)
+            return api;
+
+        return api.WithEnvironment(context =>
+        {
+            var access = new DirectoryAccess(builder.GetDataFolder(), builder.Configuration);
+            foreach (var (name, value) in access.ChooseVariables(builder.Environment))
+                context.EnvironmentVariables[name] = value;
+        });
+    }
 }

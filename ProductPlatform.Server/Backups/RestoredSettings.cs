@@ -53,6 +53,9 @@ internal static class RestoredSettings
                 changes.Remove(name);
         }
 
+        if (target != RestoreTarget.EmptyServer)
+            changes.Remove("Api__AnonymousWriteNetworks");
+
         var strict = AccessRule.FindStrict(backup);
         foreach (var rule in AccessRule.All)
         {

@@ -30,7 +30,6 @@ internal static partial class InitialSettings
         # Every user of the dashboard must have an authenticator app:
         #SignIn__RequireSecondFactor=true
 
-        Api__HiddenProductsNeedToken=true
         SECRET_NAME=
 
         """;

@@ -42,10 +42,13 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
             password = (string)JsonNode.Parse(await File.ReadAllTextAsync(secrets))!["Parameters:admin-password"]!;
         }
 
-        // The data of an earlier version lacks this file.
-        File.Delete(Path.Combine(_folder, "data", "hidden-products-need-token"));
         await using var second = Start(
-            new() { ["ASPNETCORE_ENVIRONMENT"] = "Production", ["Storefront__Address"] = "https://shop.example" }
+            new()
+            {
+                ["ASPNETCORE_ENVIRONMENT"] = "Production",
+                ["Storefront__Address"] = "https://shop.example",
+                ["Api__HiddenProductsNeedToken"] = "false",
+            }
         );
         await second.WaitUntilReadyAsync();
 
@@ -56,8 +59,7 @@ public sealed partial class ProductionRunTests : IAsyncLifetime
         Assert.Equal("/admin", await returning.SignInAsync("admin", password));
         Assert.Contains("Kettle", await returning.ReadAsync("/admin/products"), StringComparison.Ordinal);
         Assert.Equal(401, await returning.PostStatusAsync("/api/products"));
-        Assert.Equal(200, await returning.StatusAsync("/api/products?visible=false"));
-        Assert.Contains("Anybody can read hidden products", await returning.ReadAsync("/admin"), StringComparison.Ordinal);
+        Assert.Equal(401, await returning.StatusAsync("/api/products?visible=false"));
         Assert.Equal(0, _aws.Reads);
     }
 

@@ -18,6 +18,8 @@ public sealed class StartTests
     [InlineData("Admin.Api", "Proxy__PublicAddress", "admin.example", "Proxy:PublicAddress = 'admin.example' is not an address")]
     [InlineData("Admin.Api", "Proxy__Trusted", "127.0.0.1", "Proxy:Trusted does not exist")]
     [InlineData("Admin.Api", "Storefront__Address", "shop", "Storefront: ")]
+    [InlineData("Admin.Api", "Api__AnonymousWriteNetworks", "office", "Api:AnonymousWriteNetworks: 'office'")]
+    [InlineData("Admin.Worker", "Storefront__Address", "shop.example.com", "Storefront: ")]
     [InlineData("Admin.Api", "Api__AnonymousWrites", "perhaps", "'perhaps' at 'Api:AnonymousWrites'")]
     [InlineData("Admin.Api", "ConnectionStrings__messaging", "", "No broker is configured. Set ConnectionStrings__messaging")]
     [InlineData(

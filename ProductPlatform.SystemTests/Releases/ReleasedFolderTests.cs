@@ -34,6 +34,7 @@ public sealed class ReleasedFolderTests : IDisposable
 
         Assert.Equal(released.Contents, await shop.ReadAsync(released.Photo));
         Assert.Equal("/admin", await shop.SignInAsync());
+        await shop.UseTokenAsync();
         Assert.Equal("", string.Join('\n', await shop.Client.ReplayAsync(released.Calls)));
         await shop.AddLikedProductAsync("After the upgrade", "/pictures/mug.svg");
     }

@@ -8,7 +8,6 @@ namespace ProductPlatform.Tests.Backup;
 /// <summary>Tests that the access rules of a data directory move with its backups.</summary>
 public sealed class DirectoryAccessTests : IDisposable
 {
-    private const string Hidden = "Api__HiddenProductsNeedToken";
     private const string SecondFactor = "SignIn__RequireSecondFactor";
 
     private readonly TemporaryData _files = new();
@@ -16,10 +15,9 @@ public sealed class DirectoryAccessTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    [InlineData("Production", "", $"{Hidden}=false")]
-    [InlineData("Production", "hidden-products-need-token", $"{Hidden}=true")]
-    [InlineData("Production", "require-second-factor", $"{Hidden}=false {SecondFactor}=true")]
-    [InlineData("Development", "", $"{Hidden}=true")]
+    [InlineData("Production", "hidden-products-need-token", "")]
+    [InlineData("Production", "require-second-factor", $"{SecondFactor}=true")]
+    [InlineData("Development", "", "")]
     public void A_new_directory_gets_the_rules_of_the_saved_one(string environment, string marker, string expected)
     {
         _files.Add("first/installation.json", $$"""{ "environment": "{{environment}}" }""");
@@ -34,26 +32,23 @@ public sealed class DirectoryAccessTests : IDisposable
     public void The_settings_of_the_last_start_are_saved_from_a_shell_that_lacks_them()
     {
         _files.Add("first/installation.json", """{ "environment": "Production" }""");
-        Start(Open("first", "--Api:HiddenProductsNeedToken=true", "--SignIn:RequireSecondFactor=True"), "Production");
+        Start(Open("first", "--SignIn:RequireSecondFactor=True"), "Production");
 
         BackUp();
 
-        Assert.Equal($"{Hidden}=true {SecondFactor}=true", RestoreAndStart());
-    }
-
-    [Fact]
-    public void A_backup_without_rules_closes_hidden_products_outside_Development()
-    {
-        Assert.Equal($"{Hidden}=true", RestoreAndStart());
-        Assert.Equal($"{Hidden}=false", Start(Open("second"), "Development"));
+        Assert.Equal($"{SecondFactor}=true", RestoreAndStart());
     }
 
     [Fact]
     public void The_backup_of_a_server_brings_its_rules()
     {
-        _files.Add($"backup/{AccessRule.ServerFile}", $"{Hidden}=false\n#{SecondFactor}=false\n{SecondFactor}=\"true\"\n{Hidden}=true\n");
+        _files.Add(
+            $"backup/{AccessRule.ServerFile}",
+            $"Api__HiddenProductsNeedToken=false\n#{SecondFactor}=false\n{SecondFactor}=\"true\"\n"
+        );
 
-        Assert.Equal($"{Hidden}=true {SecondFactor}=true", RestoreAndStart());
+        Assert.Equal($"{SecondFactor}=true", RestoreAndStart());
+        Assert.Equal("", Start(Open("second"), "Development"));
     }
 
     private static string Start(DirectoryAccess access, string environment) =>

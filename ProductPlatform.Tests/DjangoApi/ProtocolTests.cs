@@ -127,7 +127,7 @@ public sealed class ProtocolTests(AdminApiFixture admin) : IClassFixture<AdminAp
     [Theory]
     [InlineData("GET", "/api/products", "text/csv", 406)]
     [InlineData("PATCH", "/api/products", "*/*", 405)]
-    [InlineData("POST", "/api/products", "*/*", 400)]
+    [InlineData("POST", "/api/products", "*/*", 401)]
     public async Task Any_origin_can_read_errors(string verb, string path, string accept, int status)
     {
         using var response = await Answer.SendAsync(

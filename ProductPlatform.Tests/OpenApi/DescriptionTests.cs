@@ -68,7 +68,9 @@ public sealed class DescriptionTests(DescriptionFixture apis) : IClassFixture<De
             Operations(document),
             operation =>
                 Assert.Equal(
-                    operation.Name.StartsWith("get ", StringComparison.Ordinal) && !IsVersioned(operation.Name) ? "[]" : expected,
+                    operation.Name.StartsWith("get /api/products", StringComparison.Ordinal) ? "[{},{\"Bearer\":[]}]"
+                        : operation.Name.StartsWith("get ", StringComparison.Ordinal) && !IsVersioned(operation.Name) ? "[]"
+                        : expected,
                     operation.Value["security"]!.ToJsonString()
                 )
         );

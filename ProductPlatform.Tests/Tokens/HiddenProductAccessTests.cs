@@ -5,39 +5,23 @@ namespace ProductPlatform.Tests.Tokens;
 
 public sealed class HiddenProductAccessTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
-    private const string Notice = "Anybody can read hidden products";
-
     [Fact]
-    public async Task With_the_setting_only_clients_with_a_token_get_hidden_products()
+    public async Task Only_clients_with_a_token_get_hidden_products()
     {
         var hidden = await AddAsync(isHidden: true);
         var visible = await AddAsync(isHidden: false);
         var owner = await dashboard.AddUserAsync(user => user.IsSuperuser = true);
-        await using var app = dashboard.Start(("Api:HiddenProductsNeedToken", "true"));
-        using var anybody = app.NewVisitor();
-        using var reader = app.NewVisitor();
-        reader.Http.DefaultRequestHeaders.Authorization = new("Bearer", await dashboard.AddTokenAsync(owner, "products:read"));
         // A session doesn't count as a token.
-        await anybody.SignInAsync(owner.UserName!, TestPassword.Text);
+        using var anybody = await dashboard.VisitAsync(owner);
+        using var reader = dashboard.NewVisitor();
+        reader.Http.DefaultRequestHeaders.Authorization = new("Bearer", await dashboard.AddTokenAsync(owner, "products:read"));
 
-        foreach (var query in (string[])["", "?search=draft", $"?after={hidden.Id - 1}&limit=1"])
-        {
-            Assert.Contains(hidden.Title, await reader.ReadAsync("/api/products" + query), StringComparison.Ordinal);
-            using var response = await anybody.GetAsync("/api/products" + query);
-            var list = await response.Content.ReadAsStringAsync();
-            Assert.Contains(visible.Title, list, StringComparison.Ordinal);
-            Assert.DoesNotContain(hidden.Title, list, StringComparison.Ordinal);
-            Assert.Contains("Authorization", response.Headers.Vary);
-        }
-
-        foreach (var (path, status) in new[] { ($"/{hidden.Id}", 404), ($"/{hidden.Id}/visibility", 404), ("?visible=false", 401) })
-        {
-            Assert.Equal(status, await anybody.StatusAsync("/api/products" + path));
+        await AssertHiddenAsync(anybody, hidden, visible);
+        foreach (var path in ListPaths(hidden))
+            Assert.Contains(hidden.Title, await reader.ReadAsync(path), StringComparison.Ordinal);
+        foreach (var path in (string[])[$"/{hidden.Id}", $"/{hidden.Id}/visibility", "?visible=false"])
             Assert.Equal(200, await reader.StatusAsync("/api/products" + path));
-        }
 
-        Assert.DoesNotContain(Notice, await anybody.ReadAsync("/admin"), StringComparison.Ordinal);
-        Assert.Contains("Only clients with a token", await anybody.ReadAsync("/openapi/v1.json"), StringComparison.Ordinal);
         reader.Http.DefaultRequestHeaders.Authorization = new("Bearer", "revoked");
         Assert.Equal(401, await reader.StatusAsync("/api/products"));
         reader.Http.DefaultRequestHeaders.Authorization = new(
@@ -48,14 +32,63 @@ public sealed class HiddenProductAccessTests(DashboardFixture dashboard) : IClas
     }
 
     [Fact]
-    public async Task Without_the_setting_anybody_gets_them_and_the_overview_says_so()
+    public async Task No_setting_shows_hidden_products_in_Production()
     {
         var hidden = await AddAsync(isHidden: true);
-        using var anybody = dashboard.NewVisitor();
-        using var administrator = await dashboard.VisitAsSuperuserAsync();
+        var visible = await AddAsync(isHidden: false);
+        await using var app = dashboard.Start(
+            ("environment", "Production"),
+            ("SECRET_NAME", ""),
+            ("Api:AnonymousWrites", "true"),
+            ("Api:HiddenProductsNeedToken", "false")
+        );
+        using var anybody = app.NewVisitor();
 
-        Assert.Contains(hidden.Title, await anybody.ReadAsync("/api/products?visible=false"), StringComparison.Ordinal);
-        Assert.Matches($"{Notice}.*Api__HiddenProductsNeedToken=true", await administrator.ReadAsync("/admin"));
+        await AssertHiddenAsync(anybody, hidden, visible);
+        await anybody.Http.ExpectAsync(401, "POST", "/api/v2/products", """{"title":"Bowl"}""");
+        var path = $"/api/products/{hidden.Id}";
+        Assert.Equal(404, (await Answer.GetAsync(anybody.Http, "PUT", $"{path}/visibility", """{"visible":true}""")).Status);
+        Assert.Equal(404, (await Answer.GetAsync(anybody.Http, "DELETE", path)).Status);
+    }
+
+    [Fact]
+    public async Task In_Development_a_local_program_gets_hidden_products_and_a_foreign_page_does_not()
+    {
+        var hidden = await AddAsync(isHidden: true);
+        var visible = await AddAsync(isHidden: false);
+        await using var app = dashboard.Start();
+        using var program = app.NewVisitor();
+
+        foreach (var path in ListPaths(hidden).Append($"/api/v2/products/{hidden.Id}"))
+            Assert.Contains(hidden.Title, await program.ReadAsync(path), StringComparison.Ordinal);
+        foreach (
+            var (name, value) in new[] { ("Origin", "http://localhost:9"), ("Sec-Fetch-Site", "same-site"), ("Host", "other.example") }
+        )
+        {
+            using var page = app.NewVisitor();
+            page.Http.DefaultRequestHeaders.Add(name, value);
+            await AssertHiddenAsync(page, hidden, visible);
+        }
+    }
+
+    private static string[] ListPaths(Product hidden) =>
+        ["/api/products", "/api/products?search=draft", $"/api/products?after={hidden.Id - 1}&limit=1"];
+
+    private static async Task AssertHiddenAsync(Visitor client, Product hidden, Product visible)
+    {
+        foreach (var path in ListPaths(hidden))
+        {
+            using var response = await client.GetAsync(path);
+            var list = await response.Content.ReadAsStringAsync();
+            Assert.Contains(visible.Title, list, StringComparison.Ordinal);
+            Assert.DoesNotContain(hidden.Title, list, StringComparison.Ordinal);
+            Assert.Contains("Authorization", response.Headers.Vary);
+        }
+
+        Assert.Equal(404, await client.StatusAsync($"/api/products/{hidden.Id}"));
+        Assert.Equal(404, await client.StatusAsync($"/api/products/{hidden.Id}/visibility"));
+        foreach (var path in (string[])["products?visible=false", $"v2/products/{hidden.Id}", "v2/changes", "v2/insights/products"])
+            Assert.Equal(401, await client.StatusAsync($"/api/{path}"));
     }
 
     private Task<Product> AddAsync(bool isHidden) =>

@@ -9,7 +9,6 @@ namespace ProductPlatform.UnitTests.OneServer;
 /// <summary>Tests the access rules and the other settings of a server after a restore.</summary>
 public sealed class RestoredAccessTests : IDisposable
 {
-    private const string Hidden = "Api__HiddenProductsNeedToken";
     private const string SecondFactor = "SignIn__RequireSecondFactor";
     private const string Writes = "Api__AnonymousWrites";
 
@@ -18,17 +17,15 @@ public sealed class RestoredAccessTests : IDisposable
     public void Dispose() => Directory.Delete(_backup.Folder, recursive: true);
 
     [Theory]
-    [InlineData(AccessRule.ServerFile, $"{Hidden}=true", $"{Hidden}=false", $"{Hidden}=true")]
     [InlineData(AccessRule.ServerFile, $"{SecondFactor}=true", $"{SecondFactor}=", $"{SecondFactor}=true")]
     [InlineData(AccessRule.ServerFile, "", $"{Writes}=true", $"{Writes}=false")]
     [InlineData(AccessRule.RuleFile, $"{SecondFactor}=true", "", $"{SecondFactor}=true")]
-    [InlineData("other", "", "", $"{Hidden}=true")]
+    [InlineData("other", "", $"{Writes}=true", $"{Writes}=false")]
     public void A_server_becomes_as_strict_as_the_backup(string file, string saved, string current, string expected) =>
         Assert.Equal([expected], FindChanges(file, saved, current, RestoreTarget.UsedServer));
 
     [Theory]
     [InlineData($"{Writes}=true", "")]
-    [InlineData($"{Hidden}=false", $"{Hidden}=true")]
     [InlineData("", $"{SecondFactor}=true")]
     [InlineData($"{Writes}=true", $"{Writes}=true")]
     [InlineData("", "")]
@@ -42,7 +39,7 @@ public sealed class RestoredAccessTests : IDisposable
     [Fact]
     public void A_revoked_key_returns_only_on_a_new_server()
     {
-        const string saved = $"Storefront__ApiKeys=revoked\n{Writes}=true";
+        const string saved = $"Storefront__ApiKeys=revoked\n{Writes}=true\nApi__AnonymousWriteNetworks=10.0.0.0/8";
 
         Assert.Empty(FindChanges(AccessRule.ServerFile, saved, current: "", RestoreTarget.UsedServer));
         Assert.Equal(

@@ -41,11 +41,10 @@ public sealed class SettingsFileTests
             );
 
     [Fact]
-    public void A_new_installation_hides_hidden_products_and_a_repetition_changes_nothing()
+    public void A_new_installation_gets_its_addresses_and_a_repetition_changes_nothing()
     {
         var settings = InitialSettings.Apply(new SettingsFile(""), Site);
 
-        Assert.Equal("true", settings["Api__HiddenProductsNeedToken"]);
         Assert.Equal(
             ("https://shop.example.org", "https://admin.shop.example.org"),
             (settings["Storefront__Address"], settings["Proxy__PublicAddress"])
@@ -58,12 +57,12 @@ public sealed class SettingsFileTests
     {
         var settings = InitialSettings.Apply(new SettingsFile("ConnectionStrings__maindb=Server=db"), Site);
 
-        Assert.Equal(("Server=db", "true"), (settings["ConnectionStrings__maindb"], settings["Api__HiddenProductsNeedToken"]));
+        Assert.Equal("Server=db", settings["ConnectionStrings__maindb"]);
         Assert.Equal("", settings.Variables["SECRET_NAME"]);
     }
 
     [Fact]
-    public void An_existing_installation_keeps_its_secret_its_proxies_and_its_access_rules()
+    public void An_existing_installation_keeps_its_secret_and_its_proxies()
     {
         var existing = new SettingsFile("Internal__Secret=mine\nProxy__KnownProxies=10.0.0.1\nservices__admin-api__http__0=http://a");
 
@@ -72,7 +71,6 @@ public sealed class SettingsFileTests
         Assert.Equal("mine", settings["Internal__Secret"]);
         Assert.Equal("10.0.0.1,127.0.0.1", settings["Proxy__KnownProxies"]);
         Assert.Equal("http://a", settings["services__admin_api__http__0"]);
-        Assert.Null(settings["Api__HiddenProductsNeedToken"]);
     }
 
     [Fact]

@@ -4,6 +4,15 @@ using ProductPlatform.Web.Proxies;
 
 namespace ProductPlatform.Web;
 
+/// <summary>The pages that may act for the person at the browser: those of this service, and those that <c>Cors:Origins</c> names.</summary>
+public sealed class TrustedOrigins(string[] named)
+{
+    /// <summary>Whether a request comes from such a page, or from a program. The value <c>*</c> names no origin.</summary>
+    public bool IncludeSender(HttpRequest request) =>
+        SameOrigin.IsSender(request)
+        || (request.Headers.Origin is [not "*" and var origin] && named.Contains(origin, StringComparer.OrdinalIgnoreCase));
+}
+
 /// <summary>The CORS policy of both APIs, from the setting <c>Cors:Origins</c>.</summary>
 internal static class CrossOriginAccess
 {
@@ -12,6 +21,7 @@ internal static class CrossOriginAccess
     internal static void AddCrossOriginAccess(this WebApplicationBuilder builder)
     {
         var origins = ReadOrigins(builder.Configuration.GetSection("Cors:Origins"));
+        builder.Services.AddSingleton(new TrustedOrigins(origins));
         builder.Services.AddCors(cors => cors.AddDefaultPolicy(policy => Allow(policy, origins)));
     }
 

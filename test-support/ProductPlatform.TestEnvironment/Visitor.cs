@@ -96,6 +96,15 @@ public sealed partial class Visitor : IDisposable
         return WebUtility.HtmlDecode(Values().Match(input).Groups[1].Value);
     }
 
+    /// <summary>Creates a token that can write products, as the signed-in user does in the dashboard, and returns its key.</summary>
+    public async Task<string> AddApiTokenAsync()
+    {
+        using var added = await PostAsync("/admin/tokens/add", ("name", "client"), ("scope", "products:write"), ("days", "0"));
+        return ShownToken().Match(await added.Content.ReadAsStringAsync()) is { Success: true } shown
+            ? shown.Groups[1].Value
+            : throw new InvalidOperationException($"The dashboard has answered with {added.StatusCode}, and shows no token.");
+    }
+
     public void Dispose() => Http.Dispose();
 
     private static async ValueTask<Stream> ConnectAsync(IPAddress from, DnsEndPoint to, CancellationToken cancellationToken)
@@ -122,4 +131,7 @@ public sealed partial class Visitor : IDisposable
 
     [GeneratedRegex("value=\"([^\"]*)\"")]
     private static partial Regex Values();
+
+    [GeneratedRegex("""<code id="token">([^<]+)<""", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    private static partial Regex ShownToken();
 }

@@ -1,20 +1,17 @@
 namespace Admin.Api.PythonPair.Products;
 
-/// <summary>Implements <see cref="ApiOptions.HiddenProductsNeedToken"/>: for clients without a token, hidden products don't exist.</summary>
+/// <summary>For a client without the right to read them, hidden products don't exist.</summary>
 internal static class HiddenProductAccess
 {
-    internal static bool NeedsToken(IServiceProvider services) => ApiOptions.From(services).HiddenProductsNeedToken == true;
-
     internal static bool IsGranted(HttpContext context) =>
-        !NeedsToken(context.RequestServices) || TokenPolicy.HasScope(context.User, Scopes.ReadProducts);
+        TokenPolicy.HasScope(context.User, Scopes.ReadProducts)
+        || AnonymousAccess.From(context.RequestServices).Allows(context, AnonymousRight.Everything);
 
-    /// <summary>Checks the optional token of a route that reads products, if hidden products need one.</summary>
-    internal static RouteHandlerBuilder AcceptReadToken(this RouteHandlerBuilder route, IServiceProvider services) =>
-        NeedsToken(services)
-            ? route
-                .RequireToken(isOptional: _ => true, variesByToken: true)
-                .WithDescription("Only clients with a token get hidden products.")
-                .Produces<DetailBody>(StatusCodes.Status401Unauthorized)
-                .Produces<DetailBody>(StatusCodes.Status403Forbidden)
-            : route;
+    /// <summary>Checks the optional token of a route that reads products.</summary>
+    internal static RouteHandlerBuilder AcceptReadToken(this RouteHandlerBuilder route) =>
+        route
+            .RequireToken(unless: AnonymousRight.ReadVisible)
+            .WithDescription("Outside Development, only clients with a token get hidden products.")
+            .Produces<DetailBody>(StatusCodes.Status401Unauthorized)
+            .Produces<DetailBody>(StatusCodes.Status403Forbidden);
 }

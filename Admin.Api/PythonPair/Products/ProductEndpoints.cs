@@ -17,12 +17,12 @@ internal static class ProductEndpoints
         var products = app.MapGroup("/api/products").WithTags("Products");
         products
             .MapGetAndHead("/", ListAsync)
-            .AcceptReadToken(app.ServiceProvider)
+            .AcceptReadToken()
             .WithName("listProducts")
             .WithSummary("List products")
             .Produces<IEnumerable<ProductBody>>()
             .Produces<Dictionary<string, string[]>>(400)
-            .WithMetadata(CreateAnonymousSource(app.ServiceProvider))
+            .WithMetadata(new ListCopySource(GetCopyAsync, "Accept, Authorization, Origin"))
             .DescribePage()
             .DescribeParameter("search", "Only titles with all of these words, or with a phrase in quotation marks.")
             .DescribeParameter(
@@ -34,7 +34,7 @@ internal static class ProductEndpoints
             .DescribeExample(200, new[] { Example });
         products
             .MapGetAndHead("/{id}", (string id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db, ProductBody.From))
-            .AcceptReadToken(app.ServiceProvider)
+            .AcceptReadToken()
             .WithName("getProduct")
             .WithSummary("Get a product")
             .ProducesExample(200, Example)
@@ -43,7 +43,7 @@ internal static class ProductEndpoints
         products.Map("/{id}", RejectMethod).ExcludeFromDescription();
         products
             .MapPost("/", CreateAsync)
-            .RequireWriteAccess()
+            .RequireWriteAccess(AnonymousRight.WriteAsPythonClient)
             .WithName("createProduct")
             .WithSummary("Create a product")
             .ProducesExample(201, Example)
@@ -52,7 +52,7 @@ internal static class ProductEndpoints
             .DescribeResponseHeader("Location", "The product's path.", "/api/products/1", 201);
         products
             .MapPut("/{id}", UpdateAsync)
-            .RequireWriteAccess()
+            .RequireWriteAccess(AnonymousRight.WriteAsPythonClient)
             .WithName("changeProduct")
             .WithSummary("Change a product")
             .ProducesExample(202, Example)
@@ -61,7 +61,7 @@ internal static class ProductEndpoints
             .DescribeResponseHeader("ETag", "Identifies the current state of the product.", "\"2-3\"", 202);
         products
             .MapDelete("/{id}", DeleteAsync)
-            .RequireWriteAccess()
+            .RequireWriteAccess(AnonymousRight.WriteAsPythonClient)
             .WithName("deleteProduct")
             .WithSummary("Delete a product")
             .Produces(204)
@@ -69,19 +69,15 @@ internal static class ProductEndpoints
         products.MapVisibility();
     }
 
-    private static ListCopySource CreateAnonymousSource(IServiceProvider application) =>
-        HiddenProductAccess.NeedsToken(application)
-            ? new(static services => services.GetRequiredService<ProductList>().GetVisibleAsync(), "Accept, Authorization, Origin")
-            : new(static services => services.GetRequiredService<ProductList>().GetAsync(), "Accept, Origin");
-
-    private static ValueTask<ListCopy?> GetCopyAsync(HttpContext context, ProductList list) =>
-        context.Request.Headers.Authorization.Count > 0 && HiddenProductAccess.IsGranted(context)
-            ? list.GetAsync()
-            : context.GetListCopyAsync();
-
-    private static async Task<IResult> ListAsync(HttpContext context, AdminDbContext db, ProductList list, TitlesWithoutDetails titles)
+    private static ValueTask<ListCopy?> GetCopyAsync(HttpContext context)
     {
-        if (!context.Request.QueryString.HasValue && await GetCopyAsync(context, list) is { } copy)
+        var list = context.RequestServices.GetRequiredService<ProductList>();
+        return HiddenProductAccess.IsGranted(context) ? list.GetAsync() : list.GetVisibleAsync();
+    }
+
+    private static async Task<IResult> ListAsync(HttpContext context, AdminDbContext db, TitlesWithoutDetails titles)
+    {
+        if (!context.Request.QueryString.HasValue && await context.GetListCopyAsync() is { } copy)
         {
             await context.SendCopyAsync(copy);
             return TypedResults.Empty;

@@ -21,7 +21,7 @@ internal static class VisibilityEndpoints
                 "/{id}/visibility",
                 (string id, HttpContext context, AdminDbContext db) => ProductEndpoints.GetAsync(id, context, db, VisibilityBody.From)
             )
-            .AcceptReadToken(products.ServiceProvider)
+            .AcceptReadToken()
             .WithName("getProductVisibility")
             .WithSummary("Get the visibility of a product")
             .ProducesExample(200, Example)
@@ -32,7 +32,9 @@ internal static class VisibilityEndpoints
             .RequireWriteAccess()
             .WithName("changeProductVisibility")
             .WithSummary("Show or hide a product in the shop")
-            .WithDescription("A hidden product keeps its likes. Lists still contain it, unless the query has visible=true.")
+            .WithDescription(
+                "A hidden product keeps its likes. For clients with a token, lists still contain it, unless the query has visible=true."
+            )
             .ProducesExample(200, Example)
             .DescribeBody(Example)
             .DescribeCondition()

@@ -14,7 +14,10 @@ internal static class ProductEndpoints
             .Produces<IEnumerable<ProductBody>>()
             .Produces<ApiError>(400, CompactJson.ProblemMediaType)
             .WithMetadata(
-                new ListCopySource(static services => services.GetRequiredService<ProductList>().GetAsync(CancellationToken.None), "Origin")
+                new ListCopySource(
+                    static context => context.RequestServices.GetRequiredService<ProductList>().GetAsync(CancellationToken.None),
+                    "Origin"
+                )
             )
             .DescribePage()
             .DescribeEntityTag()

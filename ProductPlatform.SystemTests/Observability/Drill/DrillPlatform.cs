@@ -25,7 +25,6 @@ internal sealed class DrillPlatform : IAsyncDisposable
         ["Monitoring__Environment"] = "staging",
         ["SECRET_NAME"] = "",
         ["Internal__Secret"] = Scenario.InternalSecret,
-        ["Api__AnonymousWrites"] = "true",
         ["Catalogue__WarmUpViews"] = "0",
         ["Consistency__Interval"] = "00:00:03",
         ["Messaging__DeliveryLimitPolicy"] = "true",
@@ -75,6 +74,8 @@ internal sealed class DrillPlatform : IAsyncDisposable
             Start(project, []);
         await Task.WhenAll(Processes.Values.Select(process => process.WaitUntilAliveAsync()));
 
+        await using (var admin = Data.OpenAdmin())
+            _client.DefaultRequestHeaders.Authorization = new("Bearer", await admin.AddTokenAsync("products:write"));
         using var created = await _client.PostAsJsonAsync($"{Processes["Admin.Api"].Url}api/v2/products", new { title = "Kettle" });
         var product = await created.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
         _product = product.GetProperty("id").GetInt32();

@@ -45,7 +45,7 @@ internal static class ChaosRun
             await scenario.WaitForQueueAsync(queue);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var load = new RequestLoad(fleet, options);
+        using var load = new RequestLoad(fleet, await Staff.AddTokenAsync(scenario), options);
         var tamperer = new Tamperer(scenario, options);
         using var faults = new Faults(fleet, scenario, servers, routes, load, tamperer.Poison, options);
         await using var foreign = new ForeignProducer(scenario, faults, options);

@@ -30,7 +30,7 @@ internal static class OutageRun
         await using var fleet = await Fleet.StartAsync(scenario, FleetOptions.ForChaos(options.Replicas), cancellationToken);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var load = new RequestLoad(fleet, options);
+        using var load = new RequestLoad(fleet, await Staff.AddTokenAsync(scenario), options);
         load.Begin(WarmUp);
         var clients = load.RunAsync(stopping.Token);
         await Task.WhenAny(load.FirstLikeAccepted, clients);

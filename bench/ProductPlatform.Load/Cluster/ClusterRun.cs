@@ -73,7 +73,7 @@ internal static class ClusterRun
         };
         await using var fleet = await Fleet.StartAsync(before, fleetOptions, cancellationToken);
 
-        using var load = new RequestLoad(fleet, options);
+        using var load = new RequestLoad(fleet, await Staff.AddTokenAsync(before), options);
         var log = new FaultLog(options);
         var report = new Report().Line("seed", options.Seed);
         using var probe = new RecoveryProbe(fleet);

@@ -30,7 +30,7 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         await cluster.PreparePublishingAsync();
         await cluster.ScriptAsync(Released, "install", Email);
         await IngressChecks.WaitForRoutesAsync();
-        using var load = new RequestLoad([Dashboard], [Shop], options);
+        using var load = new RequestLoad([Dashboard], [Shop], owner.Token, options);
         var run = new KubernetesRun(cluster, load, options, failureLog);
         try
         {

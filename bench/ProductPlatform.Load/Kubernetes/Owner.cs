@@ -6,9 +6,11 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.Load.Kubernetes;
 
 /// <summary>The administrator of a new installation, who chooses a password and uploads a photo.</summary>
-internal sealed class Owner(string photoPath, byte[] photo)
+internal sealed class Owner(string photoPath, byte[] photo, string token)
 {
     internal static readonly string Upload = Path.Combine(Repository.Root, "docs", "guide", "pictures", "front.webp");
+
+    internal string Token => token;
 
     /// <param name="installed">The output of <c>deploy/ci/install</c>, which ends with the link.</param>
     internal static async Task<Owner> BeginAsync(string installed, Uri dashboard)
@@ -24,7 +26,7 @@ internal sealed class Owner(string photoPath, byte[] photo)
         using var answer = await visitor.Http.PostAsync("/api/pictures", file);
         var uploaded = await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
         var path = new Uri(dashboard, uploaded.GetProperty("image").GetString()).AbsolutePath;
-        return new Owner(path, await visitor.Http.GetByteArrayAsync(path));
+        return new Owner(path, await visitor.Http.GetByteArrayAsync(path), await visitor.AddApiTokenAsync());
     }
 
     /// <summary>Whether the password still works, and the shop has the photo.</summary>

@@ -52,7 +52,7 @@ internal static class LossRun
         await consumer.ConnectAsync();
 
         using var metrics = new ConsistencyMetrics(fleet.AdminWorker);
-        using var load = new RequestLoad(fleet, options);
+        using var load = new RequestLoad(fleet, await Staff.AddTokenAsync(scenario), options);
         var faults = new LossFaults(scenario, fleet, consumer, metrics, options);
         var report = new Report().Line("seed", options.Seed);
         var good = false;

@@ -13,7 +13,8 @@ namespace ProductPlatform.Load.Traffic;
 /// <summary>Clients that change and like products through random replicas and record the responses.</summary>
 /// <param name="adminApi">The addresses of the replicas of Admin.Api.</param>
 /// <param name="mainApi">The addresses of the replicas of Main.Api.</param>
-internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainApi, ChaosOptions options) : IDisposable
+/// <param name="token">The token for <c>/api/v2</c>, which gets half of the changes.</param>
+internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri> mainApi, string token, ChaosOptions options) : IDisposable
 {
     /// <summary>The prefix of the titles of the clients' products. Each change has a different title.</summary>
     internal const string TitlePrefix = "client ";
@@ -32,11 +33,8 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     private int _failures;
     private int _wronglyNotFound;
 
-    internal RequestLoad(Fleet fleet, ChaosOptions options)
-        : this([.. fleet.AdminApi.Select(api => api.Address)], [.. fleet.MainApi.Select(api => api.Address)], options) { }
-
-    /// <summary>Whether half of the changes use /api/v2 and write details. All replicas must have these routes.</summary>
-    internal bool WritesDetails { get; init; } = true;
+    internal RequestLoad(Fleet fleet, string token, ChaosOptions options)
+        : this([.. fleet.AdminApi.Select(api => api.Address)], [.. fleet.MainApi.Select(api => api.Address)], token, options) { }
 
     /// <summary>Whether the details include galleries, places, "sold out" and mailto links, which an earlier release lacks.</summary>
     internal bool WritesDisplay { get; init; } = true;
@@ -134,7 +132,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
     private async Task ChangeAsync(List<int> mine, string title, Random random)
     {
         var choice = mine.Count < 8 ? 0 : random.Next(10);
-        var withDetails = WritesDetails && random.Next(2) == 0;
+        var withDetails = random.Next(2) == 0;
         if (choice < 2)
         {
             var creation = withDetails ? ProductWrite.PutBySku(sku: null, title, WritesDisplay, random) : ProductWrite.Create(title);
@@ -236,6 +234,8 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
         try
         {
             using var request = new HttpRequestMessage(method, address) { Content = body };
+            if (path.StartsWith("/api/v2/", StringComparison.Ordinal))
+                request.Headers.Authorization = new("Bearer", token);
             using var response = await _http.SendAsync(request);
             Count(kind, $"{(int)response.StatusCode}");
             _times.GetOrAdd(_phase, _ => []).Add(Stopwatch.GetElapsedTime(started));

@@ -1,3 +1,4 @@
+using Admin.Data.Auth;
 using Admin.Data.Users;
 using ProductPlatform.TestEnvironment;
 
@@ -6,10 +7,11 @@ namespace ProductPlatform.Load.Traffic;
 /// <summary>Creates superusers and signs them in, for requests to the dashboard.</summary>
 internal static class Staff
 {
-    internal static async Task AddAsync(Scenario scenario, string userName)
+    /// <returns>The user's ID.</returns>
+    internal static async Task<int> AddAsync(Scenario scenario, string userName)
     {
         await using var db = scenario.OpenAdmin();
-        db.Users.Add(
+        var added = db.Users.Add(
             new User
             {
                 Name = userName,
@@ -24,6 +26,17 @@ internal static class Staff
             }
         );
         await db.SaveChangesAsync();
+        return added.Entity.Id;
+    }
+
+    /// <summary>Returns a token with which a new superuser can write through <c>/api/v2</c>.</summary>
+    internal static async Task<string> AddTokenAsync(Scenario scenario)
+    {
+        await using var db = scenario.OpenAdmin();
+        var owner = await AddAsync(scenario, $"client-{Guid.NewGuid():N}");
+        var (_, key) = new ApiTokens(db, TimeProvider.System).Add("load", ["products:write"], owner, expiresAt: null);
+        await db.SaveChangesAsync();
+        return key;
     }
 
     /// <summary>Signs in and returns the cookies as a request header.</summary>

@@ -26,10 +26,10 @@ internal static class DetailsCheck
     };
 
     /// <summary>Adds the product with the current API, changes it with the old one, and waits until the old worker has stored it.</summary>
-    internal static async Task<int> AddAsync(Scenario scenario, Fleet current, Fleet old)
+    internal static async Task<int> AddAsync(Scenario scenario, Fleet current, Fleet old, string token)
     {
         await current.MainWorker[0].StopAsync();
-        using var http = new HttpClient();
+        using var http = new HttpClient { DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
         using var created = await http.PostAsJsonAsync(
             new Uri(current.AdminApi[0].Address, "/api/v2/products"),
             new

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using ProductPlatform.Load.Bench.Platforms;
 using ProductPlatform.Load.Checking;
 using ProductPlatform.Load.Injection;
@@ -77,13 +76,8 @@ internal sealed class UpgradeRun : IAsyncDisposable
         _cookies = await Staff.SignInAsync(_balancer.AdminApi, StaffName);
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        // LAST_RELEASE can name a release without /api/v2 and without likes of visitors. Both came in the same release.
-        var hasDetails = await HasApiV2Async(cancellationToken);
-        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], _options)
-        {
-            WritesDetails = hasDetails,
-            WritesDisplay = false,
-        };
+        var token = await Staff.AddTokenAsync(_scenario);
+        using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], token, _options) { WritesDisplay = false };
         var pages = new PageViews(_balancer.MainApi);
         var browsing = pages.RunAsync(stopping.Token);
         var clients = load.RunAsync(stopping.Token);
@@ -96,32 +90,23 @@ internal sealed class UpgradeRun : IAsyncDisposable
         var migrations = await MigrationsAsync() - before;
 
         running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
-        running = await ReplaceAsync(running, old, hasDetails ? load.Visitors : null, cancellationToken);
+        running = await ReplaceAsync(running, old, load.Visitors, cancellationToken);
         running = await ReplaceAsync(running, ReleaseBuild.Current, load.Visitors, cancellationToken);
         await stopping.CancelAsync();
         await Task.WhenAll(clients, browsing);
         var report = await CreateReportAsync(load, pages, migrations);
         if (report.Succeeded)
-            await CheckDetailsAsync(running, old, hasDetails, cancellationToken);
+            await CheckDetailsAsync(running, old, token, cancellationToken);
         return report;
     }
 
-    private async Task<bool> HasApiV2Async(CancellationToken cancellationToken)
-    {
-        using var http = new HttpClient();
-        using var response = await http.GetAsync(new Uri(_balancer.AdminApi, "/api/v2/products"), cancellationToken);
-        return response.StatusCode != HttpStatusCode.NotFound;
-    }
-
-    /// <param name="knowsShop">Whether the last release consumes the events of the shop's identity.</param>
-    private async Task CheckDetailsAsync(Fleet running, ReleaseBuild old, bool knowsShop, CancellationToken cancellationToken)
+    private async Task CheckDetailsAsync(Fleet running, ReleaseBuild old, string token, CancellationToken cancellationToken)
     {
         ReportProgress("Checking that the details survive a change by the last release");
         var earlier = await StartAsync(old, cancellationToken);
-        var product = await DetailsCheck.AddAsync(_scenario, running, earlier);
+        var product = await DetailsCheck.AddAsync(_scenario, running, earlier, token);
         await ArrivalCheck.ReportAsync(_scenario, running);
-        if (knowsShop)
-            await PageCheck.AddAsync(_scenario);
+        await PageCheck.AddAsync(_scenario);
         foreach (var process in earlier.All)
             await process.StopAsync();
 
@@ -129,18 +114,17 @@ internal sealed class UpgradeRun : IAsyncDisposable
         await ReleaseBuild.Current.ResyncAsync(_scenario, upgraded.MainWorker[0].Address, _fleet.Password, cancellationToken);
         await DetailsCheck.WaitForDetailsAsync(_scenario, product);
         await ArrivalCheck.WaitForArrivalAsync(_scenario);
-        if (knowsShop)
-            await PageCheck.WaitForPageAsync(_scenario);
+        await PageCheck.WaitForPageAsync(_scenario);
     }
 
     /// <summary>Runs both versions for a while, then stops the old processes.</summary>
     /// <param name="visitors">They use the new processes, while a relay of the other version publishes their events.</param>
-    private async Task<Fleet> ReplaceAsync(Fleet running, ReleaseBuild by, Visitors? visitors, CancellationToken cancellationToken)
+    private async Task<Fleet> ReplaceAsync(Fleet running, ReleaseBuild by, Visitors visitors, CancellationToken cancellationToken)
     {
         ReportProgress($"Starting {by.Name}");
         var next = await StartAsync(by, cancellationToken);
         using var replaced = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var visits = visitors?.RunAsync(next, replaced.Token) ?? Task.CompletedTask;
+        var visits = visitors.RunAsync(next, replaced.Token);
         List<Replica> adminApis = [.. running.AdminApi, .. next.AdminApi];
         List<Replica> mainApis = [.. running.MainApi, .. next.MainApi];
         await _balancer.RouteAsync(adminApis, mainApis);

@@ -18,11 +18,10 @@ public sealed partial record AccessRule(string Variable, bool StrictValue, bool 
     /// <summary>The rules in the backup of a data directory.</summary>
     public const string RuleFile = "access.env";
 
-    public static readonly AccessRule HiddenProducts = new("Api__HiddenProductsNeedToken", StrictValue: true, IsStrictWhenNew: true);
     public static readonly AccessRule SecondFactor = new("SignIn__RequireSecondFactor", StrictValue: true, IsStrictWhenNew: false);
     public static readonly AccessRule AnonymousWrites = new("Api__AnonymousWrites", StrictValue: false, IsStrictWhenNew: true);
 
-    public static readonly IReadOnlyList<AccessRule> All = [HiddenProducts, SecondFactor, AnonymousWrites];
+    public static readonly IReadOnlyList<AccessRule> All = [SecondFactor, AnonymousWrites];
 
     /// <summary>The key of the setting in a configuration.</summary>
     public string Key => Variable.Replace("__", ":", StringComparison.Ordinal);

@@ -4,7 +4,7 @@ namespace ProductPlatform.Web.Lists;
 
 /// <summary>Endpoint metadata that provides the cached copy of a list.</summary>
 /// <param name="Get">Returns the copy; null when the list is too long to be cached.</param>
-public sealed record ListCopySource(Func<IServiceProvider, ValueTask<ListCopy?>> Get, string Vary);
+public sealed record ListCopySource(Func<HttpContext, ValueTask<ListCopy?>> Get, string Vary);
 
 /// <summary>Responds to simple list requests before the other middleware, which would take half of their processor time.</summary>
 public static class ListCopies
@@ -22,7 +22,7 @@ public static class ListCopies
     public static ValueTask<ListCopy?> GetListCopyAsync(this HttpContext context) =>
         context.Items[typeof(ListCopy)] is Task<ListCopy?> copy
             ? new ValueTask<ListCopy?>(copy)
-            : context.GetEndpoint()!.Metadata.GetRequiredMetadata<ListCopySource>().Get(context.RequestServices);
+            : context.GetEndpoint()!.Metadata.GetRequiredMetadata<ListCopySource>().Get(context);
 
     /// <summary>Sends the copy with its entity tag, or 304 if the client has it already.</summary>
     public static Task SendCopyAsync(this HttpContext context, ListCopy copy)
@@ -43,7 +43,7 @@ public static class ListCopies
 
     private static async Task RespondAsync(HttpContext context, ListCopySource source, RequestDelegate next)
     {
-        var reading = source.Get(context.RequestServices).AsTask();
+        var reading = source.Get(context).AsTask();
         await ((Task)reading).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (reading.IsCompletedSuccessfully && reading.Result is { } copy)
         {

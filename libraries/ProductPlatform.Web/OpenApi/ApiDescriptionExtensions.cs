@@ -51,7 +51,7 @@ public static class ApiDescriptionExtensions
     /// <param name="credentials">The security scheme that is preselected on the page; null when the API has none.</param>
     public static void MapApiDescription(this WebApplication app, string title, string? credentials = null)
     {
-        app.MapOpenApi().ForManagement();
+        app.MapOpenApi().ForManagement(isPublicByDefault: true);
         if (!app.Environment.IsDevelopment())
             return;
 

@@ -24,7 +24,7 @@ public static class ProxyExtensions
         if (ProxySettings.HasKnown(builder.Configuration))
             return;
 
-        builder.Configuration[ProxySettings.Networks] = PrivateNetworks;
+        builder.Configuration[ProxySettings.NetworksKey] = PrivateNetworks;
         builder.Services.AddStartWarning(
             "ASPNETCORE_FORWARDEDHEADERS_ENABLED is set, so X-Forwarded-For and X-Forwarded-Proto are trusted from every sender in a "
                 + "private network. Set Proxy:KnownProxies or Proxy:KnownNetworks to the addresses of your proxies."

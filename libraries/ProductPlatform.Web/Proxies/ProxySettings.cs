@@ -11,7 +11,7 @@ internal sealed record ProxySettings(IReadOnlyList<IPNetwork> Known, int Hops, U
 {
     internal const string SectionName = "Proxy";
 
-    internal const string Networks = $"{SectionName}:{KnownNetworks}";
+    internal const string NetworksKey = $"{SectionName}:{KnownNetworks}";
 
     private const string KnownProxies = "KnownProxies";
     private const string KnownNetworks = "KnownNetworks";
@@ -35,7 +35,7 @@ internal sealed record ProxySettings(IReadOnlyList<IPNetwork> Known, int Hops, U
         };
     }
 
-    internal static bool HasKnown(IConfiguration configuration) => ReadKnown(configuration.GetSection(SectionName)).Any();
+    internal static bool HasKnown(IConfiguration configuration) => ReadKnown(configuration.GetSection(SectionName)).Length > 0;
 
     /// <exception cref="ConfigurationException">A value is invalid, or a key doesn't exist.</exception>
     internal static ProxySettings Read(IConfiguration configuration)
@@ -45,27 +45,11 @@ internal sealed record ProxySettings(IReadOnlyList<IPNetwork> Known, int Hops, U
         if (section.GetChildren().FirstOrDefault(child => !keys.Contains(child.Key, StringComparer.OrdinalIgnoreCase)) is { } unknown)
             throw new ConfigurationException($"{unknown.Path} does not exist. The section {SectionName} has {string.Join(", ", keys)}.");
 
-        return new ProxySettings(
-            [.. ReadKnown(section).Select(ParseNetwork)],
-            ParseHops(section[nameof(Hops)]),
-            ParseAddress(section[nameof(PublicAddress)])
-        );
+        return new ProxySettings(ReadKnown(section), ParseHops(section[nameof(Hops)]), ParseAddress(section[nameof(PublicAddress)]));
     }
 
-    private static IEnumerable<string> ReadKnown(IConfigurationSection section) =>
-        section.GetSection(KnownProxies).ReadList().Concat(section.GetSection(KnownNetworks).ReadList());
-
-    private static IPNetwork ParseNetwork(string text)
-    {
-        if (IPAddress.TryParse(text, out var address))
-            return new IPNetwork(address, address.GetAddressBytes().Length * 8);
-        return IPNetwork.TryParse(text, out var network)
-            ? network
-            : throw new ConfigurationException(
-                $"{SectionName}:{KnownProxies} or {SectionName}:{KnownNetworks}: "
-                    + $"'{text}' is neither an address nor a network such as 10.0.0.0/8."
-            );
-    }
+    private static IPNetwork[] ReadKnown(IConfigurationSection section) =>
+        [.. Networks.Read(section.GetSection(KnownProxies)), .. Networks.Read(section.GetSection(KnownNetworks))];
 
     private static int ParseHops(string? text) =>
         string.IsNullOrWhiteSpace(text) ? 1

@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Admin.Api;
 using Admin.Data;
-using Admin.Data.Auth;
 using Admin.Data.Users;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
@@ -69,20 +68,7 @@ public sealed class AdminApp : WebApplicationFactory<AdminApiMarker>
     internal async Task<string> CreateTokenAsync(string tokenScope)
     {
         await using var scope = Services.CreateAsyncScope();
-        var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
-        var owner = new User
-        {
-            Name = "u",
-            Email = $"{Guid.NewGuid():N}@example.org",
-            IsActive = true,
-            IsStaff = true,
-            IsSuperuser = true,
-        };
-        db.Users.Add(owner);
-        await db.SaveChangesAsync();
-        var (_, key) = scope.ServiceProvider.GetRequiredService<ApiTokens>().Add("test", [tokenScope], owner.Id, expiresAt: null);
-        await db.SaveChangesAsync();
-        return key;
+        return await scope.ServiceProvider.GetRequiredService<AdminDbContext>().AddTokenAsync(tokenScope);
     }
 
     internal void ClearMemoryCache() => ((MemoryCache)Services.GetRequiredService<IMemoryCache>()).Clear();

@@ -2,6 +2,7 @@ using ProductPlatform.Load.Bench.Clients;
 using ProductPlatform.Load.Bench.Limits;
 using ProductPlatform.Load.Bench.Measuring;
 using ProductPlatform.Load.Bench.Platforms;
+using ProductPlatform.Load.Traffic;
 
 namespace ProductPlatform.Load.Bench.Workloads;
 
@@ -20,10 +21,10 @@ internal static class ProductWorkloads
     {
         var platform = await host.UseAsync(ListWorkloads.Small);
         var create = new WrkRequest(path, "POST", $$"""{"title":"A new product","image":"{{BulkRows.Image}}"}""");
-        var service = new Wrk(platform.AdminApi.Address, create)
-        {
-            Headers = new Dictionary<string, string> { ["Content-Type"] = "application/json" },
-        };
+        Dictionary<string, string> headers = new() { ["Content-Type"] = "application/json" };
+        if (path == Versioned)
+            headers["Authorization"] = $"Bearer {await Staff.AddTokenAsync(platform.Scenario)}";
+        var service = new Wrk(platform.AdminApi.Address, create) { Headers = headers };
         return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync }.RunAsync(
             service.RunAsync,
             time => host.WriteRowsAsync(RowKind.Product, time)

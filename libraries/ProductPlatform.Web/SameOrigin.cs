@@ -1,12 +1,13 @@
-namespace Main.Api.Likes;
+using ProductPlatform.Web.Proxies;
+
+namespace ProductPlatform.Web;
 
 /// <summary>
-/// Detects requests that a page of another origin makes a browser send. It replaces the antiforgery token, which needs a cookie for
-/// everyone who opens a page.
+/// Detects requests that a page of another origin makes a browser send. Unlike an antiforgery token, this needs no cookie.
 /// </summary>
-internal static class SameOrigin
+public static class SameOrigin
 {
-    internal static bool IsSender(HttpRequest request)
+    public static bool IsSender(HttpRequest request)
     {
         if (request.Headers["Sec-Fetch-Site"] is { Count: > 0 } site)
             return site == "same-origin" || site == "none";
