@@ -2,6 +2,7 @@ using System.Data.Common;
 using Admin.Data.Insights;
 using Admin.Data.Retention;
 using Admin.Data.Sending;
+using Admin.Data.Uploads;
 using Admin.Worker.Consistency;
 using Admin.Worker.Pictures;
 using Admin.Worker.Webhooks;
@@ -20,6 +21,8 @@ internal sealed class AdminWorker : IWorker
         "Admin.Worker consumes the queues 'admin', 'admin.unlikes', 'admin.visits' and 'admin.arrivals', and maintains Admin's data.";
 
     public static string Queue => Topology.AdminQueue;
+
+    public static IReadOnlyCollection<string> TemporaryTables => [UploadPart.Table];
 
     public static void AddData(IHostApplicationBuilder builder) => builder.AddAdminData();
 

@@ -1,8 +1,10 @@
 namespace Admin.Data.Uploads;
 
 /// <summary>A part of a file that waits for its import. A whole file can be larger than the largest packet that a server accepts.</summary>
-internal sealed class UploadPart
+public sealed class UploadPart
 {
+    public const string Table = "upload_parts";
+
     /// <summary>Keeps the copies that EF Core and the driver make off the large object heap, which is rarely collected.</summary>
     internal const int MaxBytes = 64 * 1024;
 
@@ -26,7 +28,7 @@ internal sealed class UploadPartModel : IEntityTypeConfiguration<UploadPart>
 {
     public void Configure(EntityTypeBuilder<UploadPart> part)
     {
-        part.ToTable("upload_parts");
+        part.ToTable(UploadPart.Table);
         part.HasKey(p => new { p.UploadId, p.Start });
         part.Property(p => p.Actor).HasMaxLength(150);
         part.HasIndex(p => p.ExpiresAt).HasDatabaseName("ix_upload_parts_expires_at");

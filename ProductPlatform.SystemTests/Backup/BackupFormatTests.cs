@@ -46,6 +46,27 @@ public sealed class BackupFormatTests
     }
 
     [Fact]
+    public async Task A_backup_has_the_table_of_waiting_imports_without_their_files()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var platform = new ScenarioPlatform(scenario);
+        await ExecuteAsync(
+            scenario.AdminDatabase,
+            """
+            INSERT INTO upload_parts (upload_id, start, file_size, content, actor, expires_at)
+            VALUES (UUID(), 0, 1, 'x', 'importer', NOW() + INTERVAL 1 DAY)
+            """
+        );
+
+        var backup = await platform.BackUpAsync();
+
+        using var reader = new StreamReader(new GZipStream(File.OpenRead(backup.GetPath("admin.sql.gz")), CompressionMode.Decompress));
+        var dump = await reader.ReadToEndAsync();
+        Assert.Contains("CREATE TABLE `upload_parts`", dump, StringComparison.Ordinal);
+        Assert.DoesNotContain("importer", dump, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Damage_is_found_and_is_not_passed_on_to_the_next_backup()
     {
         await using var scenario = await Scenario.CreateAsync();

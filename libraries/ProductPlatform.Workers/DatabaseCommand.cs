@@ -51,7 +51,11 @@ public static class DatabaseCommand
                 "Prints true if the database has more than that of a new installation, otherwise false.",
                 (_, _, connection, token) => FindDataAsync(connection, token)
             ),
-            CreateAction("dump", "Prints a snapshot of all tables as SQL.", (_, _, connection, token) => DumpAsync(connection, token)),
+            CreateAction(
+                "dump",
+                "Prints a snapshot of all tables as SQL.",
+                (_, _, connection, token) => DumpAsync(connection, TWorker.TemporaryTables, token)
+            ),
             CreateAction(
                 "load",
                 "Reads a dump from standard input, and deletes the messages that wait for this worker.",
@@ -111,7 +115,11 @@ public static class DatabaseCommand
         await Console.Out.WriteLineAsync(JsonSerializer.Serialize(hasData));
     }
 
-    private static async Task DumpAsync(DbConnection connection, CancellationToken cancellationToken)
+    private static async Task DumpAsync(
+        DbConnection connection,
+        IReadOnlyCollection<string> withoutRows,
+        CancellationToken cancellationToken
+    )
     {
         if (await new KeptTables(connection).ExistAsync(cancellationToken))
         {
@@ -128,7 +136,7 @@ public static class DatabaseCommand
         }
 
         await using var output = new StreamWriter(Console.OpenStandardOutput(), Utf8);
-        await new DumpWriter(connection, output).WriteAsync(cancellationToken);
+        await new DumpWriter(connection, output) { WithoutRows = withoutRows }.WriteAsync(cancellationToken);
     }
 
     private static async Task LoadAsync<TWorker>(

@@ -16,6 +16,9 @@ public interface IWorker
     /// <summary>The queue that the worker consumes.</summary>
     static abstract string Queue { get; }
 
+    /// <summary>The tables whose rows a backup doesn't need.</summary>
+    static virtual IReadOnlyCollection<string> TemporaryTables => [];
+
     /// <summary>Adds the services that the worker and its commands share.</summary>
     static abstract void AddData(IHostApplicationBuilder builder);
 

@@ -15,6 +15,9 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
     /// <summary>The characters after which a new statement begins. It is far below the servers' default of max_allowed_packet.</summary>
     private const int StatementLength = 500_000;
 
+    /// <summary>The tables whose rows are left out.</summary>
+    public IReadOnlyCollection<string> WithoutRows { get; init; } = [];
+
     public async Task WriteAsync(CancellationToken cancellationToken)
     {
         await connection.ExecuteAsync(
@@ -32,7 +35,8 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
         {
             var definition = await connection.ReadTextsAsync($"SHOW CREATE TABLE {DatabaseCollation.Quote(table)}", cancellationToken);
             await output.WriteAsync($"\n{definition[0]};\n");
-            await WriteRowsAsync(table, await ReadColumnsAsync(table, cancellationToken), cancellationToken);
+            if (!WithoutRows.Contains(table))
+                await WriteRowsAsync(table, await ReadColumnsAsync(table, cancellationToken), cancellationToken);
         }
 
         await connection.ExecuteAsync("COMMIT", cancellationToken);
