@@ -27,7 +27,8 @@ internal static class DifferenceText
             {
                 DifferenceCause.MainIsAhead =>
                     $"Main has changes of {subjects} that Admin lacks: Admin was restored, or another producer uses the same IDs. "
-                        + $"To overwrite them, and delete all products that only Main has, run '{correction}'.",
+                        + "First hide again what was hidden since the backup, because the shop gets every product that is visible in Admin. "
+                        + $"To overwrite these changes, and delete all products that only Main has, run '{correction}'.",
                 DifferenceCause.Undecided => $"Admin can't tell whether it has counted {subjects}. "
                     + $"To set all counts to Main's likes, without those of other producers, run '{correction}'.",
                 DifferenceCause.Refused => $"{receiver} can't apply the events for {subjects}. The log of Admin.Worker has the reason. "

@@ -49,8 +49,15 @@ internal sealed class Round(IEnumerable<Difference> open, DateTime started, bool
     /// <summary>Returns the differences for the next round; null if they are those of the previous one.</summary>
     internal List<Difference>? GetChangedDifferences() => _kept.Values.ToHashSet().SetEquals(_open.Values) ? null : [.. _kept.Values];
 
-    /// <summary>Returns the differences that the previous round has found too.</summary>
-    internal List<Difference> GetLasting() => [.. _kept.Values.Where(difference => FindKnown(difference.Subject) is not null)];
+    /// <summary>Returns the differences that the previous round has found too, and those of a restore, which never end by themselves.</summary>
+    internal List<Difference> GetLasting() =>
+        [
+            .. _kept.Values.Where(difference =>
+                FindKnown(difference.Subject) is not null
+                || difference.Cause == DifferenceCause.MainIsAhead
+                || (difference.Cause == DifferenceCause.LostInMain && IsAfterRestore)
+            ),
+        ];
 
     /// <summary>Returns whether a lost event may be delivered now. Otherwise, it is kept as a difference.</summary>
     internal bool TryBeginRepair(Subject subject, long version = 0)

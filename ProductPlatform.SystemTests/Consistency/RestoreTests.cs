@@ -33,7 +33,10 @@ public sealed class RestoreTests : IAsyncLifetime
         await SetPriceAsync(product, 50);
         await LoadAsync(Admin, backup);
         if (isComparedFirst)
-            Assert.Matches($"product {product} .* resync", await CompareTwiceAsync());
+        {
+            await _loss.CompareAsync();
+            Assert.Matches($"product {product} .* hide again .* resync", await _loss.ReadProblemAsync());
+        }
 
         await _loss.EditAsync(product, "First edit");
         await _loss.EditAsync(product, "Second edit");
@@ -132,6 +135,8 @@ public sealed class RestoreTests : IAsyncLifetime
         await _loss.ResyncAsync();
         await _loss.DeliverAsync();
 
+        await _loss.CompareAsync();
+        Assert.Equal(wereCompared, await _loss.ReadProblemAsync() is not null);
         Assert.Matches($"likes of product {product} .* reconcile --repair", await CompareTwiceAsync());
         await _loss.Platform.ReconcileAsync(repair: true, TimeSpan.Zero);
         await AssertAgreementAsync();
