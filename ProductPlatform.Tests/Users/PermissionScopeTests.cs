@@ -1,4 +1,5 @@
 using Admin.Data.Products;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Tests.Users;
 
@@ -18,17 +19,20 @@ public sealed class PermissionScopeTests(DashboardFixture dashboard) : IClassFix
         foreach (var path in ShopPages)
             Assert.Equal(shop, await visitor.StatusAsync(path));
         Assert.Equal(webhooks, await visitor.StatusAsync("/admin/webhooks/add"));
+        Assert.Equal(webhooks == 200, (await visitor.ReadAsync("/admin")).Contains("href=\"/admin/webhooks\"", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task Adding_and_deleting_products_does_not_reveal_one()
     {
+        var content = new ProductContent("Unannounced vase", "i");
+        content = content with { Details = content.Details with { Category = "Unannounced series" } };
         var product = await dashboard.QueryAsync(db =>
-            new ProductStore(db, TimeProvider.System).CreateAsync(new("Unannounced vase", "i"), 0, "test", CancellationToken.None, true)
+            new ProductStore(db, TimeProvider.System).CreateAsync(content, 0, "test", CancellationToken.None, true)
         );
         using var visitor = await dashboard.VisitAsync("products.add", "products.delete");
 
-        Assert.DoesNotContain(product.Title, await visitor.ReadAsync($"/admin/products/add?from={product.Id}"), StringComparison.Ordinal);
+        Assert.DoesNotContain("Unannounced", await visitor.ReadAsync($"/admin/products/add?from={product.Id}"), StringComparison.Ordinal);
         Assert.Equal(403, await visitor.StatusAsync($"/admin/products/{product.Id}/delete"));
     }
 }

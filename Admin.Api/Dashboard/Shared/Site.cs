@@ -12,7 +12,8 @@ internal sealed record SiteModel(string Name, string Icon, string Url, string Vi
     internal bool IsBehindUsers => Key is "groups" or "tokens";
 
     /// <summary>Whether the menu leaves it out, because another page of this user links to it.</summary>
-    internal bool IsSecondary(ClaimsPrincipal user) => Key == "webhooks" || (IsBehindUsers && user.Can(Permissions.ViewUsers));
+    internal bool IsSecondary(ClaimsPrincipal user) =>
+        (Key == "webhooks" && user.Can(Permissions.ChangeShop)) || (IsBehindUsers && user.Can(Permissions.ViewUsers));
 
     internal string AddUrl => Url + "/add";
 
