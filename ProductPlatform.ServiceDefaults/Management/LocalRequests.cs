@@ -6,7 +6,15 @@ namespace ProductPlatform.ServiceDefaults.Management;
 /// <summary>Recognizes requests that a program on this machine sends directly, before other middleware changes their address and host.</summary>
 public sealed class LocalRequests : IStartupFilter
 {
-    private static readonly string[] ProxyHeaders = ["X-Forwarded-For", "Forwarded", "X-Real-IP", "Via"];
+    private static readonly string[] ProxyHeaders =
+    [
+        "X-Forwarded-For",
+        "X-Forwarded-Host",
+        "X-Forwarded-Proto",
+        "Forwarded",
+        "X-Real-IP",
+        "Via",
+    ];
 
     /// <summary>The owner of any other name can let it point to this machine. The browser then takes the service for that owner's site.</summary>
     public static bool HasLoopbackHost(HttpRequest request)

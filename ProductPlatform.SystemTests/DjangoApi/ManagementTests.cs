@@ -35,6 +35,8 @@ public sealed class ManagementTests(AdminApiFixture admin) : IClassFixture<Admin
         [
             ("X-Forwarded-For", "203.0.113.7"),
             ("X-Forwarded-For", "127.0.0.1"),
+            ("X-Forwarded-Host", "admin.shop.example"),
+            ("X-Forwarded-Proto", "https"),
             ("Forwarded", "for=203.0.113.7"),
             ("Host", "admin.shop.example"),
             ("Origin", "https://other.example"),

@@ -61,6 +61,18 @@ public sealed class AnonymousWriteTests(AdminApiFixture admin) : IClassFixture<A
         Assert.Equal(401, await CreateAsync(http, ("Origin", "http://localhost:3001"), ("Sec-Fetch-Site", "same-site")));
     }
 
+    [Theory]
+    [InlineData("Api:AnonymousWrites", "true")]
+    [InlineData("Api:AnonymousWriteNetworks", "127.0.0.0/8")]
+    public async Task A_page_whose_name_points_to_the_service_is_foreign(string key, string value)
+    {
+        await using var app = admin.Start([.. Production, (key, value)]);
+        using var http = app.NewClient();
+
+        Assert.Equal(401, await CreateAsync(http, ("Host", "other.example:8000"), ("Origin", "http://other.example:8000")));
+        Assert.Equal(201, await CreateAsync(http, ("Host", "admin.shop.example"), ("Origin", "https://admin.shop.example")));
+    }
+
     [Fact]
     public async Task Clients_of_a_listed_network_write_only_to_the_routes_of_the_Python_service()
     {

@@ -9,8 +9,13 @@ public sealed class TrustedOrigins(string[] named)
 {
     /// <summary>Whether a request comes from such a page, or from a program. The value <c>*</c> names no origin.</summary>
     public bool IncludeSender(HttpRequest request) =>
-        SameOrigin.IsSender(request)
+        (SameOrigin.IsSender(request) && !CanBeForeignName(request))
         || (request.Headers.Origin is [not "*" and var origin] && named.Contains(origin, StringComparer.OrdinalIgnoreCase));
+
+    /// <summary>The owner of any name can let it point to this service. Only a certificate then proves that a page is the service's own.</summary>
+    private static bool CanBeForeignName(HttpRequest request) =>
+        request.Headers.Origin is [{ } origin]
+        && !(Uri.TryCreate(origin, UriKind.Absolute, out var page) && (page.IsLoopback || page.Scheme == Uri.UriSchemeHttps));
 }
 
 /// <summary>The CORS policy of both APIs, from the setting <c>Cors:Origins</c>.</summary>
