@@ -71,12 +71,12 @@ public sealed class EverydayLogTests : IAsyncLifetime
 
     private IEnumerable<(ServiceProcess Process, string Head)> Forms()
     {
-        const string form = "HTTP/1.1\r\nHost: h\r\nContent-Type: application/x-www-form-urlencoded\r\n";
+        const string form = "HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/x-www-form-urlencoded\r\n";
         yield return (Shop, $"POST /products/1/like {form}");
         yield return (Shop, $"POST /products/1/like {form}Accept: text/html\r\n");
         yield return (Admin, $"POST /admin/login {form}");
         yield return (Admin, $"POST /api/products {form}");
-        yield return (Admin, "POST /api/products HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\n");
+        yield return (Admin, "POST /api/products HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n");
     }
 
     /// <summary>Sends a body that doesn't match its header. The reader throws the same exception as for a disconnected client.</summary>

@@ -27,7 +27,8 @@ public sealed class NginxApiTests(VersionedApiFixture apis) : IDisposable, IClas
             FrontServer.Known
         );
         await using var nginx = await FrontServer.StartAsync(FrontServer.BothHosts, apis.Shop.BaseAddress, admin.ClientOptions.BaseAddress);
-        var curlHome = nginx.ConfigureCurl("silent", "show-error", "fail-with-body", protocol);
+        var token = $"header = \"Authorization: Bearer {await admin.CreateTokenAsync("products:write")}\"";
+        var curlHome = nginx.ConfigureCurl("silent", "show-error", "fail-with-body", protocol, token);
         var commands = ReadCommands(product);
 
         Assert.Contains(commands, command => command.Contains("@oak-chair.jpg", StringComparison.Ordinal));

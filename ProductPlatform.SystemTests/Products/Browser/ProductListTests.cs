@@ -211,7 +211,7 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         var formula = await dashboard.AddAsync($"=HYPERLINK(\"{word}\")");
         await dashboard.AddAsync("something else");
         await using var tab = await dashboard.OpenAsync();
-        var csv = await (await tab.Http.GetAsync($"/admin/products/export?format=csv&q={word}")).TextAsync();
+        var csv = await (await tab.Http.GetAsync($"/admin/products/export?format=csv&columns=basic&q={word}")).TextAsync();
         var json = await (await tab.Http.GetAsync($"/admin/products/export?format=json&q={word}")).TextAsync();
 
         Assert.Equal($"\uFEFFid,title,image,likes\r\n{formula.Id},\"'=HYPERLINK(\"\"{word}\"\")\",/pictures/mug.svg,0\r\n", csv);

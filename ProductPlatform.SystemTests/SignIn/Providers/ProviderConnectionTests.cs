@@ -16,7 +16,7 @@ public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFix
     public async Task An_existing_account_is_connected_if_the_provider_has_verified_the_address()
     {
         var person = NewPerson("everybody");
-        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person), "products.view");
         using var visitor = contoso.App.NewVisitor();
 
         Assert.Equal("/admin", await contoso.SignInAsync(visitor, person));
@@ -28,7 +28,7 @@ public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFix
     public async Task An_imported_account_without_a_security_stamp_is_connected()
     {
         var person = NewPerson("everybody");
-        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person), "products.view");
         await contoso.Dashboard.QueryAsync(db =>
             db.Users.Where(imported => imported.Id == user.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(imported => imported.SecurityStamp, (string?)null))
@@ -143,7 +143,7 @@ public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFix
     public async Task Users_and_administrators_can_disconnect_an_account()
     {
         var person = NewPerson("everybody");
-        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person));
+        var user = await contoso.Dashboard.AddUserAsync(existing => existing.Email = Email(person), "products.view");
         using var administrator = await contoso.Dashboard.VisitAsSuperuserAsync();
         foreach (var isUser in new[] { true, false })
         {
