@@ -69,7 +69,17 @@ public sealed class TableSizeTests : IAsyncLifetime
         await AssertAllTablesAreLimitedAsync(
             await _scenario.StartMainWorkerAsync(),
             _scenario.OpenMain(),
-            ["outbox", "product_changes", "protection_keys", "shop", "stuck_messages", "text_pages"]
+            [
+                // A row for each product that the owner has created, and one for each of its likers.
+                "product",
+                "product_user",
+                "outbox",
+                "product_changes",
+                "protection_keys",
+                "shop",
+                "stuck_messages",
+                "text_pages",
+            ]
         );
 
     private static async Task AssertAllTablesAreLimitedAsync<TContext>(IHost worker, TContext db, string[] bounded)
