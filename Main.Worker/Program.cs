@@ -8,9 +8,8 @@ internal static class Program
     public static Task<int> Main(string[] args) =>
         WorkerHost.RunAsync<MainWorker>(
             args,
-            MigrateCommand.Create<MainWorker, MainDbContext>(
-                "Creates or updates the database, then exits.",
-                builder => builder.AddMainKeys()
+            MigrateCommand.Create<MainWorker, MainDbContext>("Creates or updates the database, then exits.", builder =>
+                builder.AddMainKeys()
             ),
             DatabaseCommand.Create<MainWorker, MainDbContext>(),
             ImportCommand.Create()

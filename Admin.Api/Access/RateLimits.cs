@@ -32,16 +32,13 @@ internal static class RateLimits
         builder.Services.AddRateLimiter(limiter =>
         {
             limiter.RejectWithRetryAfter();
-            limiter.AddPolicy(
-                SignIns,
-                context =>
-                    HttpMethods.IsPost(context.Request.Method)
-                        ? RateLimiting.LimitPerMinute(GetVisitor(context), GetOptions(context).SignInsPerMinute)
-                        : RateLimitPartition.GetNoLimiter("")
+            limiter.AddPolicy(SignIns, context =>
+                HttpMethods.IsPost(context.Request.Method)
+                    ? RateLimiting.LimitPerMinute(GetVisitor(context), GetOptions(context).SignInsPerMinute)
+                    : RateLimitPartition.GetNoLimiter("")
             );
-            limiter.AddPolicy(
-                Writes,
-                context => RateLimiting.LimitPerMinute(ClientAddress.From(context), GetOptions(context).WritesPerMinute ?? 0)
+            limiter.AddPolicy(Writes, context =>
+                RateLimiting.LimitPerMinute(ClientAddress.From(context), GetOptions(context).WritesPerMinute ?? 0)
             );
         });
     }

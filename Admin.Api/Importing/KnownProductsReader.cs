@@ -22,9 +22,8 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
         Dictionary<int, Product> found = [];
 
         var handles = rows.Where(row => row.Handle.Length > 0).Select(row => ProductHandles.GetKey(row.Handle));
-        await AddAsync(
-            handles,
-            keys => db.ProductHandles.Where(handle => keys.Contains(handle.HandleKey)).Select(handle => handle.ProductId)
+        await AddAsync(handles, keys =>
+            db.ProductHandles.Where(handle => keys.Contains(handle.HandleKey)).Select(handle => handle.ProductId)
         );
         await AddAsync(rows.Select(row => row.Id).OfType<int>(), ids => GetIds(db.Products.Where(product => ids.Contains(product.Id))));
 
@@ -38,9 +37,8 @@ internal sealed class KnownProductsReader(AdminDbContext db, StoredPictures pict
             .Where(SkuCells.IsNumber)
             .Except(found.Values.Select(product => product.Sku ?? ""))
             .ToList();
-        await AddAsync(
-            await FindOriginalsAsync(unknown, cancellationToken),
-            ids => GetIds(db.Products.Where(product => ids.Contains(product.Id)))
+        await AddAsync(await FindOriginalsAsync(unknown, cancellationToken), ids =>
+            GetIds(db.Products.Where(product => ids.Contains(product.Id)))
         );
 
         var addresses = ListPictures(table);

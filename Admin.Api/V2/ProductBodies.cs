@@ -24,13 +24,7 @@ public sealed class ProductRequest : ProductFields
     internal ProductContent Replace(ProductContent current, string sku)
     {
         // Don't add fields to this list. Clients that don't know them would erase them.
-        var cleared = current.Details with
-        {
-            Description = null,
-            Price = null,
-            Link = null,
-            Category = null,
-        };
+        var cleared = current.Details with { Description = null, Price = null, Link = null, Category = null };
         var start = current with { Details = cleared };
         if (HasUnsetFields && FindCleared(ProductRules.Sku.Write(start, null)) is [_, ..] lost)
             throw new UnsetFieldsException(lost);

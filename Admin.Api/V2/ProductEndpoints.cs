@@ -39,9 +39,8 @@ internal static class ProductEndpoints
             .MapGetAndHead("/{id:int}", (int id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db))
             .DescribeGet("getProductV2", "Get a product");
         products
-            .MapPatch(
-                "/{id:int}",
-                (int id, ProductPatchRequest body, HttpContext context, ProductStore store) => PatchAsync(id, body, context, store)
+            .MapPatch("/{id:int}", (int id, ProductPatchRequest body, HttpContext context, ProductStore store) =>
+                PatchAsync(id, body, context, store)
             )
             .LimitWrites()
             .DescribePatch("changeProductV2", "Change some fields of a product");
@@ -54,10 +53,8 @@ internal static class ProductEndpoints
             .DecodeRouteValue("sku")
             .DescribeGet("getProductBySku", "Get a product by its SKU");
         products
-            .MapPatch(
-                BySku,
-                (string sku, ProductPatchRequest body, HttpContext context, ProductStore store) =>
-                    PatchAsync(ToKey(sku), body, context, store)
+            .MapPatch(BySku, (string sku, ProductPatchRequest body, HttpContext context, ProductStore store) =>
+                PatchAsync(ToKey(sku), body, context, store)
             )
             .DecodeRouteValue("sku")
             .LimitWrites()

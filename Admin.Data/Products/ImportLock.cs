@@ -40,11 +40,8 @@ public static class ImportLock
         var started = time.GetTimestamp();
         while (true)
         {
-            var (isLocked, result) = await db.InProductTransactionAsync(
-                TryRunAsync,
-                cancellationToken,
-                Saving,
-                commitsIf: run => run.Result is not null
+            var (isLocked, result) = await db.InProductTransactionAsync(TryRunAsync, cancellationToken, Saving, commitsIf: run =>
+                run.Result is not null
             );
             if (isLocked)
                 return result;

@@ -85,10 +85,8 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("confirmed_actions", ConfirmedAction.ExpiryCondition, _ => ConfirmedAction.Lifetime),
             // Admin.Api has its own session limits, so keep sessions for the longest lifetime that can be configured.
             RetentionRule.Create<AdminDbContext>("sessions", "started_at < {0}", _ => SessionLimits.MaxLifetime),
-            RetentionRule.Create<AdminDbContext>(
-                "sign_in_failures",
-                "at < {0}",
-                services => services.GetRequiredService<IOptions<SignInLimits>>().Value.RetentionPeriod
+            RetentionRule.Create<AdminDbContext>("sign_in_failures", "at < {0}", services =>
+                services.GetRequiredService<IOptions<SignInLimits>>().Value.RetentionPeriod
             )
         );
     }

@@ -71,22 +71,19 @@ public sealed class PasswordVerifier(
 
     /// <summary>Returns the highest number of iterations of all imported hashes. The value is cached because imports are rare.</summary>
     internal async Task<int> MaxImportedIterationsAsync(CancellationToken cancellationToken) =>
-        await cache.GetOrCreateAsync(
-            nameof(MaxImportedIterationsAsync),
-            async entry =>
-            {
-                entry.AbsoluteExpirationRelativeToNow = CacheDuration;
-                var max = await db
-                    .Database.SqlQuery<ulong?>(
-                        $"""
-                        SELECT MAX(iterations) AS Value
-                        FROM (SELECT CAST(SUBSTRING_INDEX(SUBSTRING_INDEX(password_hash, '$', 2), '$', -1) AS UNSIGNED) AS iterations
-                              FROM users WHERE LEFT(password_hash, CHAR_LENGTH({DjangoHash.Prefix})) = {DjangoHash.Prefix}) AS imported
-                        WHERE iterations <= {DjangoHash.MaxIterations}
-                        """
-                    )
-                    .SingleAsync(cancellationToken);
-                return (int)(max ?? 0);
-            }
-        );
+        await cache.GetOrCreateAsync(nameof(MaxImportedIterationsAsync), async entry =>
+        {
+            entry.AbsoluteExpirationRelativeToNow = CacheDuration;
+            var max = await db
+                .Database.SqlQuery<ulong?>(
+                    $"""
+                    SELECT MAX(iterations) AS Value
+                    FROM (SELECT CAST(SUBSTRING_INDEX(SUBSTRING_INDEX(password_hash, '$', 2), '$', -1) AS UNSIGNED) AS iterations
+                          FROM users WHERE LEFT(password_hash, CHAR_LENGTH({DjangoHash.Prefix})) = {DjangoHash.Prefix}) AS imported
+                    WHERE iterations <= {DjangoHash.MaxIterations}
+                    """
+                )
+                .SingleAsync(cancellationToken);
+            return (int)(max ?? 0);
+        });
 }

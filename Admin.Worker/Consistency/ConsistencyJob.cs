@@ -61,8 +61,7 @@ internal sealed class ConsistencyJob(
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            var reason =
-                (exception as MainUnavailableException)?.Reason
+            var reason = (exception as MainUnavailableException)?.Reason
                 ?? "Search the log of Admin.Worker for 'consistency', and check its database.";
             await store.SaveFailureAsync(id, reason, Pause, cancellationToken);
             throw;

@@ -46,11 +46,8 @@ internal static class ReconcileCommand
 
         // A comparison without repair changes no data, so it is not recorded.
         var report = repair
-            ? await CommandTrail.RunAsync(
-                services,
-                "reconcile --repair",
-                CompareAsync,
-                report => AuditPhrase.CountsCorrected.With(report.WrongProducts, report.Products)
+            ? await CommandTrail.RunAsync(services, "reconcile --repair", CompareAsync, report =>
+                AuditPhrase.CountsCorrected.With(report.WrongProducts, report.Products)
             )
             : await CompareAsync();
         await parse.InvocationConfiguration.Output.WriteLineAsync(

@@ -36,8 +36,7 @@ internal static class InviteCommand
             return 0;
         }
 
-        var invited =
-            await superusers.OrderBy(user => user.Id).FirstOrDefaultAsync(cancellationToken)
+        var invited = await superusers.OrderBy(user => user.Id).FirstOrDefaultAsync(cancellationToken)
             ?? await AddAsync(services, parse.GetRequiredValue(Email), cancellationToken);
         await parse.InvocationConfiguration.Output.WriteLineAsync(await CreateLinkAsync(services, invited, cancellationToken));
         return 0;

@@ -20,8 +20,7 @@ internal static class RemoveSecondFactorCommand
     {
         var name = parse.GetRequiredValue(Account);
         var db = services.GetRequiredService<AdminDbContext>();
-        var account =
-            await services.GetRequiredService<UserManager<User>>().FindByNameAsync(name)
+        var account = await services.GetRequiredService<UserManager<User>>().FindByNameAsync(name)
             ?? await db.Users.SingleOrDefaultAsync(user => user.Email == name, cancellationToken)
             ?? throw new InvalidOperationException($"Error: user '{name}' does not exist.");
         if (!account.HasSecondFactor)

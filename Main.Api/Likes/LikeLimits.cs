@@ -41,20 +41,15 @@ internal static class LikeLimits
         {
             limiter.RejectWithRetryAfter();
             limiter.AddPolicy(Page, context => RateLimiting.LimitPerMinute(ClientAddress.From(context), GetOptions(context).PagePerMinute));
-            limiter.AddPolicy(
-                Api,
-                context =>
-                    GetOptions(context).ApiPerSecond is { } perSecond and > 0
-                        ? RateLimitPartition.GetTokenBucketLimiter(
-                            ClientAddress.From(context),
-                            _ => new TokenBucketRateLimiterOptions
-                            {
-                                TokenLimit = perSecond * BurstSeconds,
-                                TokensPerPeriod = perSecond,
-                                ReplenishmentPeriod = TimeSpan.FromSeconds(1),
-                            }
-                        )
-                        : RateLimitPartition.GetNoLimiter("")
+            limiter.AddPolicy(Api, context =>
+                GetOptions(context).ApiPerSecond is { } perSecond and > 0
+                    ? RateLimitPartition.GetTokenBucketLimiter(ClientAddress.From(context), _ => new TokenBucketRateLimiterOptions
+                    {
+                        TokenLimit = perSecond * BurstSeconds,
+                        TokensPerPeriod = perSecond,
+                        ReplenishmentPeriod = TimeSpan.FromSeconds(1),
+                    })
+                    : RateLimitPartition.GetNoLimiter("")
             );
         });
     }

@@ -61,14 +61,11 @@ internal static class PictureExtensions
         builder.Services.AddSingleton<ShownPictures>();
         builder.Services.AddSingleton<IPictureAccess, PictureAccess>();
         var client = builder
-            .Services.AddHttpClient(
-                PictureAccess.Client,
-                (services, http) =>
-                {
-                    http.BaseAddress = findAdmin(services);
-                    http.Timeout = Timeout;
-                }
-            )
+            .Services.AddHttpClient(PictureAccess.Client, (services, http) =>
+            {
+                http.BaseAddress = findAdmin(services);
+                http.Timeout = Timeout;
+            })
             .UseSocketsHttpHandler(
                 (handler, _) =>
                 {

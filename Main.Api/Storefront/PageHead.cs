@@ -27,10 +27,7 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
     internal static PageHead From(CataloguePage list, ShopIdentity shop)
     {
         // All orders have the same products, so search engines need only one.
-        var query = list.Query with
-        {
-            Sort = CatalogueQuery.DefaultSort,
-        };
+        var query = list.Query with { Sort = CatalogueQuery.DefaultSort };
         if (query.Search.Length > 0)
             return new PageHead(query.Search, Picture: FindPreview(list.Items)) { SharedAddress = query.GetUrl() };
 

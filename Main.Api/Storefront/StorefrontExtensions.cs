@@ -34,36 +34,29 @@ internal static class StorefrontExtensions
     /// <summary>Adds cookies and headers for pages, and error pages for browsers.</summary>
     internal static void UseStorefront(this WebApplication app)
     {
-        app.UseWhen(
-            BrowserRequests.IsPage,
-            pages =>
-                pages
-                    .UseOwnCookies(
-                        HeartCookies.Service,
-                        "/",
-                        HeartCookies.Copy,
-                        HeartCookies.Message,
-                        VisitorCookie.Name,
-                        UnsignedHearts.Cookie
-                    )
-                    .UseUtf8ForUtf7Forms()
-                    .Use(
-                        (context, next) =>
-                        {
-                            PageHeaders.Set(context.Response);
-                            // The format of errors depends on the Accept header.
-                            context.Response.AddVary(Microsoft.Net.Http.Headers.HeaderNames.Accept);
-                            return next(context);
-                        }
-                    )
-        );
-        app.UseWhen(
-            BrowserRequests.WantsPage,
-            pages =>
-            {
-                pages.UseExceptionPage("/error/500", DatabaseFailure.IsUnavailable);
-                pages.UseStatusCodePagesWithReExecute("/error/{0}");
-            }
-        );
+        app.UseWhen(BrowserRequests.IsPage, pages => pages
+                .UseOwnCookies(
+                    HeartCookies.Service,
+                    "/",
+                    HeartCookies.Copy,
+                    HeartCookies.Message,
+                    VisitorCookie.Name,
+                    UnsignedHearts.Cookie
+                )
+                .UseUtf8ForUtf7Forms()
+                .Use(
+                    (context, next) =>
+                    {
+                        PageHeaders.Set(context.Response);
+                        // The format of errors depends on the Accept header.
+                        context.Response.AddVary(Microsoft.Net.Http.Headers.HeaderNames.Accept);
+                        return next(context);
+                    }
+                ));
+        app.UseWhen(BrowserRequests.WantsPage, pages =>
+        {
+            pages.UseExceptionPage("/error/500", DatabaseFailure.IsUnavailable);
+            pages.UseStatusCodePagesWithReExecute("/error/{0}");
+        });
     }
 }

@@ -23,10 +23,8 @@ public static class RetentionExtensions
     {
         builder.AddSettings<RetentionOptions>(RetentionOptions.SectionName);
         builder.AddRetention(
-            RetentionRule.Create<MainDbContext>(
-                "removed_likes",
-                "removed_at < {0}",
-                services => services.GetRequiredService<IOptions<RetentionOptions>>().Value.RemovedLikes
+            RetentionRule.Create<MainDbContext>("removed_likes", "removed_at < {0}", services =>
+                services.GetRequiredService<IOptions<RetentionOptions>>().Value.RemovedLikes
             )
         );
     }

@@ -86,8 +86,8 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
             );
         }
 
-        await using var platform =
-            await LocalPlatform.FindRunningAsync(data) ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
+        await using var platform = await LocalPlatform.FindRunningAsync(data)
+            ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
         var backup = await CreateAsync(platform, new DirectoryAccess(data, builder.Configuration), folder, cancellationToken);
         await Console.Out.WriteLineAsync(backup.Folder);
         PictureLoss.Check(platform, backup, backup.ReadInventory());

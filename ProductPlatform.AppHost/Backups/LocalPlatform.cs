@@ -61,8 +61,8 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
 
     public Command GetProgram(Service service)
     {
-        var program =
-            ProjectProgram.Find(Programs[service]) ?? throw new OperationException($"{service.Program} is not built. Start ./run once.");
+        var program = ProjectProgram.Find(Programs[service])
+            ?? throw new OperationException($"{service.Program} is not built. Start ./run once.");
         var variables = WorkerCommand.Combine(_getSettings(service), WorkerCommand.ReadVariables());
         return Cli.Wrap(program.Command).WithWorkingDirectory(program.WorkingDirectory).WithEnvironmentVariables(variables);
     }

@@ -43,14 +43,11 @@ internal static class DeadLetterCommands
                 "dead-letters-discard",
                 "Discard all dead letters",
                 context =>
-                    RunAsync(
-                        context,
-                        messaging.Resource,
-                        async store =>
-                            CommandResults.Success(
-                                $"{await store.DiscardAsync(queue, _ => true, context.CancellationToken)} dead letters "
-                                    + $"of '{queue}' were discarded."
-                            )
+                    RunAsync(context, messaging.Resource, async store =>
+                        CommandResults.Success(
+                            $"{await store.DiscardAsync(queue, _ => true, context.CancellationToken)} dead letters "
+                                + $"of '{queue}' were discarded."
+                        )
                     ),
                 new CommandOptions
                 {

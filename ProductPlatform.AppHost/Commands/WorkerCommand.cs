@@ -47,8 +47,7 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
             );
         }
 
-        var program =
-            ProjectProgram.Find(Workers[Worker])
+        var program = ProjectProgram.Find(Workers[Worker])
             ?? throw new DistributedApplicationException($"The program of {Worker} is missing. Start the platform with ./run first.");
         var command = Cli.Wrap(program.Command).WithArguments(Arguments).WithWorkingDirectory(program.WorkingDirectory);
         if (!Arguments.Contains("--help") && Arguments is not ["--version"])

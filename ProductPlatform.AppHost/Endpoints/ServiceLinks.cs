@@ -17,15 +17,12 @@ internal static class ServiceLinks
             service.WithUrlForEndpoint("http", _ => new ResourceUrlAnnotation { Url = "/scalar", DisplayText = "API reference" });
         foreach (var (path, text) in others)
         {
-            service.WithUrlForEndpoint(
-                "http",
-                _ => new ResourceUrlAnnotation
-                {
-                    Url = path,
-                    DisplayText = text,
-                    DisplayLocation = UrlDisplayLocation.DetailsOnly,
-                }
-            );
+            service.WithUrlForEndpoint("http", _ => new ResourceUrlAnnotation
+            {
+                Url = path,
+                DisplayText = text,
+                DisplayLocation = UrlDisplayLocation.DetailsOnly,
+            });
         }
 
         return service;

@@ -47,8 +47,8 @@ internal sealed record ContainerEngine(string Name, string? Problem = null)
     public async Task<string[]> RunAsync(params string[] arguments)
     {
         var command = Cli.Wrap(Name).WithArguments(arguments);
-        var output =
-            await RunInTimeAsync(command, "Add it to the PATH.") ?? throw new DistributedApplicationException(DescribeTimeout(Name));
+        var output = await RunInTimeAsync(command, "Add it to the PATH.")
+            ?? throw new DistributedApplicationException(DescribeTimeout(Name));
         return output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
     }
 

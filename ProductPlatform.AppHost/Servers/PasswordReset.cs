@@ -24,52 +24,46 @@ internal static class PasswordReset
     public static void WithPasswordReset(this IResourceBuilder<MySqlServerResource> mysql) =>
         mysql
             .WithArgs("--init-file=/etc/mysql-password.sql")
-            .WithContainerFiles(
-                "/etc",
-                async (_, cancellationToken) =>
-                {
-                    var password = await mysql.Resource.PasswordParameter.GetValueAsync(cancellationToken) ?? "";
-                    var statements = string.Join('\n', [.. MySqlFiles.CreateRootStatements("%", password), ""]);
-                    return [new ContainerFile { Name = "mysql-password.sql", Contents = statements }];
-                }
-            );
+            .WithContainerFiles("/etc", async (_, cancellationToken) =>
+            {
+                var password = await mysql.Resource.PasswordParameter.GetValueAsync(cancellationToken) ?? "";
+                var statements = string.Join('\n', [.. MySqlFiles.CreateRootStatements("%", password), ""]);
+                return [new ContainerFile { Name = "mysql-password.sql", Contents = statements }];
+            });
 
     public static void WithPasswordReset(this IResourceBuilder<RabbitMQServerResource> broker) =>
-        broker.WithContainerFiles(
-            "/etc/rabbitmq/conf.d",
-            async (_, cancellationToken) =>
+        broker.WithContainerFiles("/etc/rabbitmq/conf.d", async (_, cancellationToken) =>
+        {
+            var user = await broker.Resource.UserNameReference.GetValueAsync(cancellationToken);
+            var password = await broker.Resource.PasswordParameter.GetValueAsync(cancellationToken);
+            var definitions = new
             {
-                var user = await broker.Resource.UserNameReference.GetValueAsync(cancellationToken);
-                var password = await broker.Resource.PasswordParameter.GetValueAsync(cancellationToken);
-                var definitions = new
+                users = new[]
                 {
-                    users = new[]
+                    new
                     {
-                        new
-                        {
-                            name = user,
-                            password,
-                            tags = "administrator",
-                        },
+                        name = user,
+                        password,
+                        tags = "administrator",
                     },
-                    vhosts = new[] { new { name = "/" } },
-                    permissions = new[]
+                },
+                vhosts = new[] { new { name = "/" } },
+                permissions = new[]
+                {
+                    new
                     {
-                        new
-                        {
-                            user,
-                            vhost = "/",
-                            configure = ".*",
-                            write = ".*",
-                            read = ".*",
-                        },
+                        user,
+                        vhost = "/",
+                        configure = ".*",
+                        write = ".*",
+                        read = ".*",
                     },
-                };
-                return
-                [
-                    new ContainerFile { Name = "90-password.conf", Contents = "load_definitions = /etc/rabbitmq/conf.d/password.json\n" },
-                    new ContainerFile { Name = "password.json", Contents = JsonSerializer.Serialize(definitions) },
-                ];
-            }
-        );
+                },
+            };
+            return
+            [
+                new ContainerFile { Name = "90-password.conf", Contents = "load_definitions = /etc/rabbitmq/conf.d/password.json\n" },
+                new ContainerFile { Name = "password.json", Contents = JsonSerializer.Serialize(definitions) },
+            ];
+        });
 }

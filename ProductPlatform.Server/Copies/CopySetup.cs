@@ -23,8 +23,8 @@ internal static class CopySetup
         await CopyRepository.InstallProgramsAsync(address, cancellationToken);
         var keys = await OpenOrCreateAsync(address, access, cancellationToken);
         var repository = new CopyRepository(keys);
-        var series =
-            await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) ?? throw new OperationException(LiveShop.Refusal);
+        var series = await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken)
+            ?? throw new OperationException(LiveShop.Refusal);
         Progress.Step("Writing and deleting a test copy");
         await repository.ProveDeletionAsync(cancellationToken);
 

@@ -177,8 +177,8 @@ internal static class ServerRestore
         if (InitialSettings.IsInUse(SettingsFile.Read()))
             throw new OperationException($"{Paths.Settings} belongs to an installation of './productplatform --production'. {advice}");
 
-        var saved =
-            BackupSecrets.FindSite(backup) ?? throw new OperationException($"This backup doesn't name the hosts of a server. {advice}");
+        var saved = BackupSecrets.FindSite(backup)
+            ?? throw new OperationException($"This backup doesn't name the hosts of a server. {advice}");
         var request = new SiteRequest(saved.Host, saved.Email)
         {
             AdminHost = saved.AdminHost,

@@ -53,8 +53,7 @@ internal static class Upgrade
         var installed = InstalledPlatform.Open();
         // After an interrupted upgrade, the installed version is the one that ran before it.
         var isInterrupted = File.Exists(Paths.UpgradeMarker) && Files.Read(Paths.UpgradeMarker) != "rollback";
-        var previous =
-            (isInterrupted ? installed.Release : installed.Release.Previous)
+        var previous = (isInterrupted ? installed.Release : installed.Release.Previous)
             ?? throw new OperationException(
                 $"This server has no version before {installed.Release.Version}. To use another one, run: sudo productplatform upgrade <archive>"
             );

@@ -7,21 +7,17 @@ internal static partial class ProxyConfiguration
 {
     public static string Create(Site site) =>
         Example()
-            .Replace(
-                Files.ReadResource(site.WebServer.ToString().ToLowerInvariant()),
-                example =>
-                    example.Value switch
-                    {
-                        "shop.example.com" => site.Host,
-                        "admin.shop.example.com" => site.AdminHost,
-                        "127.0.0.1:5000" => $"127.0.0.1:{site.Ports[Service.MainApi.Name]}",
-                        "127.0.0.1:8000" => $"127.0.0.1:{site.Ports[Service.AdminApi.Name]}",
-                        "\n\t# trusted_proxies" => site.TrustedProxies is []
-                            ? ""
-                            : $"\n\ttrusted_proxies {string.Join(' ', site.TrustedProxies)}",
-                        _ => CreateTls(site),
-                    }
-            );
+            .Replace(Files.ReadResource(site.WebServer.ToString().ToLowerInvariant()), example => example.Value switch
+                {
+                    "shop.example.com" => site.Host,
+                    "admin.shop.example.com" => site.AdminHost,
+                    "127.0.0.1:5000" => $"127.0.0.1:{site.Ports[Service.MainApi.Name]}",
+                    "127.0.0.1:8000" => $"127.0.0.1:{site.Ports[Service.AdminApi.Name]}",
+                    "\n\t# trusted_proxies" => site.TrustedProxies is []
+                        ? ""
+                        : $"\n\ttrusted_proxies {string.Join(' ', site.TrustedProxies)}",
+                    _ => CreateTls(site),
+                });
 
     /// <summary>Returns the sites of Caddy for the further names; an empty text if there are none.</summary>
     public static string CreateRedirects(Site site, bool isPermanent)

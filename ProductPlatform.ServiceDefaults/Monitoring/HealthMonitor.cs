@@ -98,9 +98,9 @@ internal sealed partial class HealthMonitor
     {
         _ = RefreshAsync(MaxAgeForExport);
         return _report?.Entries.Select(entry => new Measurement<int>(
-                GetLevel(entry.Value.Status),
-                new KeyValuePair<string, object?>("check", entry.Key)
-            ))
+            GetLevel(entry.Value.Status),
+            new KeyValuePair<string, object?>("check", entry.Key)
+        ))
             ?? [];
     }
 

@@ -26,12 +26,10 @@ public abstract class OutboundOptions : IValidatableObject
     /// <summary>Whether a request may connect to an address that the name of a host has resolved to.</summary>
     public bool Allows(string host, IPAddress address) =>
         PublicAddresses.IsPublic(address)
-        || Array.Exists(
-            Entries,
-            entry =>
-                entry.Equals(host, StringComparison.OrdinalIgnoreCase)
-                || (IPAddress.TryParse(entry, out var allowed) && allowed.Equals(address))
-                || (IPNetwork.TryParse(entry, out var network) && network.Contains(address))
+        || Array.Exists(Entries, entry =>
+            entry.Equals(host, StringComparison.OrdinalIgnoreCase)
+            || (IPAddress.TryParse(entry, out var allowed) && allowed.Equals(address))
+            || (IPNetwork.TryParse(entry, out var network) && network.Contains(address))
         );
 
     /// <summary>

@@ -67,17 +67,13 @@ public sealed class ProductionLikeTests : IAsyncLifetime
     }
 
     private static Task ClickAsync(IEnumerable<Visitor> visitors, string path, bool isLiked) =>
-        Parallel.ForEachAsync(
-            visitors,
-            new ParallelOptions { MaxDegreeOfParallelism = 8 },
-            async (visitor, token) =>
-            {
-                using var request = new HttpRequestMessage(HttpMethod.Post, path) { Headers = { { "Accept", "application/json" } } };
-                using var response = await visitor.Http.SendAsync(request, token);
-                Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-                Assert.Equal(isLiked, (await response.Content.ReadFromJsonAsync<JsonElement>(token)).GetProperty("liked").GetBoolean());
-            }
-        );
+        Parallel.ForEachAsync(visitors, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (visitor, token) =>
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, path) { Headers = { { "Accept", "application/json" } } };
+            using var response = await visitor.Http.SendAsync(request, token);
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+            Assert.Equal(isLiked, (await response.Content.ReadFromJsonAsync<JsonElement>(token)).GetProperty("liked").GetBoolean());
+        });
 
     private async Task KillWorkerAsync()
     {

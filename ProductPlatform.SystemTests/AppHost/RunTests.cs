@@ -136,11 +136,8 @@ public sealed class RunTests
                     .Distinct()
                     .Order(StringComparer.Ordinal),
             ];
-        Assert.Contains(
-            started,
-            process =>
-                process.Command.Contains("mariadbd", StringComparison.Ordinal)
-                || process.Command.Contains("mysqld", StringComparison.Ordinal)
+        Assert.Contains(started, process =>
+            process.Command.Contains("mariadbd", StringComparison.Ordinal) || process.Command.Contains("mysqld", StringComparison.Ordinal)
         );
         string[] services = ["Admin.Api", "Admin.Worker", "Main.Api", "Main.Worker"];
         Assert.Equal(services, Having("mysql-password"));

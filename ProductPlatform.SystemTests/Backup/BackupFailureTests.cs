@@ -80,14 +80,11 @@ public sealed class BackupFailureTests : IAsyncLifetime
         var check = await BackupScript.RunAsync(empty, null, "check", backup);
         var restore = await BackupScript.RunAsync(empty, null, "restore", backup);
 
-        Assert.All(
-            [check, restore],
-            result =>
-            {
-                Assert.NotEqual(0, result.ExitCode);
-                Assert.Contains(reason, result.StandardError, StringComparison.Ordinal);
-            }
-        );
+        Assert.All([check, restore], result =>
+        {
+            Assert.NotEqual(0, result.ExitCode);
+            Assert.Contains(reason, result.StandardError, StringComparison.Ordinal);
+        });
     }
 
     [Fact]

@@ -75,9 +75,8 @@ internal static class BackupScript
     {
         await RunCommandAsync(restored, "Main.Worker", "migrate");
         await RunCommandAsync(restored, "Admin.Worker", "migrate");
-        return await FullPlatform.StartAsync(
-            restored,
-            async mainUrl => await RunCommandAsync(restored, "Admin.Worker", "resync", "--main-url", mainUrl.ToString())
+        return await FullPlatform.StartAsync(restored, async mainUrl =>
+            await RunCommandAsync(restored, "Admin.Worker", "resync", "--main-url", mainUrl.ToString())
         );
     }
 

@@ -36,14 +36,11 @@ public sealed class BenchTests(ITestOutputHelper output)
             using var run = JsonDocument.Parse(await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(results, "*.json"))));
             var rows = run.RootElement.GetProperty("rows").EnumerateArray().ToList();
             Assert.Equal(Workloads, rows.Count);
-            Assert.All(
-                rows,
-                row =>
-                {
-                    Assert.True(double.IsFinite(row.GetProperty("measured").GetProperty("figure").GetDouble()));
-                    Assert.Contains($"| {row.GetProperty("name").GetString()} |", table, StringComparison.Ordinal);
-                }
-            );
+            Assert.All(rows, row =>
+            {
+                Assert.True(double.IsFinite(row.GetProperty("measured").GetProperty("figure").GetDouble()));
+                Assert.Contains($"| {row.GetProperty("name").GetString()} |", table, StringComparison.Ordinal);
+            });
         }
         finally
         {

@@ -27,9 +27,8 @@ public sealed class AdvisoryTests : IAsyncLifetime, IDisposable
         builder.Logging.ClearProviders();
         _source = builder.Build();
         _source.Urls.Add(address);
-        _source.MapGet(
-            "/index.json",
-            () => $$"""{"version":"3.0.0","resources":[{"@id":"{{address}}/pages","@type":"VulnerabilityInfo/6.7.0"}]}"""
+        _source.MapGet("/index.json", () =>
+            $$"""{"version":"3.0.0","resources":[{"@id":"{{address}}/pages","@type":"VulnerabilityInfo/6.7.0"}]}"""
         );
         _source.MapGet("/pages", () => $$"""[{"@name":"all","@id":"{{address}}/all","@updated":"2026-01-01T00:00:00Z"}]""");
         _source.MapGet("/all", () => new { mysqlconnector = advisories });

@@ -91,9 +91,8 @@ public sealed class CloneInstallTests : IDisposable
         var result = await _checkout.RunAsync($"deploy/{Install}");
 
         Assert.Equal((1, ""), (result.ExitCode, result.StandardOutput));
-        Assert.All(
-            ["is armv7l", "dotnet-install.sh", "500 MiB are available", "has 1000 MiB free"],
-            problem => Assert.Contains(problem, result.StandardError, StringComparison.Ordinal)
+        Assert.All(["is armv7l", "dotnet-install.sh", "500 MiB are available", "has 1000 MiB free"], problem =>
+            Assert.Contains(problem, result.StandardError, StringComparison.Ordinal)
         );
     }
 

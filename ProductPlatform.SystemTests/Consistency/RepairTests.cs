@@ -38,9 +38,8 @@ public sealed class RepairTests : IAsyncLifetime
         Assert.Equal(before, main);
         Assert.Empty(await _loss.LoseAsync());
         Assert.Equal(4, repaired.GetMeasurementSnapshot().Where(count => count.Tags["kind"] is "product").Sum(count => count.Value));
-        var entry = Assert.Single(
-            _loss.Comparer.Services.GetFakeLogCollector().GetSnapshot(),
-            entry => entry.Message.StartsWith("Repaired", StringComparison.Ordinal)
+        var entry = Assert.Single(_loss.Comparer.Services.GetFakeLogCollector().GetSnapshot(), entry =>
+            entry.Message.StartsWith("Repaired", StringComparison.Ordinal)
         );
         Assert.Contains($"4, for products {edited}, {hidden}, {deleted}, {added}.", entry.Message, StringComparison.Ordinal);
         Assert.Null(await _loss.ReadProblemAsync());

@@ -168,23 +168,21 @@ public sealed class RestoreTests : IAsyncLifetime
     {
         var product = await _loss.AddProductAsync("Mug");
 
-        await ChangeAsync(
-            product,
-            content =>
-                content with
+        await ChangeAsync(product, content =>
+            content with
+            {
+                Title = "茶碗 ☕",
+                Details = content.Details with
                 {
-                    Title = "茶碗 ☕",
-                    Details = content.Details with
-                    {
-                        Description = "One line\nand <another> 😀",
-                        Price = 44.9m,
-                        FormerPrice = 50,
-                        Link = "mailto:shop@example.com",
-                        Sku = "m-1",
-                        Category = "Küche",
-                    },
-                    Display = content.Display with { Gallery = new(["/pictures/b.webp"]), Reserved = true, Featured = 2 },
-                }
+                    Description = "One line\nand <another> 😀",
+                    Price = 44.9m,
+                    FormerPrice = 50,
+                    Link = "mailto:shop@example.com",
+                    Sku = "m-1",
+                    Category = "Küche",
+                },
+                Display = content.Display with { Gallery = new(["/pictures/b.webp"]), Reserved = true, Featured = 2 },
+            }
         );
 
         await _loss.CompareAllAsync();

@@ -39,9 +39,7 @@ public sealed class ManifestDeploymentTests
     {
         await using var deployment = await ManifestDeployment.CreateAsync();
         // The existing broker has a fixed host name instead of a node name.
-        deployment.Resources["messaging"]!["env"]!
-            .AsObject()
-            .Remove("RABBITMQ_NODENAME");
+        deployment.Resources["messaging"]!["env"]!.AsObject().Remove("RABBITMQ_NODENAME");
         deployment.Options["messaging"] = ["--hostname=broker-0"];
         using var pictures = new TemporaryData();
         await MountPicturesAsync(deployment, pictures.Folder);

@@ -86,9 +86,8 @@ public sealed class AddressTests : IAsyncLifetime
         await using var host = await ShopHost.StartAsync(_secrets.Client(), [("SECRET_NAME", "shop"), ConnectionString]);
 
         Assert.Equal("str-user str-pass str-host 3302 str-db", Text(host.Address));
-        Assert.Contains(
-            host.Log.PlatformMessages(LogLevel.Warning),
-            line => line.Contains("its port is not a number", StringComparison.Ordinal)
+        Assert.Contains(host.Log.PlatformMessages(LogLevel.Warning), line =>
+            line.Contains("its port is not a number", StringComparison.Ordinal)
         );
     }
 

@@ -82,9 +82,8 @@ public sealed class RepeatedSecretFormTests : IAsyncLifetime
 
         Assert.Equal(1, await _dashboard.QueryAsync(db => db.ApiTokens.CountAsync()));
         var records = await ReadRecordsAsync();
-        Assert.All(
-            [key, password, TestPassword.Text, change.Fields.Single(field => field.Name == "action-id").Value],
-            secret => Assert.DoesNotContain(secret, records, StringComparison.Ordinal)
+        Assert.All([key, password, TestPassword.Text, change.Fields.Single(field => field.Name == "action-id").Value], secret =>
+            Assert.DoesNotContain(secret, records, StringComparison.Ordinal)
         );
     }
 

@@ -30,9 +30,8 @@ public sealed class TableHealthTests
         await db.Database.ExecuteSqlRawAsync(cause);
         try
         {
-            await Eventually.GetAsync(
-                CheckAsync,
-                check => check.Status == HealthStatus.Degraded && check.Description!.EndsWith(expected, StringComparison.Ordinal)
+            await Eventually.GetAsync(CheckAsync, check =>
+                check.Status == HealthStatus.Degraded && check.Description!.EndsWith(expected, StringComparison.Ordinal)
             );
         }
         finally

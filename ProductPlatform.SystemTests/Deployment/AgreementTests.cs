@@ -39,13 +39,8 @@ public sealed class AgreementTests
             .Select(process => $"{process["image"]} {process["args"]![0]}");
 
         Assert.Equal(["productplatform/admin-worker migrate", "productplatform/main-worker migrate"], images.Order());
-        Assert.All(
-            jobs,
-            job =>
-                Assert.Contains(
-                    Databases,
-                    name => job.ToJsonString().Contains($"\"secret\":{{\"name\":\"{name}\"}}", StringComparison.Ordinal)
-                )
+        Assert.All(jobs, job =>
+            Assert.Contains(Databases, name => job.ToJsonString().Contains($"\"secret\":{{\"name\":\"{name}\"}}", StringComparison.Ordinal))
         );
     }
 

@@ -30,9 +30,8 @@ public sealed class BrokerAccountTests
         string Pattern(string name) => permission.GetProperty(name).GetString()!;
         string[] queues = [queue, Topology.DeadQueue(queue), otherQueue, Topology.DeadQueue(otherQueue)];
 
-        Assert.All(
-            [.. queues, exchange, otherExchange, Topology.DeadLetterExchange, $"{Topology.ReplayQueuePrefix}1"],
-            name => Assert.Matches(Pattern("configure"), name)
+        Assert.All([.. queues, exchange, otherExchange, Topology.DeadLetterExchange, $"{Topology.ReplayQueuePrefix}1"], name =>
+            Assert.Matches(Pattern("configure"), name)
         );
         Assert.All([.. queues, exchange, Topology.DeadLetterExchange, "amq.default"], name => Assert.Matches(Pattern("write"), name));
         Assert.DoesNotMatch(Pattern("write"), otherExchange);

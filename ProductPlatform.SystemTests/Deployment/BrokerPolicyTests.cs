@@ -34,9 +34,8 @@ public sealed class BrokerPolicyTests
         Requires.NativeServers();
         var rows = await (await ServerPair.SharedAsync()).RabbitMqCtlAsync("list_policies");
 
-        Assert.All(
-            BrokerPolicies.Read("/"),
-            policy => Assert.Contains(policy!["definition"]!.ToJsonString(), rows, StringComparison.Ordinal)
+        Assert.All(BrokerPolicies.Read("/"), policy =>
+            Assert.Contains(policy!["definition"]!.ToJsonString(), rows, StringComparison.Ordinal)
         );
     }
 

@@ -64,9 +64,8 @@ public sealed class ProxyTests(AdminApiFixture admin) : IClassFixture<AdminApiFi
 
         Assert.Equal([400, 400, 429], await SignInAsync(http, 3));
         using var login = await Answer.SendAsync(http, "GET", "/admin/login", headers: ("X-Forwarded-Proto", "https"));
-        Assert.All(
-            login.Headers.GetValues("Set-Cookie"),
-            cookie => Assert.DoesNotContain("; secure", cookie, StringComparison.OrdinalIgnoreCase)
+        Assert.All(login.Headers.GetValues("Set-Cookie"), cookie =>
+            Assert.DoesNotContain("; secure", cookie, StringComparison.OrdinalIgnoreCase)
         );
     }
 

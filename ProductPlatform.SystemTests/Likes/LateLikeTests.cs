@@ -92,15 +92,12 @@ public sealed class LateLikeTests : IAsyncLifetime
             ("STRAIGHT_JOIN product FORCE", () => RestoreAsync(product)),
             ("STRAIGHT_JOIN product_history", () => DeleteAsync(product))
         );
-        await _scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(reads));
-                AdminWorker.AddWork(builder);
-            }
-        );
+        await _scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(reads));
+            AdminWorker.AddWork(builder);
+        });
         await using var channel = await _scenario.OpenChannelAsync();
         await channel.SendAsync("admin", "product_liked", $"{product}", "late");
         await _scenario.WaitForMessageCountAsync("admin", 0);

@@ -175,14 +175,11 @@ public sealed class LikeBatchTests : IAsyncLifetime
     /// </summary>
     private async Task<LikeStore> StartStoreAsync()
     {
-        var api = await _scenario.StartAsync(
-            "Main.Api",
-            builder =>
-            {
-                builder.AddMainData();
-                builder.Services.AddSingleton<TimeProvider>(new NoElapsedTime());
-            }
-        );
+        var api = await _scenario.StartAsync("Main.Api", builder =>
+        {
+            builder.AddMainData();
+            builder.Services.AddSingleton<TimeProvider>(new NoElapsedTime());
+        });
         return api.Services.GetRequiredService<LikeStore>();
     }
 

@@ -32,14 +32,11 @@ public sealed class DeclarationTests : IAsyncLifetime
     public async Task A_queue_that_is_reported_as_missing_once_is_declared()
     {
         List<ushort> refusals = [];
-        var connection = WatchedConnection.Create(
-            _scenario.Connection,
-            code =>
-            {
-                refusals.Add(code);
-                return SetStateAsync("live");
-            }
-        );
+        var connection = WatchedConnection.Create(_scenario.Connection, code =>
+        {
+            refusals.Add(code);
+            return SetStateAsync("live");
+        });
 
         var mismatched = await TopologyDeclaration.DeclareAsync(connection, new MessagingOptions(), CancellationToken.None);
 

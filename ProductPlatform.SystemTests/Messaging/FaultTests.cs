@@ -174,18 +174,15 @@ public sealed class FaultTests(BreakableServers breakable) : IAsyncLifetime
     public async Task A_stopping_consumer_that_waits_for_the_database_returns_its_messages_at_once()
     {
         using var log = new FakeLoggerProvider();
-        var worker = await _scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.AddMainData();
-                MainWorker.AddWork(builder);
-                builder.Logging.AddProvider(log);
-                // No deadline ends the consumer, so it must stop by itself.
-                builder.Services.AddSingleton<TimeProvider>(new NoStopTimeout());
-                builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = 2 * Eventually.Timeout);
-            }
-        );
+        var worker = await _scenario.StartAsync("Main.Worker", builder =>
+        {
+            builder.AddMainData();
+            MainWorker.AddWork(builder);
+            builder.Logging.AddProvider(log);
+            // No deadline ends the consumer, so it must stop by itself.
+            builder.Services.AddSingleton<TimeProvider>(new NoStopTimeout());
+            builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = 2 * Eventually.Timeout);
+        });
         await _scenario.DeclareTopologyAsync();
         await using var channel = await _scenario.OpenChannelAsync();
         await Eventually.IsTrueAsync(async () => await channel.ConsumerCountAsync("main") == 1, "the database has elected the consumer");

@@ -25,21 +25,17 @@ public sealed class InboxRaceTests
         await channel.SendAsync("main", "product_deleted", "1", $"{Overtaken}");
         await channel.SendAsync("main", "product_deleted", "1", "next");
 
-        await scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.Logging.AddProvider(log);
-                builder.AddMainData();
-                builder.AddConsumer<MainDbContext, ProductEvent, OvertakenHandler>("main");
-            }
-        );
+        await scenario.StartAsync("Main.Worker", builder =>
+        {
+            builder.Logging.AddProvider(log);
+            builder.AddMainData();
+            builder.AddConsumer<MainDbContext, ProductEvent, OvertakenHandler>("main");
+        });
 
         await using var db = scenario.OpenMain();
         await Eventually.GetAsync(() => db.Set<InboxMessage>().CountAsync(), count => count == 2);
-        Assert.DoesNotContain(
-            log.Collector.GetSnapshot(),
-            record => record.Level >= LogLevel.Warning && record.Message.Contains($"{Overtaken}", StringComparison.Ordinal)
+        Assert.DoesNotContain(log.Collector.GetSnapshot(), record =>
+            record.Level >= LogLevel.Warning && record.Message.Contains($"{Overtaken}", StringComparison.Ordinal)
         );
     }
 

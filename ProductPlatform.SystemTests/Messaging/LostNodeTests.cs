@@ -88,9 +88,8 @@ public sealed class LostNodeTests : IAsyncLifetime
 
         foreach (var host in hosts)
         {
-            await WaitForHealthAsync(
-                host,
-                report => report.Entries["queues"] is { Status: HealthStatus.Degraded, Description: "not consumed, or too slowly: main" }
+            await WaitForHealthAsync(host, report =>
+                report.Entries["queues"] is { Status: HealthStatus.Degraded, Description: "not consumed, or too slowly: main" }
             );
         }
 

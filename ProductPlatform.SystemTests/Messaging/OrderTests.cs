@@ -28,15 +28,12 @@ public sealed class OrderTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Events_without_a_version_keep_their_order_when_one_has_to_wait()
     {
-        await _scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.Logging.AddProvider(_log).AddFilter("ProductPlatform.Messaging.Receiving", LogLevel.Debug);
-                builder.AddMainData();
-                builder.AddMainConsuming();
-            }
-        );
+        await _scenario.StartAsync("Main.Worker", builder =>
+        {
+            builder.Logging.AddProvider(_log).AddFilter("ProductPlatform.Messaging.Receiving", LogLevel.Debug);
+            builder.AddMainData();
+            builder.AddMainConsuming();
+        });
         await _scenario.DeclareTopologyAsync();
         await using var channel = await _scenario.OpenChannelAsync();
         await SendAsync(channel, "created");

@@ -36,15 +36,12 @@ public sealed class PoisonTests : PoisonScenario
     public async Task The_log_contains_no_control_characters_of_messages()
     {
         using var log = new FakeLoggerProvider();
-        await Scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.Logging.AddProvider(log);
-                builder.AddMainData();
-                builder.AddMainConsuming();
-            }
-        );
+        await Scenario.StartAsync("Main.Worker", builder =>
+        {
+            builder.Logging.AddProvider(log);
+            builder.AddMainData();
+            builder.AddMainConsuming();
+        });
         await Scenario.DeclareTopologyAsync();
         await using var channel = await Scenario.OpenChannelAsync();
         await channel.SendAsync("main", "\u001b[31mx\nfail: forged\u2028", "poison", "id\u001b[31m\nfail: forged\u202e");
@@ -56,9 +53,8 @@ public sealed class PoisonTests : PoisonScenario
                 ),
             "the dead letter is logged"
         );
-        Assert.DoesNotContain(
-            log.Collector.GetSnapshot(),
-            record => record.Message.Any(letter => letter is '\u001b' or '\n' or '\u2028' or '\u202e')
+        Assert.DoesNotContain(log.Collector.GetSnapshot(), record =>
+            record.Message.Any(letter => letter is '\u001b' or '\n' or '\u2028' or '\u202e')
         );
     }
 }

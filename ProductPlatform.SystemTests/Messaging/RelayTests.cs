@@ -174,16 +174,13 @@ public sealed class RelayTests : IAsyncLifetime
     [Fact]
     public async Task An_unroutable_event_stays_until_its_queue_exists_and_the_health_is_degraded()
     {
-        var api = await _scenario.StartAsync(
-            "Admin.Api",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddAdminPublishing();
-                // The regular renewal would also restore the queue.
-                builder.Services.Configure<MessagingOptions>(options => options.RenewalInterval = TimeSpan.FromHours(1));
-            }
-        );
+        var api = await _scenario.StartAsync("Admin.Api", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddAdminPublishing();
+            // The regular renewal would also restore the queue.
+            builder.Services.Configure<MessagingOptions>(options => options.RenewalInterval = TimeSpan.FromHours(1));
+        });
         await _scenario.DeclareTopologyAsync();
         await using var channel = await _scenario.OpenChannelAsync();
         await channel.QueueDeleteAsync("main");

@@ -16,24 +16,16 @@ public sealed class RenewalTests
     public async Task Deleted_bindings_exchanges_and_queues_return_without_an_event()
     {
         await using var scenario = await Scenario.CreateAsync();
-        await StartAsync(
-            scenario,
-            "admin",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddAdminPublishing();
-            }
-        );
-        await StartAsync(
-            scenario,
-            "main",
-            builder =>
-            {
-                builder.AddMainData();
-                builder.AddMainPublishing();
-            }
-        );
+        await StartAsync(scenario, "admin", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddAdminPublishing();
+        });
+        await StartAsync(scenario, "main", builder =>
+        {
+            builder.AddMainData();
+            builder.AddMainPublishing();
+        });
         await WaitUntilAllAreBoundAsync(scenario);
         await using var channel = await scenario.OpenChannelAsync();
 

@@ -136,16 +136,12 @@ public sealed class SilentHolderTests : IAsyncLifetime
         await last.ReleaseAsync();
     }
 
-    private Task<IHost> StartAsync(IdleTimeouts limits) =>
-        _scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(limits));
-                AdminWorker.AddWork(builder);
-            }
-        );
+    private Task<IHost> StartAsync(IdleTimeouts limits) => _scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(limits));
+            AdminWorker.AddWork(builder);
+        });
 
     private static LikeCountCorrector Corrector(AdminDbContext db) => new(db, Options.Create(new MessagingOptions()), TimeProvider.System);
 

@@ -34,21 +34,17 @@ public sealed class SilentShutdownTests : IAsyncLifetime
         await using var channel = await _scenario.OpenChannelAsync();
         await channel.SendAsync("main", "product_created", "not JSON", "invalid");
 
-        await AssertStopsAtEveryCommandAsync(
-            last: BasicAck,
-            async broker =>
-                await _scenario.StartAsync(
-                    "Main.Worker",
-                    builder =>
-                    {
-                        builder.AddMainData();
-                        builder.AddConsumer<MainDbContext, ProductEvent, ProductProjector>(Topology.MainQueue);
-                    },
-                    ("ConnectionStrings:messaging", broker),
-                    // In a shared database, each host would wait for the lease of the previous one.
-                    ("ConnectionStrings:maindb", await Scenario.CreateMainDatabaseAsync(_scenario.Servers))
-                )
-        );
+        await AssertStopsAtEveryCommandAsync(last: BasicAck, async broker => await _scenario.StartAsync(
+                "Main.Worker",
+                builder =>
+                {
+                    builder.AddMainData();
+                    builder.AddConsumer<MainDbContext, ProductEvent, ProductProjector>(Topology.MainQueue);
+                },
+                ("ConnectionStrings:messaging", broker),
+                // In a shared database, each host would wait for the lease of the previous one.
+                ("ConnectionStrings:maindb", await Scenario.CreateMainDatabaseAsync(_scenario.Servers))
+            ));
     }
 
     [Fact]
@@ -56,25 +52,19 @@ public sealed class SilentShutdownTests : IAsyncLifetime
     {
         var hasEvent = false;
 
-        await AssertStopsAtEveryCommandAsync(
-            last: BasicPublish,
-            async broker =>
+        await AssertStopsAtEveryCommandAsync(last: BasicPublish, async broker =>
+        {
+            var api = await _scenario.StartAdminApiAsync(("ConnectionStrings:messaging", broker), ("Messaging:ConfirmTimeout", "00:01:00"));
+            if (!hasEvent)
             {
-                var api = await _scenario.StartAdminApiAsync(
-                    ("ConnectionStrings:messaging", broker),
-                    ("Messaging:ConfirmTimeout", "00:01:00")
-                );
-                if (!hasEvent)
-                {
-                    await using var scope = api.Services.CreateAsyncScope();
-                    var products = scope.ServiceProvider.GetRequiredService<ProductImporter>();
-                    await products.ImportAsync([new ProductDraft(null, new("Mug", "/i"), 0)], "seed", CancellationToken.None);
-                    hasEvent = true;
-                }
-
-                return api;
+                await using var scope = api.Services.CreateAsyncScope();
+                var products = scope.ServiceProvider.GetRequiredService<ProductImporter>();
+                await products.ImportAsync([new ProductDraft(null, new("Mug", "/i"), 0)], "seed", CancellationToken.None);
+                hasEvent = true;
             }
-        );
+
+            return api;
+        });
 
         Assert.Equal(1, await Scenario.OutboxDepthAsync(_scenario.OpenAdmin()));
     }

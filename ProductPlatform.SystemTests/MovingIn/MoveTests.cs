@@ -54,9 +54,8 @@ public sealed class MoveTests : IAsyncLifetime
         await WaitForLikesAsync(vase.Id, 3);
 
         // Stop Flask's consumer.
-        await ChangeAsync(
-            adminApi,
-            store => store.UpdateAsync(vase.Id, new(_ => new("Tall vase", "vase.png"), "test"), null, CancellationToken.None)
+        await ChangeAsync(adminApi, store =>
+            store.UpdateAsync(vase.Id, new(_ => new("Tall vase", "vase.png"), "test"), null, CancellationToken.None)
         );
         await using var mainWorker = FullPlatform.BuildMainWorker(_scenario, Shared);
         await mainWorker.StartAsync();

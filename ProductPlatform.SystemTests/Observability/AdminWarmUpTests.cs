@@ -25,9 +25,8 @@ public sealed class AdminWarmUpTests
 
         var entries = log.GetSnapshot();
         Assert.Contains(entries, entry => entry.Message.Contains("FOR UPDATE", StringComparison.Ordinal));
-        Assert.DoesNotContain(
-            entries,
-            entry => entry.Level >= LogLevel.Error || entry.Category?.EndsWith(".WarmUp", StringComparison.Ordinal) == true
+        Assert.DoesNotContain(entries, entry =>
+            entry.Level >= LogLevel.Error || entry.Category?.EndsWith(".WarmUp", StringComparison.Ordinal) == true
         );
         Assert.Equal(before + 1, (await scenario.AddMugsAsync())[0]);
         await using var db = scenario.OpenAdmin();

@@ -24,12 +24,10 @@ internal sealed partial class PrometheusServer : IAsyncDisposable
             File.WriteAllText(Path.Combine(rules, Path.GetFileName(file)), change(File.ReadAllText(file)));
 
         var configuration = Discovery()
-            .Replace(
-                change(File.ReadAllText(Path.Combine(source, "prometheus.yml"))),
-                found =>
-                    ports.TryGetValue(found.Groups[1].Value, out var port)
-                        ? $"static_configs: [{{ targets: [\"127.0.0.1:{port}\"] }}]"
-                        : "static_configs: []"
+            .Replace(change(File.ReadAllText(Path.Combine(source, "prometheus.yml"))), found =>
+                ports.TryGetValue(found.Groups[1].Value, out var port)
+                    ? $"static_configs: [{{ targets: [\"127.0.0.1:{port}\"] }}]"
+                    : "static_configs: []"
             );
         File.WriteAllText(Path.Combine(_directory, "prometheus.yml"), configuration);
         _process = new ChildProcess(

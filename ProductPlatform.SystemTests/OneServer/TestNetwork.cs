@@ -55,18 +55,14 @@ internal static class TestNetwork
     internal static async Task<List<int>> ScanAsync(string address)
     {
         ConcurrentBag<int> open = [];
-        await Parallel.ForAsync(
-            1,
-            IPEndPoint.MaxPort + 1,
-            async (port, cancellationToken) =>
-            {
-                using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-                var connecting = socket.ConnectAsync(IPAddress.Parse(address), port, cancellationToken).AsTask();
-                await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                if (connecting.IsCompletedSuccessfully)
-                    open.Add(port);
-            }
-        );
+        await Parallel.ForAsync(1, IPEndPoint.MaxPort + 1, async (port, cancellationToken) =>
+        {
+            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            var connecting = socket.ConnectAsync(IPAddress.Parse(address), port, cancellationToken).AsTask();
+            await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (connecting.IsCompletedSuccessfully)
+                open.Add(port);
+        });
         return [.. open.Order()];
     }
 }

@@ -98,14 +98,12 @@ public sealed class CopyTests : IAsyncLifetime
         await OrderAsync(await AddAsync("Vase", [.. reasons.Keys]));
 
         var rows = (await WaitForResultAsync()).Split("<tr>");
-        Assert.All(
-            reasons,
-            failure =>
-                Assert.Contains(
-                    failure.Value,
-                    rows.Single(row => row.Contains($">{failure.Key}<", StringComparison.Ordinal)),
-                    StringComparison.Ordinal
-                )
+        Assert.All(reasons, failure =>
+            Assert.Contains(
+                failure.Value,
+                rows.Single(row => row.Contains($">{failure.Key}<", StringComparison.Ordinal)),
+                StringComparison.Ordinal
+            )
         );
         Assert.Equal(reasons.Keys, (await ReadAsync("Vase")).GetPictures());
         Assert.Equal(0, _host.Downloads);

@@ -144,11 +144,8 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         Task<bool> deletion = null!;
 
         // The deletion starts before the commit of the product.
-        await importer.ImportAsync(
-            [new ProductDraft(null, new("Stool", image), 0)],
-            "test",
-            CancellationToken.None,
-            _ => deletion = pictures.DeleteUnusedAsync(name, oldest, _ => Task.CompletedTask, CancellationToken.None)
+        await importer.ImportAsync([new ProductDraft(null, new("Stool", image), 0)], "test", CancellationToken.None, _ =>
+            deletion = pictures.DeleteUnusedAsync(name, oldest, _ => Task.CompletedTask, CancellationToken.None)
         );
 
         Assert.False(await deletion);

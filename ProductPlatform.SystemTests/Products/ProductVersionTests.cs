@@ -21,14 +21,11 @@ public sealed class ProductVersionTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _platform = await FullPlatform.StartAsync();
-        _operator = await _platform.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddResync(_platform.MainUrl);
-            }
-        );
+        _operator = await _platform.Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddResync(_platform.MainUrl);
+        });
     }
 
     public async Task DisposeAsync() => await _platform.DisposeAsync();
@@ -59,20 +56,16 @@ public sealed class ProductVersionTests : IAsyncLifetime
         await _platform.MainSqlAsync($"DELETE FROM product");
         var reads = new ReadHooks(
             ("SELECT DISTINCT", RestoreAsync),
-            (
-                "STRAIGHT_JOIN product_history",
-                () => _platform.ChangeAsync(store => store.DeleteAsync(product, null, "test", CancellationToken.None))
+            ("STRAIGHT_JOIN product_history", () =>
+                _platform.ChangeAsync(store => store.DeleteAsync(product, null, "test", CancellationToken.None))
             )
         );
-        var host = await _platform.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(reads));
-                builder.AddResync(_platform.MainUrl);
-            }
-        );
+        var host = await _platform.Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.Services.ConfigureDbContext<AdminDbContext>(options => options.AddInterceptors(reads));
+            builder.AddResync(_platform.MainUrl);
+        });
 
         await ResyncAsync(host);
         await RestoreAsync();

@@ -21,14 +21,11 @@ public sealed class RandomChangeTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _platform = await FullPlatform.StartAsync();
-        _operator = await _platform.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddResync(_platform.MainUrl);
-            }
-        );
+        _operator = await _platform.Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddResync(_platform.MainUrl);
+        });
     }
 
     public async Task DisposeAsync() => await _platform.DisposeAsync();

@@ -250,14 +250,11 @@ public sealed class ResyncTests : IAsyncLifetime
 
     private async Task<ResyncResult> ResyncAsync()
     {
-        var host = await _platform.Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddResync(_platform.MainUrl);
-            }
-        );
+        var host = await _platform.Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddResync(_platform.MainUrl);
+        });
         await using var scope = host.Services.CreateAsyncScope();
         return await ResyncCommand.RunAsync(scope.ServiceProvider, CancellationToken.None);
     }

@@ -223,14 +223,11 @@ public sealed class SampleRemovalTests : IAsyncLifetime
     public async Task The_sample_likes_may_reach_Main_before_their_products()
     {
         await _scenario.StartAdminApiAsync();
-        await _scenario.StartAsync(
-            "Main.Worker",
-            builder =>
-            {
-                builder.AddMainData();
-                builder.AddConsumer<MainDbContext, ShopChanged, ShopProjector>(Topology.ShopQueue);
-            }
-        );
+        await _scenario.StartAsync("Main.Worker", builder =>
+        {
+            builder.AddMainData();
+            builder.AddConsumer<MainDbContext, ShopChanged, ShopProjector>(Topology.ShopQueue);
+        });
         await using var main = _scenario.OpenMain();
         await Eventually.IsTrueAsync(() => main.Likes.AnyAsync(), "Main has the likes");
         Assert.False(await main.Products.AnyAsync(product => product.DeletedAt == null));

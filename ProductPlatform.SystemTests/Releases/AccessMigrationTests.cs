@@ -34,9 +34,8 @@ public sealed class AccessMigrationTests
             ["EDITOR1"],
             await DatabaseImage.QueryAsync(released.Database, "SELECT account FROM sign_in_failures WHERE address = 'a'")
         );
-        Assert.DoesNotContain(
-            await DatabaseImage.ReadRowsAsync(released.Database),
-            row => row.Contains("Teapot-", StringComparison.OrdinalIgnoreCase)
+        Assert.DoesNotContain(await DatabaseImage.ReadRowsAsync(released.Database), row =>
+            row.Contains("Teapot-", StringComparison.OrdinalIgnoreCase)
         );
     }
 

@@ -103,13 +103,11 @@ public sealed class CookieTests(DashboardFixture dashboard) : IAsyncLifetime, IC
         Assert.NotNull(await visitor.SignInAsync(user.UserName!, TestPassword.Text));
         await visitor.PostStatusAsync("/admin/preferences", ("theme", "dark"));
 
-        Assert.All(
-            _cookies.GetAllCookies(),
-            cookie =>
-                Assert.True(
-                    cookie.Secure && cookie.Name.StartsWith("__Secure-", StringComparison.Ordinal) && cookie.Path == "/admin",
-                    cookie.Name
-                )
+        Assert.All(_cookies.GetAllCookies(), cookie =>
+            Assert.True(
+                cookie.Secure && cookie.Name.StartsWith("__Secure-", StringComparison.Ordinal) && cookie.Path == "/admin",
+                cookie.Name
+            )
         );
         Assert.Equal(200, await visitor.StatusAsync("/admin"));
         await using var shop = _shop.StartWith(certificate);

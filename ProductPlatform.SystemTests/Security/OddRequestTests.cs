@@ -11,13 +11,10 @@ public sealed class OddRequestTests(DashboardFixture dashboard) : IClassFixture<
     [Fact]
     public async Task A_form_that_arrives_too_slowly_is_rejected_with_a_reason()
     {
-        await using var app = AdminApp.Start(
-            dashboard.Database,
-            dashboard.Broker,
-            services =>
-                services.PostConfigure<KestrelServerOptions>(server =>
-                    server.Limits.MinRequestBodyDataRate = new MinDataRate(bytesPerSecond: 1000, gracePeriod: TimeSpan.FromSeconds(1.1))
-                )
+        await using var app = AdminApp.Start(dashboard.Database, dashboard.Broker, services =>
+            services.PostConfigure<KestrelServerOptions>(server =>
+                server.Limits.MinRequestBodyDataRate = new MinDataRate(bytesPerSecond: 1000, gracePeriod: TimeSpan.FromSeconds(1.1))
+            )
         );
         using var client = new TcpClient();
         await client.ConnectAsync(app.ClientOptions.BaseAddress.Host, app.ClientOptions.BaseAddress.Port);

@@ -145,9 +145,8 @@ public sealed class ReadingWorkTests
     }
 
     private static void AssertRefused(string reason, byte[] file, int maxMegabytes) =>
-        AssertAllocates(
-            maxMegabytes,
-            () => Assert.Contains(reason, Assert.Throws<SpreadsheetException>(() => Read(file, _ => { })).Message, StringComparison.Ordinal)
+        AssertAllocates(maxMegabytes, () =>
+            Assert.Contains(reason, Assert.Throws<SpreadsheetException>(() => Read(file, _ => { })).Message, StringComparison.Ordinal)
         );
 
     private static void AssertAllocates(int maxMegabytes, Action action)

@@ -18,10 +18,8 @@ public sealed class WebKitOwnerTests(DashboardFixture dashboard) : IClassFixture
     public async Task An_owner_adds_changes_and_imports_products_and_loses_nothing_on_the_way()
     {
         var owner = await dashboard.AddUserAsync(user => user.IsSuperuser = true);
-        await using var app = AdminApp.Start(
-            dashboard.Database,
-            dashboard.Broker,
-            services => services.AddSingleton<IStartupFilter>(_gate)
+        await using var app = AdminApp.Start(dashboard.Database, dashboard.Broker, services =>
+            services.AddSingleton<IStartupFilter>(_gate)
         );
         await using var browser = await WebKitBrowser.StartAsync(app.ClientOptions.BaseAddress);
         await browser.GoAsync("/admin/login");

@@ -135,13 +135,11 @@ public sealed class AdminCacheHeaderTests(DashboardFixture dashboard) : CacheHea
         client.DefaultRequestHeaders.Authorization = new("Bearer", await dashboard.AddTokenAsync(user.User!, "products:write"));
         var id = (int)(await client.ExpectAsync(201, "POST", "/api/v2/products", """{"title":"Kettle"}"""))["id"]!;
 
-        Assert.DoesNotContain(
-            await FindNotPrivateAsync(user.Http, dashboard.App.Services, id),
-            path => path.StartsWith("/admin", StringComparison.Ordinal)
+        Assert.DoesNotContain(await FindNotPrivateAsync(user.Http, dashboard.App.Services, id), path =>
+            path.StartsWith("/admin", StringComparison.Ordinal)
         );
-        Assert.DoesNotContain(
-            await FindNotPrivateAsync(client, dashboard.App.Services, id),
-            path => !path.StartsWith("/scalar/", StringComparison.Ordinal)
+        Assert.DoesNotContain(await FindNotPrivateAsync(client, dashboard.App.Services, id), path =>
+            !path.StartsWith("/scalar/", StringComparison.Ordinal)
         );
         Assert.Equal((200, PrivateRevalidated), await SendAsync(client, "GET", $"/api/v2/products/{id}"));
     }

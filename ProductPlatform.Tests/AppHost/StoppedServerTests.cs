@@ -14,54 +14,47 @@ public sealed class StoppedServerTests(PlatformFixture platform)
         var liked = await client.PublishAsync("Vase");
         var created = 0;
 
-        await WithoutAsync(
-            platform.RabbitMq,
-            async () =>
-            {
-                var answers = await GetAllHealthAsync(answer => answer.Contains("degraded"));
-                Assert.All(answers, answer => Assert.Equal((HttpStatusCode.OK, true), (answer.Status, answer.Contains("degraded"))));
+        await WithoutAsync(platform.RabbitMq, async () =>
+        {
+            var answers = await GetAllHealthAsync(answer => answer.Contains("degraded"));
+            Assert.All(answers, answer => Assert.Equal((HttpStatusCode.OK, true), (answer.Status, answer.Contains("degraded"))));
 
-                var admin = await HealthAsync("admin-api", "/api/health", answer => answer.Contains("degraded"));
-                var main = await HealthAsync("main-api", "/flask/api/health", answer => answer.Contains("degraded"));
-                Assert.Equal(
-                    """200 {"status":"degraded","database":"connected","messaging":"disconnected","service":"admin"}""",
-                    admin.ToString()
-                );
-                Assert.Equal(
-                    """200 {"status":"degraded","database":"connected","messaging":"disconnected","service":"main"}""",
-                    main.ToString()
-                );
+            var admin = await HealthAsync("admin-api", "/api/health", answer => answer.Contains("degraded"));
+            var main = await HealthAsync("main-api", "/flask/api/health", answer => answer.Contains("degraded"));
+            Assert.Equal(
+                """200 {"status":"degraded","database":"connected","messaging":"disconnected","service":"admin"}""",
+                admin.ToString()
+            );
+            Assert.Equal(
+                """200 {"status":"degraded","database":"connected","messaging":"disconnected","service":"main"}""",
+                main.ToString()
+            );
 
-                created = await client.CreateAsync("Bowl");
-                await client.LikeAsync(liked);
-            }
-        );
+            created = await client.CreateAsync("Bowl");
+            await client.LikeAsync(liked);
+        });
 
         Assert.Equal("Bowl", (await client.WaitForMainAsync(created, product => product is not null))!.Title);
         Assert.Equal(1, await client.WaitForLikesAsync(liked));
     }
 
     [Fact]
-    public Task Without_the_database_all_services_are_unhealthy() =>
-        WithoutAsync(
-            platform.MySql,
-            async () =>
-            {
-                var answers = await GetAllHealthAsync(answer => answer.Status == HttpStatusCode.ServiceUnavailable);
-                Assert.All(answers, answer => Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.Status));
+    public Task Without_the_database_all_services_are_unhealthy() => WithoutAsync(platform.MySql, async () =>
+        {
+            var answers = await GetAllHealthAsync(answer => answer.Status == HttpStatusCode.ServiceUnavailable);
+            Assert.All(answers, answer => Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.Status));
 
-                var admin = await HealthAsync("admin-api", "/api/health", answer => answer.Contains("unhealthy"));
-                var main = await HealthAsync("main-api", "/flask/api/health", answer => answer.Contains("unhealthy"));
-                Assert.Equal(
-                    """500 {"status":"unhealthy","database":"disconnected","messaging":"connected","service":"admin"}""",
-                    admin.ToString()
-                );
-                Assert.Equal(
-                    """500 {"status":"unhealthy","database":"disconnected","messaging":"connected","service":"main"}""",
-                    main.ToString()
-                );
-            }
-        );
+            var admin = await HealthAsync("admin-api", "/api/health", answer => answer.Contains("unhealthy"));
+            var main = await HealthAsync("main-api", "/flask/api/health", answer => answer.Contains("unhealthy"));
+            Assert.Equal(
+                """500 {"status":"unhealthy","database":"disconnected","messaging":"connected","service":"admin"}""",
+                admin.ToString()
+            );
+            Assert.Equal(
+                """500 {"status":"unhealthy","database":"disconnected","messaging":"connected","service":"main"}""",
+                main.ToString()
+            );
+        });
 
     private async Task WithoutAsync(ServerControl server, Func<Task> test)
     {

@@ -114,9 +114,8 @@ public sealed class ArchitectureTests
     [Theory]
     [MemberData(nameof(Forbidden))]
     public void A_project_has_no_forbidden_references(string project, string forbidden) =>
-        Assert.DoesNotContain(
-            ProductAssembly.All.Single(assembly => assembly.Name == project).References,
-            reference => reference.StartsWith(forbidden, StringComparison.Ordinal)
+        Assert.DoesNotContain(ProductAssembly.All.Single(assembly => assembly.Name == project).References, reference =>
+            reference.StartsWith(forbidden, StringComparison.Ordinal)
         );
 
     // ProductPlatform.Hosting uses the client for its health check.

@@ -25,9 +25,8 @@ public sealed class MigrationSqlTests
         Assert.Equal(up, Hash(migrator.GenerateScript(Migration.InitialDatabase, firstWithModel)));
         Assert.Equal(down, Hash(migrator.GenerateScript(firstWithModel, Migration.InitialDatabase)));
         // 'dotnet ef migrations remove' restores the snapshot from the model of the migration before.
-        Assert.All(
-            assembly.Migrations.Values.SkipWhile(type => type.Name != firstWithModel),
-            type => Assert.NotEmpty(assembly.CreateMigration(type, db.Database.ProviderName!).TargetModel.GetEntityTypes())
+        Assert.All(assembly.Migrations.Values.SkipWhile(type => type.Name != firstWithModel), type =>
+            Assert.NotEmpty(assembly.CreateMigration(type, db.Database.ProviderName!).TargetModel.GetEntityTypes())
         );
     }
 

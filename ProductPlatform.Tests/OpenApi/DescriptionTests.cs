@@ -64,16 +64,12 @@ public sealed class DescriptionTests(DescriptionFixture apis) : IClassFixture<De
 
         Assert.Equal("bearer", (string?)document["components"]!["securitySchemes"]!["Bearer"]!["scheme"]);
         Assert.NotEmpty(Operations(document));
-        Assert.All(
-            Operations(document),
-            operation =>
-                Assert.Equal(
-                    operation.Name.StartsWith("get /api/products", StringComparison.Ordinal) ? "[{},{\"Bearer\":[]}]"
-                        : operation.Name.StartsWith("get ", StringComparison.Ordinal) && !IsVersioned(operation.Name) ? "[]"
-                        : expected,
-                    operation.Value["security"]!.ToJsonString()
-                )
-        );
+        Assert.All(Operations(document), operation => Assert.Equal(
+                operation.Name.StartsWith("get /api/products", StringComparison.Ordinal) ? "[{},{\"Bearer\":[]}]"
+                    : operation.Name.StartsWith("get ", StringComparison.Ordinal) && !IsVersioned(operation.Name) ? "[]"
+                    : expected,
+                operation.Value["security"]!.ToJsonString()
+            ));
     }
 
     [Theory]

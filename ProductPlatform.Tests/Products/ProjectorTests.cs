@@ -31,9 +31,8 @@ public sealed class ProjectorTests : IAsyncLifetime
         await using var db = _scenario.OpenMain();
         var products = await db.Products.ToListAsync();
         Assert.Equal(24, products.Count);
-        Assert.All(
-            products,
-            product => Assert.True(product is { Version: 4, DeletedAt: not null }, $"product {product.Id} is at version {product.Version}")
+        Assert.All(products, product =>
+            Assert.True(product is { Version: 4, DeletedAt: not null }, $"product {product.Id} is at version {product.Version}")
         );
     }
 

@@ -57,9 +57,8 @@ public sealed class SecondFactorSetupTests(DashboardFixture dashboard) : IClassF
             db.Database.SqlQuery<byte[]>($"SELECT hash AS Value FROM recovery_codes WHERE user_id = {person.User.Id}").ToListAsync()
         );
         Assert.Equal(10, stored.Count);
-        Assert.DoesNotContain(
-            stored,
-            hash => codes.Any(code => System.Text.Encoding.Latin1.GetString(hash).Contains(code[..5], StringComparison.Ordinal))
+        Assert.DoesNotContain(stored, hash =>
+            codes.Any(code => System.Text.Encoding.Latin1.GetString(hash).Contains(code[..5], StringComparison.Ordinal))
         );
         Assert.Equal(WrongCode, await dashboard.App.SignInAsync(person.User, person.RecoveryCodes[0]));
         Assert.Equal("/admin", await dashboard.App.SignInAsync(person.User, codes[0]));

@@ -26,9 +26,8 @@ public sealed class TypedNameTests(DashboardFixture dashboard) : IClassFixture<D
             found => found.Count == 3
         );
         Assert.Equal(["no such account", "too many failures", "no link for a forgotten password: no such account"], reasons);
-        Assert.DoesNotContain(
-            await DatabaseImage.ReadRowsAsync(dashboard.Database),
-            row => row.Contains(password, StringComparison.OrdinalIgnoreCase)
+        Assert.DoesNotContain(await DatabaseImage.ReadRowsAsync(dashboard.Database), row =>
+            row.Contains(password, StringComparison.OrdinalIgnoreCase)
         );
     }
 }

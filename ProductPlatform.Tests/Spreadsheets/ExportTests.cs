@@ -26,30 +26,24 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     {
         var pieces = "'~\"~,~;~|~\t~\r~\n~ ~=~-~+~@~<~&~\\~\u0001~\u001F~\u00A0~\uFEFF~\uFFFF~😀~é~007~1e5~#N/A~_x0041_~_x0041~Total~title";
         var texts = Gen.OneOf<string>(pieces.Split('~')).Array[0, 5].Select(parts => string.Concat(parts));
-        var drafts = Gen.Select(
-            texts,
-            texts,
-            texts,
-            Gen.ULong[0, 5_000_000_000],
-            Gen.Bool,
-            (start, end, image, likes, isHidden) =>
-                new ProductDraft(
-                    null,
-                    new($"{start} {_word} {end}", image)
-                    {
-                        Details = new()
-                        {
-                            Description = $"<p>{start}{end}.",
-                            Price = likes % 100_000 / 1000m,
-                            Sku = $"={likes}{_word}",
-                            Category = $"a > {start}, b",
-                        },
-                    },
-                    likes
-                )
+        var drafts = Gen.Select(texts, texts, texts, Gen.ULong[0, 5_000_000_000], Gen.Bool, (start, end, image, likes, isHidden) =>
+            new ProductDraft(
+                null,
+                new($"{start} {_word} {end}", image)
                 {
-                    IsHidden = isHidden,
-                }
+                    Details = new()
+                    {
+                        Description = $"<p>{start}{end}.",
+                        Price = likes % 100_000 / 1000m,
+                        Sku = $"={likes}{_word}",
+                        Category = $"a > {start}, b",
+                    },
+                },
+                likes
+            )
+            {
+                IsHidden = isHidden,
+            }
         );
         await AddAsync(drafts.Array[300].Generate(new PCG(1, 1), null, out _));
         using var visitor = await dashboard.VisitAsSuperuserAsync();

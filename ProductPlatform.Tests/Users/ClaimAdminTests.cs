@@ -64,15 +64,11 @@ public sealed class ClaimAdminTests : IAsyncLifetime
     public async Task Without_an_administrator_of_a_laptop_only_a_generated_password_is_removed()
     {
         await AddAsync("grace", "grace@example.com");
-        await AddAsync(
-            "admin",
-            "admin@localhost",
-            user =>
-            {
-                user.InitialPasswordHash = TestPassword.Hash;
-                user.IsSuperuser = false;
-            }
-        );
+        await AddAsync("admin", "admin@localhost", user =>
+        {
+            user.InitialPasswordHash = TestPassword.Hash;
+            user.IsSuperuser = false;
+        });
 
         Assert.Equal("", await ClaimAsync());
 

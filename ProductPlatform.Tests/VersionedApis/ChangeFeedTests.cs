@@ -37,17 +37,12 @@ public sealed class ChangeFeedTests(VersionedApiFixture apis) : IClassFixture<Ve
     public async Task Concurrent_readers_get_each_change_of_concurrent_writers_once_and_in_order()
     {
         Reader[] readers = [await StartReaderAsync(), await StartReaderAsync(), await StartReaderAsync()];
-        var writing = Parallel.ForAsync(
-            0,
-            40,
-            new ParallelOptions { MaxDegreeOfParallelism = 8 },
-            async (_, _) =>
-            {
-                var id = await apis.CreateAsync(new { title = "Mug" });
-                await apis.Admin.ExpectAsync(202, "PUT", $"/api/products/{id}", """{"title":"Cup","image":"i"}""");
-                await apis.Admin.ExpectAsync(204, "DELETE", $"/api/v2/products/{id}");
-            }
-        );
+        var writing = Parallel.ForAsync(0, 40, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (_, _) =>
+        {
+            var id = await apis.CreateAsync(new { title = "Mug" });
+            await apis.Admin.ExpectAsync(202, "PUT", $"/api/products/{id}", """{"title":"Cup","image":"i"}""");
+            await apis.Admin.ExpectAsync(204, "DELETE", $"/api/v2/products/{id}");
+        });
 
         await Task.WhenAll(readers.Select(FollowAsync).Append(writing));
 

@@ -25,28 +25,22 @@ public sealed class JsonBodyPropertyTests
         Strings.Select(text => $$"""[{"title": {{text}}}]""")
     );
 
-    private static readonly Gen<string> Objects = Gen.Select(
-            Gen.OneOf<string>(Strings, Gen.Const("\"title\"")),
-            Values,
-            (name, value) => $"{name}: {value}"
+    private static readonly Gen<string> Objects = Gen.Select(Gen.OneOf<string>(Strings, Gen.Const("\"title\"")), Values, (name, value) =>
+            $"{name}: {value}"
         )
         .Array[0, 6]
         .Select(members => $"{{{string.Join(",\n", members)}}}");
 
     [Fact]
-    public void Both_read_the_same_values() =>
-        Assert.All(
-            Generate(Objects),
-            json =>
+    public void Both_read_the_same_values() => Assert.All(Generate(Objects), json =>
+        {
+            using var document = JsonDocument.Parse(json);
+            var data = JsonBody.Read(Encoding.UTF8.GetBytes(json));
+            foreach (var member in document.RootElement.EnumerateObject())
             {
-                using var document = JsonDocument.Parse(json);
-                var data = JsonBody.Read(Encoding.UTF8.GetBytes(json));
-                foreach (var member in document.RootElement.EnumerateObject())
-                {
-                    AssertSame(document.RootElement.GetProperty(member.Name), data[member.Name]);
-                }
+                AssertSame(document.RootElement.GetProperty(member.Name), data[member.Name]);
             }
-        );
+        });
 
     [Fact]
     public void Both_refuse_the_same_bodies()
@@ -57,15 +51,12 @@ public sealed class JsonBodyPropertyTests
             from replacement in Gen.OneOf<string>("", "\"", "\\", ",", "}", "]", "0", "\n", "} {")
             select json[..place] + replacement + json[(place + 1)..];
 
-        Assert.All(
-            Generate(damaged),
-            json =>
-            {
-                var bytes = Encoding.UTF8.GetBytes(json);
-                var isValid = Record.Exception(() => JsonDocument.Parse(bytes).Dispose()) is null;
-                Assert.Equal(isValid ? null : typeof(ApiException), Record.Exception(() => JsonBody.Read(bytes))?.GetType());
-            }
-        );
+        Assert.All(Generate(damaged), json =>
+        {
+            var bytes = Encoding.UTF8.GetBytes(json);
+            var isValid = Record.Exception(() => JsonDocument.Parse(bytes).Dispose()) is null;
+            Assert.Equal(isValid ? null : typeof(ApiException), Record.Exception(() => JsonBody.Read(bytes))?.GetType());
+        });
     }
 
     // The seed of Check.Sample fixes only the first case.

@@ -79,9 +79,8 @@ public sealed class RestoredAccessTests : IDisposable
     {
         var changes = new SettingsFile("Smtp__Host=a\nSmtp__Port=many\nSmtp__From=b").Variables.ToDictionary();
 
-        var valid = await RestoredSettings.SelectValidAsync(
-            changes,
-            added => Task.FromResult(!added.ContainsKey("Smtp__Port") && added.ContainsKey("Smtp__Host") == added.ContainsKey("Smtp__From"))
+        var valid = await RestoredSettings.SelectValidAsync(changes, added =>
+            Task.FromResult(!added.ContainsKey("Smtp__Port") && added.ContainsKey("Smtp__Host") == added.ContainsKey("Smtp__From"))
         );
 
         Assert.Equal(["Smtp__Host", "Smtp__From"], valid.Keys);

@@ -43,11 +43,8 @@ public sealed class MailTextTests
             Gen.Int[1, 254].Array[4].Select(parts => string.Join('.', parts)),
             Phones.Any.Select(phone => phone.International)
         );
-        var texts = Gen.Select(
-            Gen.OneOf("", "go ", "“"),
-            addresses,
-            Gen.OneOf(".", "。", "．", "\u2024"),
-            (start, address, dot) => start + address.Replace(".", dot, StringComparison.Ordinal)
+        var texts = Gen.Select(Gen.OneOf("", "go ", "“"), addresses, Gen.OneOf(".", "。", "．", "\u2024"), (start, address, dot) =>
+            start + address.Replace(".", dot, StringComparison.Ordinal)
         );
 
         texts.ForAll(text =>

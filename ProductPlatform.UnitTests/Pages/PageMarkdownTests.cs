@@ -66,11 +66,8 @@ public sealed class PageMarkdownTests
         var lines = Gen.OneOf(
             Words.Any.Joined(" ", 1, 4),
             Gen.Select(Words.Any, Words.Any, Gen.OneOf("(*)", "[*]", "(**)"), (one, other, mark) => $"{one} {mark}/{other} {mark}"),
-            Gen.Select(
-                Gen.OneOf("> ", ">", "+ ", ">= "),
-                Gen.OneOf("50 €", "€50", "CHF 7.50", "2 kg"),
-                Words.Any,
-                (sign, amount, word) => $"{sign}{amount}: {word}"
+            Gen.Select(Gen.OneOf("> ", ">", "+ ", ">= "), Gen.OneOf("50 €", "€50", "CHF 7.50", "2 kg"), Words.Any, (sign, amount, word) =>
+                $"{sign}{amount}: {word}"
             ),
             Words.Any.Select(word => $"{word}: ___/___/_____")
         );

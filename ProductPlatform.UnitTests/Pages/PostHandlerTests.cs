@@ -68,13 +68,11 @@ public sealed class PostHandlerTests
         Type[] committing = [typeof(ProductCreator), typeof(CredentialCheck)];
 
         Assert.Contains("Products.Bulk.ChangeSelectedModel.OnPostAsync", inTransaction.Select(GetName));
-        Assert.DoesNotContain(
-            inTransaction,
-            handler =>
-                handler
-                    .ReflectedType!.GetConstructors()
-                    .SelectMany(constructor => constructor.GetParameters())
-                    .Any(parameter => committing.Contains(parameter.ParameterType))
+        Assert.DoesNotContain(inTransaction, handler =>
+            handler
+                .ReflectedType!.GetConstructors()
+                .SelectMany(constructor => constructor.GetParameters())
+                .Any(parameter => committing.Contains(parameter.ParameterType))
         );
     }
 

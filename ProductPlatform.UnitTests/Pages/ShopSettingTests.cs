@@ -39,10 +39,8 @@ public sealed class ShopSettingTests
         string[] names = [.. ShopRules.All.OfType<TextSettingRule>().Select(rule => rule.Name), "countsVisits", "showsName"];
         var texts = Gen.OneOf(
             Gen.OneOf("", " ", "de", "DE", "EUR", "true", "false", "#00695C", "portrait", "kai@ton.example", "+44 20 7946 0000", "a\r\nb"),
-            Gen.Select(
-                Gen.OneOf("a", "ß", "🫖", "https://a.example/"),
-                Gen.Int[1, 520],
-                (part, count) => string.Concat(Enumerable.Repeat(part, count))
+            Gen.Select(Gen.OneOf("a", "ß", "🫖", "https://a.example/"), Gen.Int[1, 520], (part, count) =>
+                string.Concat(Enumerable.Repeat(part, count))
             )
         );
 

@@ -14,22 +14,16 @@ public sealed class PricePropertyTests
     private static readonly BulkChange End = new() { EndsSale = true };
 
     /// <summary>Few round amounts make equal prices frequent.</summary>
-    private static readonly Gen<decimal> Amount = Gen.Select(
-        Gen.Bool,
-        Gen.Int[1, 20_000],
-        (isRound, cents) => isRound ? 20m * (1 + cents % 8) : cents / 100m
+    private static readonly Gen<decimal> Amount = Gen.Select(Gen.Bool, Gen.Int[1, 20_000], (isRound, cents) =>
+        isRound ? 20m * (1 + cents % 8) : cents / 100m
     );
 
     /// <summary>A program can have stored any former price.</summary>
-    private static readonly Gen<ProductContent> Products = Gen.Select(
-        Amount,
-        Amount,
-        Gen.Bool,
-        (price, former, hasFormer) =>
-            new ProductContent("Clock", "/clock.svg")
-            {
-                Details = new() { Price = price, FormerPrice = hasFormer ? former : null },
-            }
+    private static readonly Gen<ProductContent> Products = Gen.Select(Amount, Amount, Gen.Bool, (price, former, hasFormer) =>
+        new ProductContent("Clock", "/clock.svg")
+        {
+            Details = new() { Price = price, FormerPrice = hasFormer ? former : null },
+        }
     );
 
     private static readonly Gen<BulkChange> Sales = Gen.Select(
@@ -39,27 +33,19 @@ public sealed class PricePropertyTests
         (by, isPercentage, rounding) => new BulkChange { Price = new(by, isPercentage, Roundings[rounding]), IsSale = true }
     );
 
-    private static readonly Gen<BulkChange> GeneralChanges = Gen.Select(
-        Sales,
-        Gen.Int[-20, 40],
-        Gen.Int[0, 5],
-        (sale, by, chance) => new BulkChange { Price = sale.Price! with { Difference = by }, IncludesReduced = chance > 0 }
+    private static readonly Gen<BulkChange> GeneralChanges = Gen.Select(Sales, Gen.Int[-20, 40], Gen.Int[0, 5], (sale, by, chance) =>
+        new BulkChange { Price = sale.Price! with { Difference = by }, IncludesReduced = chance > 0 }
     );
 
-    private static readonly Gen<Step> Steps = Gen.Select(
-        Gen.Int[0, 4],
-        Sales,
-        GeneralChanges,
-        Amount,
-        (kind, sale, general, amount) =>
-            kind switch
-            {
-                0 => new Step($"sale {sale.Price}", AsksForSale: true, content => Apply(content, sale)),
-                1 => new Step($"change {general.Price}", AsksForSale: false, content => Apply(content, general)),
-                2 => new Step("end", AsksForSale: false, content => Apply(content, End)),
-                3 => new Step($"price {amount}", AsksForSale: false, content => Type(content, ProductField.Price, amount)),
-                _ => new Step($"former price {amount}", AsksForSale: true, content => Type(content, ProductField.FormerPrice, amount)),
-            }
+    private static readonly Gen<Step> Steps = Gen.Select(Gen.Int[0, 4], Sales, GeneralChanges, Amount, (kind, sale, general, amount) =>
+        kind switch
+        {
+            0 => new Step($"sale {sale.Price}", AsksForSale: true, content => Apply(content, sale)),
+            1 => new Step($"change {general.Price}", AsksForSale: false, content => Apply(content, general)),
+            2 => new Step("end", AsksForSale: false, content => Apply(content, End)),
+            3 => new Step($"price {amount}", AsksForSale: false, content => Type(content, ProductField.Price, amount)),
+            _ => new Step($"former price {amount}", AsksForSale: true, content => Type(content, ProductField.FormerPrice, amount)),
+        }
     );
 
     [Fact]

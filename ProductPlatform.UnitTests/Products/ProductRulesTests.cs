@@ -18,15 +18,12 @@ public sealed class ProductRulesTests
 
     [Fact]
     public void Each_text_of_the_details_has_a_rule() =>
-        Assert.All(
-            typeof(ProductDetails).GetProperties().Where(property => property.PropertyType == typeof(string)),
-            property =>
-            {
-                var rule = (DetailRule)ProductRules.Find(property.Name);
-                var details = rule.Write(Mug, "text").Details;
-                Assert.Equal(("text", "text"), (property.GetValue(details), rule.Read(details)));
-            }
-        );
+        Assert.All(typeof(ProductDetails).GetProperties().Where(property => property.PropertyType == typeof(string)), property =>
+        {
+            var rule = (DetailRule)ProductRules.Find(property.Name);
+            var details = rule.Write(Mug, "text").Details;
+            Assert.Equal(("text", "text"), (property.GetValue(details), rule.Read(details)));
+        });
 
     [Theory]
     [MemberData(nameof(TextFields))]

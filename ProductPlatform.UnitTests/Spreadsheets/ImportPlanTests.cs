@@ -103,10 +103,8 @@ public sealed class ImportPlanTests
 
             var filled = lines.Index().Where(line => line.Item != header && !string.IsNullOrWhiteSpace(line.Item));
             Assert.Equal(filled.Select(line => line.Index + 1), plan.Lines.Select(line => line.Number));
-            Assert.All(
-                plan.Lines,
-                line =>
-                    Assert.True(line.IsImported || line.Outcome == RowOutcome.Variant || line.Reason is not null || line.Errors.Count > 0)
+            Assert.All(plan.Lines, line =>
+                Assert.True(line.IsImported || line.Outcome == RowOutcome.Variant || line.Reason is not null || line.Errors.Count > 0)
             );
             Assert.Distinct(plan.Drafts.Select(draft => draft.Id).OfType<int>());
             outcomes.UnionWith(plan.Lines.Select(line => line.Outcome));

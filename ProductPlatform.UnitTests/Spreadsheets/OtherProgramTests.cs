@@ -53,11 +53,8 @@ public sealed class OtherProgramTests
     [Fact]
     public void A_generated_key_is_no_SKU_and_still_finds_its_product()
     {
-        var keys = Gen.Select(
-            Gen.Guid,
-            Gen.OneOf("D", "N"),
-            Gen.OneOf("", "product_"),
-            (id, format, prefix) => prefix + id.ToString(format)
+        var keys = Gen.Select(Gen.Guid, Gen.OneOf("D", "N"), Gen.OneOf("", "product_"), (id, format, prefix) =>
+            prefix + id.ToString(format)
         );
 
         Gen.Select(keys, Gen.OneOf("handleId|name|sku", "handleId|name|price", "id|name|price"))

@@ -53,9 +53,8 @@ public sealed class ShownNumberTests
     [InlineData("1234.57", 2, 4, 7, 8, 39, 40, 43, 44)]
     [InlineData(null, 0, 9, 10, 11, 12, 14, 20, 46, 47, 48, 49)]
     public void Built_in_formats_have_places_but_no_currency(string? shown, params int[] formats) =>
-        Assert.All(
-            formats.Select(format => Read(new() { BuiltInFormat = format }, 2, "1234.5678")),
-            cell => Assert.Equal((Parse(shown), null), (cell.ShownNumber, cell.Currency))
+        Assert.All(formats.Select(format => Read(new() { BuiltInFormat = format }, 2, "1234.5678")), cell =>
+            Assert.Equal((Parse(shown), null), (cell.ShownNumber, cell.Currency))
         );
 
     private static decimal? Parse(string? number) => number is null ? null : decimal.Parse(number, CultureInfo.InvariantCulture);

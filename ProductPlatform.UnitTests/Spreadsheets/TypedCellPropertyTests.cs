@@ -93,10 +93,8 @@ public sealed class TypedCellPropertyTests
 
     [Fact]
     public void A_path_of_categories_is_divided_into_its_names() =>
-        Gen.Select(
-                Sentence.Array[1, 4],
-                Gen.OneOf(">", " > ").Typeset(),
-                (names, separator) => (names, text: string.Join(separator, names))
+        Gen.Select(Sentence.Array[1, 4], Gen.OneOf(">", " > ").Typeset(), (names, separator) =>
+                (names, text: string.Join(separator, names))
             )
             .ForAll(path => Assert.Equal(path.names, CellLists.GetPath(path.text)));
 
@@ -105,10 +103,8 @@ public sealed class TypedCellPropertyTests
     {
         var picture = Gen.Select(Addresses.Host, Addresses.Path, (host, path) => $"https://{host}{path}.jpg").InAnyCase().InAnyForm();
 
-        Gen.Select(
-                picture.Array[2],
-                Gen.OneOf(",", ";", "|", " ", "\n"),
-                (pictures, separator) => (pictures, text: string.Join(separator, pictures))
+        Gen.Select(picture.Array[2], Gen.OneOf(",", ";", "|", " ", "\n"), (pictures, separator) =>
+                (pictures, text: string.Join(separator, pictures))
             )
             .ForAll(list =>
             {
@@ -126,11 +122,8 @@ public sealed class TypedCellPropertyTests
 
     [Fact]
     public void A_barcode_is_recognized_after_a_spreadsheet_has_made_it_a_number() =>
-        Gen.Select(
-                Gen.Long[100_000_000_000, 999_999_999_999],
-                Gen.Char[".,"],
-                (code, separator) =>
-                    (Sku: $"0{code}", Cell: ((double)code).ToString("0.#####E+0", CultureInfo.InvariantCulture).Replace('.', separator))
+        Gen.Select(Gen.Long[100_000_000_000, 999_999_999_999], Gen.Char[".,"], (code, separator) =>
+                (Sku: $"0{code}", Cell: ((double)code).ToString("0.#####E+0", CultureInfo.InvariantCulture).Replace('.', separator))
             )
             .ForAll(sample => Assert.True(SkuCells.CanBecome(sample.Sku, sample.Cell)));
 

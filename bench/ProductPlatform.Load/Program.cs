@@ -59,11 +59,8 @@ var losses = new Command("losses", "Removes bindings, purges queues and replaces
 };
 losses.SetAction(
     (parse, cancellationToken) =>
-        RunAsync(
-            "Lost messages",
-            parse,
-            ChaosOptions.ShortLosses,
-            options => LossRun.RunAsync(options, repairs: !parse.GetValue(noRepair), cancellationToken)
+        RunAsync("Lost messages", parse, ChaosOptions.ShortLosses, options =>
+            LossRun.RunAsync(options, repairs: !parse.GetValue(noRepair), cancellationToken)
         )
 );
 root.Add(losses);

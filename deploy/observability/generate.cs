@@ -208,10 +208,8 @@ void Save(string path, string text)
 static string Expand(string text, string targets)
 {
     // The group "open" counts parentheses, so the match ends at the one that closes the call.
-    text = Replace(
-        text,
-        @"\bplatform\(((?:[^()]|(?<open>\()|(?<-open>\)))+)\)",
-        call => $"(({call[1]}) * on (job, instance) group_left (environment, process) {targets})"
+    text = Replace(text, @"\bplatform\(((?:[^()]|(?<open>\()|(?<-open>\)))+)\)", call =>
+        $"(({call[1]}) * on (job, instance) group_left (environment, process) {targets})"
     );
     (string Name, string Value)[] texts =
     [
@@ -227,14 +225,11 @@ static string Expand(string text, string targets)
     foreach (var (name, value) in texts)
         text = text.Replace(name, value, StringComparison.Ordinal);
 
-    return Replace(
-        text,
-        @"\beach\((\S+), (\w+), ([^)]+)\)",
-        call =>
-            string.Join(
-                "\n          or ",
-                call[3].Value.Split('|').Select(value => $"""label_replace({call[1]}, "{call[2]}", "{value}", "", "")""")
-            )
+    return Replace(text, @"\beach\((\S+), (\w+), ([^)]+)\)", call =>
+        string.Join(
+            "\n          or ",
+            call[3].Value.Split('|').Select(value => $"""label_replace({call[1]}, "{call[2]}", "{value}", "", "")""")
+        )
     );
 }
 

@@ -101,9 +101,8 @@ public sealed class ImageTests
             var inImage = await GetFileHashesAsync(Docker.Image(image));
 
             Assert.Contains($"{project}.dll", inImage.Keys);
-            Assert.DoesNotContain(
-                inArchive.Except(inImage).Concat(inImage.Except(inArchive)),
-                file => Path.GetExtension(file.Key) == ".dll"
+            Assert.DoesNotContain(inArchive.Except(inImage).Concat(inImage.Except(inArchive)), file =>
+                Path.GetExtension(file.Key) == ".dll"
             );
         }
         finally

@@ -161,11 +161,9 @@ public static class ShopRules
         (shop, text) => shop with { OpeningText = text }
     );
 
-    public static readonly SettingRule CategoryOrder = new(
-        "categoryOrder",
-        shop =>
-            shop.CategoryOrder.Count <= ShopIdentity.MaxOrderedCategories
-            && shop.CategoryOrder.All(name => Fits(name, ProductDetails.MaxCategoryLength))
+    public static readonly SettingRule CategoryOrder = new("categoryOrder", shop =>
+        shop.CategoryOrder.Count <= ShopIdentity.MaxOrderedCategories
+        && shop.CategoryOrder.All(name => Fits(name, ProductDetails.MaxCategoryLength))
     );
 
     public static readonly SettingRule PageOrder = new("pageOrder", shop => shop.PageOrder.Count <= TextPage.MaxCount);

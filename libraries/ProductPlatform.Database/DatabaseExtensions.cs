@@ -31,10 +31,8 @@ public static class DatabaseExtensions
             (services, options) =>
             {
                 var addresses = services.GetRequiredKeyedService<DatabaseAddresses>(connectionName);
-                options.UseMySql(
-                    addresses.Get().ConnectionString,
-                    Dialect,
-                    mysql => mysql.ExecutionStrategy(dependencies => new RetryingStrategy(dependencies))
+                options.UseMySql(addresses.Get().ConnectionString, Dialect, mysql =>
+                    mysql.ExecutionStrategy(dependencies => new RetryingStrategy(dependencies))
                 );
                 var primary = services.GetRequiredKeyedService<PrimaryFinder>(connectionName);
                 options.AddInterceptors(
@@ -76,22 +74,15 @@ public static class DatabaseExtensions
         builder.AddSettings<DatabaseSecretOptions>(DatabaseSecretOptions.SectionName);
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IAmazonSecretsManager>(DatabaseSecret.CreateClient);
-        services.AddKeyedSingleton(
-            connectionName,
-            (provider, _) =>
-                ActivatorUtilities.CreateInstance<DatabaseAddresses>(
-                    provider,
-                    connectionName,
-                    ActivatorUtilities.CreateInstance<DatabaseSecret>(provider, productionSecret)
-                )
+        services.AddKeyedSingleton(connectionName, (provider, _) =>
+            ActivatorUtilities.CreateInstance<DatabaseAddresses>(
+                provider,
+                connectionName,
+                ActivatorUtilities.CreateInstance<DatabaseSecret>(provider, productionSecret)
+            )
         );
-        services.AddKeyedSingleton(
-            connectionName,
-            (provider, _) =>
-                ActivatorUtilities.CreateInstance<PrimaryFinder>(
-                    provider,
-                    provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName)
-                )
+        services.AddKeyedSingleton(connectionName, (provider, _) =>
+            ActivatorUtilities.CreateInstance<PrimaryFinder>(provider, provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName))
         );
         services.AddSingleton<SettingsRule>(provider =>
             provider.GetRequiredKeyedService<DatabaseAddresses>(connectionName).ValidateSettings

@@ -41,20 +41,16 @@ public static class DatabaseCommand
         return new Command("database", "Reads or replaces the whole database. The commands 'backup' and 'restore' use it.")
         {
             CreateAction("connect", "Only tests the connection.", (_, _, _, _) => Task.CompletedTask),
-            CreateAction(
-                "rows",
-                "Prints the number of rows of each table as JSON.",
-                (_, _, connection, token) => CountAsync(connection, token)
+            CreateAction("rows", "Prints the number of rows of each table as JSON.", (_, _, connection, token) =>
+                CountAsync(connection, token)
             ),
             CreateAction(
                 "has-data",
                 "Prints true if the database has more than that of a new installation, otherwise false.",
                 (_, _, connection, token) => FindDataAsync(connection, token)
             ),
-            CreateAction(
-                "dump",
-                "Prints a snapshot of all tables as SQL.",
-                (_, _, connection, token) => DumpAsync(connection, TWorker.TemporaryTables, token)
+            CreateAction("dump", "Prints a snapshot of all tables as SQL.", (_, _, connection, token) =>
+                DumpAsync(connection, TWorker.TemporaryTables, token)
             ),
             CreateAction(
                 "load",

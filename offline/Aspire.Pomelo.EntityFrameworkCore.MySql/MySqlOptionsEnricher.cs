@@ -30,16 +30,13 @@ internal static class MySqlOptionsEnricher
         }
 
         var addRetry = !settings.DisableRetry && NeedsRetry(configured, options);
-        options.UseMySql(
-            version,
-            mySql =>
-            {
-                if (addRetry)
-                    mySql.EnableRetryOnFailure();
-                if (settings.CommandTimeout is { } timeout)
-                    mySql.CommandTimeout(timeout);
-            }
-        );
+        options.UseMySql(version, mySql =>
+        {
+            if (addRetry)
+                mySql.EnableRetryOnFailure();
+            if (settings.CommandTimeout is { } timeout)
+                mySql.CommandTimeout(timeout);
+        });
     }
 
     private static bool NeedsRetry(MySqlOptionsExtension configured, DbContextOptionsBuilder options)

@@ -71,14 +71,11 @@ internal static class BrokerExtensions
         await Eventually.IsTrueAsync(
             async () =>
             {
-                await TryAsync(
-                    scenario,
-                    async channel =>
-                    {
-                        while (messages.Count < count && await channel.BasicGetAsync(queue, autoAck: true) is { } message)
-                            messages.Add(message);
-                    }
-                );
+                await TryAsync(scenario, async channel =>
+                {
+                    while (messages.Count < count && await channel.BasicGetAsync(queue, autoAck: true) is { } message)
+                        messages.Add(message);
+                });
                 return messages.Count >= count;
             },
             $"{count} messages in {queue}"

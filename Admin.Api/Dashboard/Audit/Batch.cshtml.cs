@@ -55,10 +55,7 @@ internal sealed class BatchModel(AdminDbContext db, ProductUndo undo) : PageMode
             return NotFound();
 
         // Also describe a single product as a bulk change.
-        Change = change with
-        {
-            Example = null,
-        };
+        Change = change with { Example = null };
         foreach (var (kind, permission) in Undos)
         {
             if (!User.Can(permission) || !change.Products.Any(count => count.Kind == kind))

@@ -56,21 +56,18 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
         revisions = isWholeName
             ? revisions.Where(entry => entry.Actor == Who)
             : revisions.Search(Who, name => entry => entry.Actor.Contains(name));
-        return revisions.Search(
-            Search,
-            word =>
-            {
-                var id = Numbers.ParsePositive(word.TrimStart('#'));
-                // A change of the title is found by the previous title, too.
-                return entry =>
-                    entry.Title.Contains(word)
-                    || entry.Actor.Contains(word)
-                    || entry.ProductId == id
-                    || history.Any(before =>
-                        before.ProductId == entry.ProductId && before.Version == entry.Version - 1 && before.Title.Contains(word)
-                    );
-            }
-        );
+        return revisions.Search(Search, word =>
+        {
+            var id = Numbers.ParsePositive(word.TrimStart('#'));
+            // A change of the title is found by the previous title, too.
+            return entry =>
+                entry.Title.Contains(word)
+                || entry.Actor.Contains(word)
+                || entry.ProductId == id
+                || history.Any(before =>
+                    before.ProductId == entry.ProductId && before.Version == entry.Version - 1 && before.Title.Contains(word)
+                );
+        });
     }
 
     /// <inheritdoc cref="Apply(IQueryable{ProductRevision}, bool)"/>

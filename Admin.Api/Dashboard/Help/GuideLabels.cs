@@ -32,14 +32,11 @@ internal static partial class GuideLabels
             return label;
 
         List<object?> values = [];
-        var pattern = Example.Replace(
-            english,
-            example =>
-            {
-                values.Add(example.Value);
-                return $"{{{values.Count - 1}}}";
-            }
-        );
+        var pattern = Example.Replace(english, example =>
+        {
+            values.Add(example.Value);
+            return $"{{{values.Count - 1}}}";
+        });
         return FindLabel(pattern) is { } format ? string.Format(CultureInfo.InvariantCulture, format, [.. values]) : null;
     }
 

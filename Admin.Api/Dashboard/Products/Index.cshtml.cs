@@ -76,14 +76,11 @@ internal sealed class IndexModel(
             return await Filter.CountAsync(db, cancellationToken);
 
         var key = (nameof(CountManyAsync), Filter.Category, Filter.Likes, Filter.Updated, Filter.State, Filter.On, HttpContext.Zone().Id);
-        return await cache.GetOrCreateAsync(
-            key,
-            entry =>
-            {
-                entry.AbsoluteExpirationRelativeToNow = MaxCountAge;
-                return Filter.CountAsync(db, cancellationToken);
-            }
-        );
+        return await cache.GetOrCreateAsync(key, entry =>
+        {
+            entry.AbsoluteExpirationRelativeToNow = MaxCountAge;
+            return Filter.CountAsync(db, cancellationToken);
+        });
     }
 
     /// <summary>Whether each row has the control of its availability.</summary>

@@ -49,14 +49,11 @@ internal static class Additions
             return await handler();
 
         FormResult? result = null;
-        var outcome = await actions.RunInCurrentTransactionAsync(
-            ActionKey.ForDraft(page.User.Id(), id),
-            async () =>
-            {
-                result = await handler();
-                return page.ViewData[AddedKey] as Addition;
-            }
-        );
+        var outcome = await actions.RunInCurrentTransactionAsync(ActionKey.ForDraft(page.User.Id(), id), async () =>
+        {
+            result = await handler();
+            return page.ViewData[AddedKey] as Addition;
+        });
         if (outcome.State == ActionState.Ran)
             return result;
 

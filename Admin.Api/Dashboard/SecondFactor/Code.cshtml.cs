@@ -38,16 +38,11 @@ internal sealed class CodeModel(
             return StartAgain();
 
         var proof = SignInProof.Password;
-        var result = await credentials.ApplyWithCodeAsync(
-            HttpContext,
-            Account,
-            Code,
-            async (_, kind) =>
-            {
-                proof = kind;
-                return await pendingSignIns.EndAsync(pending, cancellationToken) ? IdentityResult.Success : IdentityResult.Failed();
-            }
-        );
+        var result = await credentials.ApplyWithCodeAsync(HttpContext, Account, Code, async (_, kind) =>
+        {
+            proof = kind;
+            return await pendingSignIns.EndAsync(pending, cancellationToken) ? IdentityResult.Success : IdentityResult.Failed();
+        });
         // After a refusal, the user types another code into an empty field.
         ModelState.Clear();
         if (!ModelState.Accept(result))

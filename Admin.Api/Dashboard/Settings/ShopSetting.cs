@@ -8,22 +8,16 @@ internal sealed class ShopSetting
     /// <summary>The country comes first, because it completes the phone numbers in links.</summary>
     internal static readonly IReadOnlyList<ShopSetting> All =
     [
-        Text(
-            ShopRules.Country,
-            Translatable("Country"),
-            field => field.ReadChoice(Countries.Contains, T("Choose a country from the list."))
+        Text(ShopRules.Country, Translatable("Country"), field =>
+            field.ReadChoice(Countries.Contains, T("Choose a country from the list."))
         ),
         Text(ShopRules.Name, Translatable("Name"), field => field.ReadLine(isRequired: true)),
-        Text(
-            ShopRules.Language,
-            Translatable("Language of your texts"),
-            field => field.ReadChoice(TextLanguages.Contains, T("Choose a language from the list."))
+        Text(ShopRules.Language, Translatable("Language of your texts"), field =>
+            field.ReadChoice(TextLanguages.Contains, T("Choose a language from the list."))
         ),
         Text(ShopRules.Currency, Translatable("Currency"), field => field.ReadRequiredChoice(T("Choose a currency from the list."))),
-        Text(
-            ShopRules.TimeZone,
-            Translatable("Time zone"),
-            field => field.ReadChoice(ZoneTime.IsName, T("Choose a time zone from the list."))
+        Text(ShopRules.TimeZone, Translatable("Time zone"), field =>
+            field.ReadChoice(ZoneTime.IsName, T("Choose a time zone from the list."))
         ),
         Text(ShopRules.Tagline, Translatable("Tagline"), field => field.ReadLine()),
         Picture(ShopRules.Logo, Translatable("Logo")),
@@ -121,11 +115,8 @@ internal sealed class ShopSetting
         Func<TypedSetting, string?> read,
         Func<ShopIdentity, AuditText[]>? describe = null
     ) =>
-        new(
-            rule,
-            label,
-            describe ?? (shop => rule.Read(shop) is { } text ? [text] : []),
-            (form, shop) => form.ApplyText(rule, T(label), shop, read)
+        new(rule, label, describe ?? (shop => rule.Read(shop) is { } text ? [text] : []), (form, shop) =>
+            form.ApplyText(rule, T(label), shop, read)
         );
 
     /// <summary>The page stores an uploaded picture itself.</summary>

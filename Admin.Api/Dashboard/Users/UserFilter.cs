@@ -23,10 +23,8 @@ internal sealed class UserFilter(HttpContext context, IQueryCollection query)
         ("active", Translatable("Active users"), user => user.IsActive),
         ("inactive", Translatable("Inactive users"), user => !user.IsActive),
         ("never", Translatable("Never signed in"), user => user.LastLogin == null),
-        (
-            "password-only",
-            Translatable("Staff without a second factor"),
-            user => user.IsStaff && user.PasswordHash != null && user.AuthenticatorKey == null
+        ("password-only", Translatable("Staff without a second factor"), user =>
+            user.IsStaff && user.PasswordHash != null && user.AuthenticatorKey == null
         ),
     ];
 

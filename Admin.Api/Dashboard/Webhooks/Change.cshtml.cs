@@ -79,18 +79,15 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
     public async Task<IActionResult> OnPostSkipAsync(string? message)
     {
         var flash = Flash.Warn(T("This event no longer holds up the others. Nothing was skipped."));
-        await ChangeAsync(
-            phrase: null,
-            webhook =>
-            {
-                if (Blocking is not { } failed || failed.MessageId != message || webhook.FailedId != message)
-                    return;
+        await ChangeAsync(phrase: null, webhook =>
+        {
+            if (Blocking is not { } failed || failed.MessageId != message || webhook.FailedId != message)
+                return;
 
-                webhook.SkipFailed();
-                audit.AddWebhook(HttpContext, AuditPhrase.WebhookSkipped, webhook, failed.GetName());
-                flash = Flash.Done(T("The event is skipped. The next ones follow in a few seconds."));
-            }
-        );
+            webhook.SkipFailed();
+            audit.AddWebhook(HttpContext, AuditPhrase.WebhookSkipped, webhook, failed.GetName());
+            flash = Flash.Done(T("The event is skipped. The next ones follow in a few seconds."));
+        });
         TempData.Add(flash);
         return RedirectToPage();
     }
@@ -98,14 +95,11 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
     /// <param name="paused">False also ends the wait for the next attempt.</param>
     public async Task<IActionResult> OnPostStateAsync(bool paused)
     {
-        await ChangeAsync(
-            paused ? AuditPhrase.WebhookPaused : AuditPhrase.WebhookResumed,
-            webhook =>
-            {
-                webhook.IsPaused = paused;
-                webhook.ForgetFailures();
-            }
-        );
+        await ChangeAsync(paused ? AuditPhrase.WebhookPaused : AuditPhrase.WebhookResumed, webhook =>
+        {
+            webhook.IsPaused = paused;
+            webhook.ForgetFailures();
+        });
         return RedirectToPage();
     }
 
@@ -140,8 +134,7 @@ internal sealed class ChangeModel(AdminDbContext db, WebhookStore store, AuditLo
     /// <summary>Sends the newest product, from which tools such as Zapier learn the fields. It prefers one that is in the shop.</summary>
     public async Task<IActionResult> OnPostProductAsync(CancellationToken cancellationToken)
     {
-        var id =
-            await db.Products.Where(product => product.HiddenAt == null).MaxAsync(product => (int?)product.Id, cancellationToken)
+        var id = await db.Products.Where(product => product.HiddenAt == null).MaxAsync(product => (int?)product.Id, cancellationToken)
             ?? await db.Products.MaxAsync(product => (int?)product.Id, cancellationToken);
         if (id is not null)
         {

@@ -54,27 +54,22 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
     /// <param name="claim">Runs when the server is ready. The mail is sent only if it returns true.</param>
     /// <inheritdoc cref="Mailer.TrySendAsync" path="/returns"/>
     internal Task<MailFailure?> TrySendAsync(Mailer mailer, User user, Func<Task<bool>> claim) =>
-        mailer.TrySendAsync(
-            user,
-            $"{report.Title} ({report.Period})",
-            WriteText(),
-            message =>
+        mailer.TrySendAsync(user, $"{report.Title} ({report.Period})", WriteText(), message =>
+        {
+            message.Body = new MultipartAlternative
             {
-                message.Body = new MultipartAlternative
-                {
-                    message.Body!,
-                    new TextPart(TextFormat.Html) { Text = WriteHtml() },
-                };
-                if (Unsubscribe is not null)
-                {
-                    // RFC 8058
-                    message.Headers.Add(HeaderId.ListUnsubscribe, $"<{Unsubscribe}>");
-                    message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
-                }
-
-                return claim();
+                message.Body!,
+                new TextPart(TextFormat.Html) { Text = WriteHtml() },
+            };
+            if (Unsubscribe is not null)
+            {
+                // RFC 8058
+                message.Headers.Add(HeaderId.ListUnsubscribe, $"<{Unsubscribe}>");
+                message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
             }
-        );
+
+            return claim();
+        });
 
     /// <summary>The builder encodes all arguments. Visitors choose the texts of searches and campaigns.</summary>
     internal string WriteHtml()

@@ -31,8 +31,7 @@ internal sealed partial class SaleDates
         var end = hasSales ? FindColumn(table, PriceWords.End) ?? table.FindColumn(PlainEnd) : null;
         var period = hasSales ? table.FindColumn(Period) : null;
         int[] columns = [.. new[] { start, end, period }.OfType<int>().Distinct()];
-        _order =
-            FindOrder(order => columns.Any(column => choices.Is(column, order)))
+        _order = FindOrder(order => columns.Any(column => choices.Is(column, order)))
             ?? GuessOrder(columns.SelectMany(column => table.GetSamples(column)));
         Readings = [.. columns.Select(column => choices.Read(column, _order, ColumnMeaning.DayFirst, ColumnMeaning.MonthFirst))];
         _start = choices.Is(start, ColumnMeaning.Unused) ? null : start;

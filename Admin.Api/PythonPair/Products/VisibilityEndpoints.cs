@@ -17,9 +17,8 @@ internal static class VisibilityEndpoints
     internal static void MapVisibility(this IEndpointRouteBuilder products)
     {
         products
-            .MapGetAndHead(
-                "/{id}/visibility",
-                (string id, HttpContext context, AdminDbContext db) => ProductEndpoints.GetAsync(id, context, db, VisibilityBody.From)
+            .MapGetAndHead("/{id}/visibility", (string id, HttpContext context, AdminDbContext db) =>
+                ProductEndpoints.GetAsync(id, context, db, VisibilityBody.From)
             )
             .AcceptReadToken()
             .WithName("getProductVisibility")

@@ -15,14 +15,12 @@ internal static class BrandFiles
 
     internal static void MapBrandFiles(this IEndpointRouteBuilder app)
     {
-        app.MapGetAndHead(
-                AccentPath + "/{digits}.css",
-                (string digits, HttpResponse response) => Serve(response, digits, "text/css", WriteStyles)
+        app.MapGetAndHead(AccentPath + "/{digits}.css", (string digits, HttpResponse response) =>
+                Serve(response, digits, "text/css", WriteStyles)
             )
             .ExcludeFromDescription();
-        app.MapGetAndHead(
-                AccentPath + "/{digits}.svg",
-                (string digits, HttpResponse response) => Serve(response, digits, "image/svg+xml", WriteIcon)
+        app.MapGetAndHead(AccentPath + "/{digits}.svg", (string digits, HttpResponse response) =>
+                Serve(response, digits, "image/svg+xml", WriteIcon)
             )
             .ExcludeFromDescription();
     }

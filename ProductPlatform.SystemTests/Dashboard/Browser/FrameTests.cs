@@ -76,14 +76,11 @@ public sealed class FrameTests(BrowserFixture dashboard) : IClassFixture<Browser
     public async Task Nothing_moves_on_a_phone_that_gets_the_scripts_after_the_page(string path)
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
-        await tab.Page.RouteAsync(
-            "**/admin/photos.*",
-            async route =>
-            {
-                await Eventually.IsTrueAsync(() => tab.Page.EvaluateAsync<bool>("document.readyState !== 'loading'"), "the page is parsed");
-                await route.ContinueAsync();
-            }
-        );
+        await tab.Page.RouteAsync("**/admin/photos.*", async route =>
+        {
+            await Eventually.IsTrueAsync(() => tab.Page.EvaluateAsync<bool>("document.readyState !== 'loading'"), "the page is parsed");
+            await route.ContinueAsync();
+        });
 
         await tab.GoAsync(await dashboard.FillAsync(path));
 

@@ -22,9 +22,8 @@ public sealed class VisitScriptTests(StorefrontFixture shop) : IClassFixture<Sto
         var mug = await shop.AddAsync("Blue mug", details: new() { Link = "https://shop.example/mug" });
         await using var tab = await shop.OpenAsync();
         await tab.AddInitScriptAsync(RecordReports);
-        await tab.Page.RouteAsync(
-            "https://shop.example/**",
-            route => route.FulfillAsync(new() { ContentType = "text/html", Body = "Sold here" })
+        await tab.Page.RouteAsync("https://shop.example/**", route =>
+            route.FulfillAsync(new() { ContentType = "text/html", Body = "Sold here" })
         );
 
         await tab.GoAsync("/?q=zzzz&utm_source=Market+flyer");

@@ -43,9 +43,8 @@ public sealed class DrillFixture : IAsyncLifetime
             ["alertmanager"] = Alertmanager.Port,
             ["billing"] = await StartBillingAsync(),
         };
-        Prometheus = new PrometheusServer(
-            ports,
-            file => Changes.Aggregate(file, (text, change) => text.Replace(change.Shipped, change.Changed, StringComparison.Ordinal))
+        Prometheus = new PrometheusServer(ports, file =>
+            Changes.Aggregate(file, (text, change) => text.Replace(change.Shipped, change.Changed, StringComparison.Ordinal))
         );
         await Prometheus.WaitForTargetsAsync();
     }

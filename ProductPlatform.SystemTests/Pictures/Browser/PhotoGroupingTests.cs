@@ -17,14 +17,11 @@ public sealed class PhotoGroupingTests(BrowserFixture dashboard) : IClassFixture
     {
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = width, PixelDensity = 2 });
         var network = new TaskCompletionSource();
-        await tab.Page.RouteAsync(
-            "**/*handler=Upload",
-            async route =>
-            {
-                await network.Task;
-                await route.ContinueAsync();
-            }
-        );
+        await tab.Page.RouteAsync("**/*handler=Upload", async route =>
+        {
+            await network.Task;
+            await route.ContinueAsync();
+        });
         await tab.GoAsync("/admin/products");
         await SendAsync(tab, "drop", Photo("IMG_1.png", 0x2040C0), Photo("IMG_2.png", 0x40A040));
         await SendAsync(tab, "drop", Photo("IMG_3.png", 0xC06020));

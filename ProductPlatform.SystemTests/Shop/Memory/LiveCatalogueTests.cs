@@ -121,13 +121,11 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
     {
         var before = await _shop.GetAsync();
 
-        await ChangeAsync(
-            "UPDATE product SET sku = 'A' WHERE id = 1",
-            product => PackedContent.Unpack(product!.Value.Content!).Details.Sku == "A"
+        await ChangeAsync("UPDATE product SET sku = 'A' WHERE id = 1", product =>
+            PackedContent.Unpack(product!.Value.Content!).Details.Sku == "A"
         );
-        await ChangeAsync(
-            "UPDATE product SET sku = 'a' WHERE id = 1",
-            product => PackedContent.Unpack(product!.Value.Content!).Details.Sku == "a"
+        await ChangeAsync("UPDATE product SET sku = 'a' WHERE id = 1", product =>
+            PackedContent.Unpack(product!.Value.Content!).Details.Sku == "a"
         );
         await ChangeAsync("UPDATE product SET likes = 7 WHERE id = 1", product => product?.Likes == 7);
         await ChangeAsync("DELETE FROM product WHERE id = 1", product => product is null);

@@ -152,10 +152,8 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         );
         for (var replica = 0; replica < 2; replica++)
         {
-            await StepAsync(
-                $"delete replica {replica + 1}",
-                Current,
-                () => cluster.KubectlAsync(["delete", "pod", .. pods.Select(names => names[replica])])
+            await StepAsync($"delete replica {replica + 1}", Current, () =>
+                cluster.KubectlAsync(["delete", "pod", .. pods.Select(names => names[replica])])
             );
         }
 

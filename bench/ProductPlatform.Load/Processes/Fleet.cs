@@ -118,19 +118,14 @@ internal sealed class Fleet : IAsyncDisposable
         [
             .. Enumerable
                 .Range(0, options.Replicas)
-                .Select(number => new Replica(
-                    name,
-                    number,
-                    options,
-                    account => new Dictionary<string, string>(shared)
+                .Select(number => new Replica(name, number, options, account => new Dictionary<string, string>(shared)
+                {
+                    [$"ConnectionStrings__{connectionName}"] = new MySqlConnectionStringBuilder(options.Route(name, database))
                     {
-                        [$"ConnectionStrings__{connectionName}"] = new MySqlConnectionStringBuilder(options.Route(name, database))
-                        {
-                            UserID = account,
-                            Password = _password,
-                        }.ConnectionString,
-                    }
-                )),
+                        UserID = account,
+                        Password = _password,
+                    }.ConnectionString,
+                })),
         ];
     }
 }

@@ -154,11 +154,9 @@ public sealed class TitleList
             return FindExact(query, candidates);
 
         var budget = new SearchBudget();
-        return Collect(
-            Narrow(candidates, varying, term => _similar.Find(term, budget)),
-            (id, title) =>
-                exact.TrueForAll(term => term.Matches(id, title))
-                && varying.All(term => budget.TrySpend(title.Length * term.Key.Length) && term.Loose.Matches(title))
+        return Collect(Narrow(candidates, varying, term => _similar.Find(term, budget)), (id, title) =>
+            exact.TrueForAll(term => term.Matches(id, title))
+            && varying.All(term => budget.TrySpend(title.Length * term.Key.Length) && term.Loose.Matches(title))
         );
     }
 

@@ -109,10 +109,8 @@ public sealed class GroupCommit<TItem, TResult>
     }
 
     private Task CommitGroupsAsync(IEnumerable<IEnumerable<Entry>> groups) =>
-        Parallel.ForEachAsync(
-            groups,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentCommits },
-            async (group, _) => await CommitAsync([.. group])
+        Parallel.ForEachAsync(groups, new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentCommits }, async (group, _) =>
+            await CommitAsync([.. group])
         );
 
     private async Task CommitAsync(List<Entry> entries)

@@ -32,8 +32,7 @@ internal static class DetailsReader
                 if (FindFirst(details, member.Name) is not { ValueKind: not JsonValueKind.Undefined } json)
                     continue;
 
-                values =
-                    Read(member, json, values)
+                values = Read(member, json, values)
                     ?? throw new InvalidMessageException(
                         "'details' is not valid. The price must be a decimal number, and the other values strings."
                     );

@@ -55,9 +55,8 @@ internal static class DeadLetterConverter
             ["priority"] = p.IsPriorityPresent() ? FormatValue(p.Priority) : null,
         };
         var present = properties.Where(property => !string.IsNullOrEmpty(property.Value));
-        var headers =
-            p.Headers?.OrderBy(header => header.Key, StringComparer.Ordinal)
-                .ToDictionary(header => header.Key, header => FormatValue(header.Value))
+        var headers = p.Headers?.OrderBy(header => header.Key, StringComparer.Ordinal)
+            .ToDictionary(header => header.Key, header => FormatValue(header.Value))
             ?? [];
         return new DeadLetterContent(
             DeadLetter.From(message),

@@ -32,8 +32,8 @@ internal static class DeadLetterHeaders
         Dictionary<string, object?> failure = new()
         {
             [MessageHeaders.Reason] = delivery.DeadReason,
-            [MessageHeaders.FirstFailure] =
-                TakeOriginal(MessageHeaders.FirstFailure) ?? (delivery.FirstFailure ?? now).ToString("O", CultureInfo.InvariantCulture),
+            [MessageHeaders.FirstFailure] = TakeOriginal(MessageHeaders.FirstFailure)
+                ?? (delivery.FirstFailure ?? now).ToString("O", CultureInfo.InvariantCulture),
             [MessageHeaders.LastFailure] = now.ToString("O", CultureInfo.InvariantCulture),
             [MessageHeaders.OriginalExchange] = TakeOriginal(MessageHeaders.OriginalExchange) ?? delivery.Exchange,
             [MessageHeaders.OriginalRoutingKey] = TakeOriginal(MessageHeaders.OriginalRoutingKey) ?? delivery.RoutingKey,

@@ -178,8 +178,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
 
     /// <summary>Writes Unix line ends on all systems, for sha256sum.</summary>
     private static Task WriteLinesAsync(string path, IEnumerable<string> lines) =>
-        Disk.WriteAsync(
-            path,
-            stream => stream.WriteAsync(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line + '\n')))).AsTask()
+        Disk.WriteAsync(path, stream =>
+            stream.WriteAsync(Encoding.UTF8.GetBytes(string.Concat(lines.Select(line => line + '\n')))).AsTask()
         );
 }

@@ -13,9 +13,8 @@ internal static partial class MarkdownLinks
 
     /// <summary>Markdown allows spaces only in a target between angle brackets. People type them in phone numbers and subjects.</summary>
     internal static string EncloseTargets(string text) =>
-        TypedTarget.Replace(
-            text,
-            match => match.Groups["target"] is { Success: true } target ? $"](<{target.Value.Trim()}>)" : match.Value
+        TypedTarget.Replace(text, match =>
+            match.Groups["target"] is { Success: true } target ? $"](<{target.Value.Trim()}>)" : match.Value
         );
 
     internal static void LinkPhoneNumbers(MarkdownDocument document, string? country)

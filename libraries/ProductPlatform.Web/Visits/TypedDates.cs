@@ -9,9 +9,8 @@ public static partial class TypedDates
 
     /// <summary>Replaces each date and each range of days with a sign that is no part of a phone number.</summary>
     internal static string Remove(string text) =>
-        DayRange.Replace(
-            Candidate.Replace(text, match => IsValid(match) ? "#" : match.Value),
-            match => IsAscending(match) ? "#" : match.Value
+        DayRange.Replace(Candidate.Replace(text, match => IsValid(match) ? "#" : match.Value), match =>
+            IsAscending(match) ? "#" : match.Value
         );
 
     private static bool IsAscending(Match days) =>

@@ -15,8 +15,7 @@ internal sealed class GetSecretValueUnmarshaller : JsonResponseUnmarshaller
 
     public override AmazonWebServiceResponse Unmarshall(JsonUnmarshallerContext input)
     {
-        var response =
-            JsonSerializer.Deserialize<Response>(input.Stream)
+        var response = JsonSerializer.Deserialize<Response>(input.Stream)
             ?? throw new AmazonUnmarshallingException(
                 input.ResponseData?.GetHeaderValue("x-amzn-RequestId"),
                 "the body",

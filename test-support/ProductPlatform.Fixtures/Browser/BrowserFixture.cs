@@ -17,9 +17,8 @@ namespace ProductPlatform.Fixtures.Browser;
 /// <summary>Runs the dashboard in a browser with a separate database.</summary>
 public sealed class BrowserFixture : IAsyncLifetime
 {
-    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
-        Scenario.OpenAdmin,
-        (database, broker) => Task.FromResult(AdminApp.Start(database, broker, TestSignIn.Replace))
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(Scenario.OpenAdmin, (database, broker) =>
+        Task.FromResult(AdminApp.Start(database, broker, TestSignIn.Replace))
     );
 
     private PooledApp<AdminApp> _lease = null!;

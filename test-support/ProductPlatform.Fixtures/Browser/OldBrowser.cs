@@ -34,16 +34,12 @@ internal static partial class OldBrowser
     internal static async Task UseAsync(IPage page)
     {
         await page.AddInitScriptAsync(RemoveScriptFeatures);
-        await page.RouteAsync(
-            "**/*.css",
-            async route =>
-            {
-                var answer = await route.FetchAsync();
-                var styles = NewStyleFeatures()
-                    .Replace(await answer.TextAsync(), match => match.Value.Insert(match.Length - 1, "-of-later"));
-                await route.FulfillAsync(new RouteFulfillOptions { Response = answer, Body = styles });
-            }
-        );
+        await page.RouteAsync("**/*.css", async route =>
+        {
+            var answer = await route.FetchAsync();
+            var styles = NewStyleFeatures().Replace(await answer.TextAsync(), match => match.Value.Insert(match.Length - 1, "-of-later"));
+            await route.FulfillAsync(new RouteFulfillOptions { Response = answer, Body = styles });
+        });
     }
 
     // Matches new functions, selectors, rules, properties and units in style sheets. The last character of a match is kept.

@@ -9,9 +9,8 @@ namespace ProductPlatform.Fixtures.Hosts;
 /// <summary>Leases an Admin.Api with a real database and broker.</summary>
 public sealed class AdminApiFixture : IAsyncLifetime
 {
-    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
-        Scenario.OpenAdmin,
-        (database, broker) => Task.FromResult(AdminApp.Start(database, broker))
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(Scenario.OpenAdmin, (database, broker) =>
+        Task.FromResult(AdminApp.Start(database, broker))
     );
 
     private PooledApp<AdminApp> _lease = null!;

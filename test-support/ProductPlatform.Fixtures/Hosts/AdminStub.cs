@@ -37,14 +37,11 @@ public sealed class AdminStub
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls($"http://127.0.0.1:{_port}");
         _app = builder.Build();
-        _app.MapGet(
-            "/api/user",
-            context =>
-            {
-                Interlocked.Increment(ref _asked);
-                return Answer(context);
-            }
-        );
+        _app.MapGet("/api/user", context =>
+        {
+            Interlocked.Increment(ref _asked);
+            return Answer(context);
+        });
         await _app.StartAsync();
         _port = new Uri(Assert.Single(_app.Urls)).Port;
     }

@@ -35,9 +35,8 @@ public sealed class CatalogueFixture : IAsyncLifetime
     /// <summary>Submits the form of this version of a product, and returns the page that follows.</summary>
     internal Task<string> SaveAsync(Product product, params (string Name, string Value)[] fields)
     {
-        var form = fields.UnionBy(
-            [("title", product.Title), ("image", product.Image), ("version", $"{product.Version}")],
-            field => field.Item1
+        var form = fields.UnionBy([("title", product.Title), ("image", product.Image), ("version", $"{product.Version}")], field =>
+            field.Item1
         );
         return SubmitAsync($"/admin/products/{product.Id}", [.. form]);
     }

@@ -17,9 +17,8 @@ public sealed class DashboardFixture : IAsyncLifetime
     /// <summary>Almost disables the limit of failed sign-ins, because all tests have the same address.</summary>
     private static readonly (string Key, string Value) ManyFailures = ("SignIn:FailuresPerAddress", "100000");
 
-    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(
-        Scenario.OpenAdmin,
-        (database, broker) => Task.FromResult(StartApp(database, broker))
+    private static readonly Pool<PooledApp<AdminApp>> Apps = AppPool.Create(Scenario.OpenAdmin, (database, broker) =>
+        Task.FromResult(StartApp(database, broker))
     );
 
     private static int _numbers;

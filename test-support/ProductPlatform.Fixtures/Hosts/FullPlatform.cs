@@ -89,14 +89,11 @@ internal sealed class FullPlatform : IAsyncDisposable
 
     internal async Task<LikeReport> ReconcileAsync(bool repair, TimeSpan timeout)
     {
-        using var host = await Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddReconciling(MainUrl);
-            }
-        );
+        using var host = await Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddReconciling(MainUrl);
+        });
         await using var scope = host.Services.CreateAsyncScope();
         return await scope.ServiceProvider.GetRequiredService<LikeReconciliation>().RunAsync(repair, timeout, CancellationToken.None);
     }

@@ -85,14 +85,11 @@ internal sealed class LossScenario(FullPlatform platform) : IAsyncDisposable
 
     internal async Task ResyncAsync()
     {
-        var host = await Scenario.StartAsync(
-            "Admin.Worker",
-            builder =>
-            {
-                builder.AddAdminData();
-                builder.AddResync(platform.MainUrl);
-            }
-        );
+        var host = await Scenario.StartAsync("Admin.Worker", builder =>
+        {
+            builder.AddAdminData();
+            builder.AddResync(platform.MainUrl);
+        });
         await using var scope = host.Services.CreateAsyncScope();
         await ResyncCommand.RunAsync(scope.ServiceProvider, default);
     }

@@ -68,8 +68,7 @@ internal sealed class OperatorProcess
     private async Task<OperatorServer.Response> SendAsync(OperatorServer.Request request)
     {
         await _process.StandardInput.WriteLineAsync(JsonSerializer.Serialize(request));
-        var response =
-            await _process.StandardOutput.ReadLineAsync()
+        var response = await _process.StandardOutput.ReadLineAsync()
             ?? throw new InvalidOperationException($"The process exited during '{string.Join(' ', request.Arguments)}'.");
         return JsonSerializer.Deserialize<OperatorServer.Response>(response)!;
     }

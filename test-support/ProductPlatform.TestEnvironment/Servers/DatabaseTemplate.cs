@@ -49,39 +49,31 @@ internal sealed partial class DatabaseTemplate
     }
 
     /// <summary>Makes a copy that is no longer in use equal to a new one. Returns false if its schema has changed.</summary>
-    internal Task<bool> TryResetAsync(string database) =>
-        TryChangeAsync(
-            database,
-            async connection =>
-            {
-                // A connection that a test has cut off can still hold locks.
-                await EndOtherConnectionsAsync(connection);
-                if (await ReadUnchangedDefinitionsAsync(connection) is not { } definitions)
-                    return null;
+    internal Task<bool> TryResetAsync(string database) => TryChangeAsync(database, async connection =>
+        {
+            // A connection that a test has cut off can still hold locks.
+            await EndOtherConnectionsAsync(connection);
+            if (await ReadUnchangedDefinitionsAsync(connection) is not { } definitions)
+                return null;
 
-                // TRUNCATE also restarts the IDs, but takes as long as a new table.
-                var emptying = _tables.Select(table =>
-                    definitions[table.Name] == table.Definition ? $"DELETE FROM `{table.Name}`" : $"TRUNCATE `{table.Name}`"
-                );
-                return [.. emptying, .. CopyRows(_tables)];
-            }
-        );
+            // TRUNCATE also restarts the IDs, but takes as long as a new table.
+            var emptying = _tables.Select(table =>
+                definitions[table.Name] == table.Definition ? $"DELETE FROM `{table.Name}`" : $"TRUNCATE `{table.Name}`"
+            );
+            return [.. emptying, .. CopyRows(_tables)];
+        });
 
     /// <summary>
     /// Gives a copy its first rows again while a service uses it. IDs continue, because the service can remember those that it has seen.
     /// Returns false if the schema has changed.
     /// </summary>
-    internal Task<bool> TryClearAsync(string database, params string[] keptTables) =>
-        TryChangeAsync(
-            database,
-            async connection =>
-            {
-                var tables = _tables.ExceptBy(keptTables, table => table.Name).ToList();
-                return await ReadUnchangedDefinitionsAsync(connection) is null
-                    ? null
-                    : [.. tables.Select(table => $"DELETE FROM `{table.Name}`"), .. CopyRows(tables)];
-            }
-        );
+    internal Task<bool> TryClearAsync(string database, params string[] keptTables) => TryChangeAsync(database, async connection =>
+        {
+            var tables = _tables.ExceptBy(keptTables, table => table.Name).ToList();
+            return await ReadUnchangedDefinitionsAsync(connection) is null
+                ? null
+                : [.. tables.Select(table => $"DELETE FROM `{table.Name}`"), .. CopyRows(tables)];
+        });
 
     private static async Task<bool> TryChangeAsync(string database, Func<MySqlConnection, Task<List<string>?>> planAsync)
     {

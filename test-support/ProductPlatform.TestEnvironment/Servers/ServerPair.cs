@@ -181,14 +181,11 @@ public sealed class ServerPair : IAsyncDisposable
     /// <summary>Returns the pool of databases that are like those of <see cref="CreateDatabaseAsync{TContext}"/>.</summary>
     internal Pool<string> GetDatabasePool<TContext>(Func<string, TContext> open)
         where TContext : DbContext =>
-        _databasePools.GetOrAdd(
-            typeof(TContext),
-            _ => new Pool<string>(
-                () => CreateDatabaseAsync(open),
-                async database => await (await GetTemplateAsync(open)).TryResetAsync(database),
-                discardAsync: _ => ValueTask.CompletedTask
-            )
-        );
+        _databasePools.GetOrAdd(typeof(TContext), _ => new Pool<string>(
+            () => CreateDatabaseAsync(open),
+            async database => await (await GetTemplateAsync(open)).TryResetAsync(database),
+            discardAsync: _ => ValueTask.CompletedTask
+        ));
 
     internal Task<DatabaseTemplate> GetTemplateAsync<TContext>(Func<string, TContext> open)
         where TContext : DbContext =>

@@ -71,16 +71,8 @@ internal sealed class ChangeModel(
             return Page();
 
         var update = new ProductUpdate(patch, User.Name()) { IsHidden = Form.BecomesHidden };
-        var change = await Form.TrySaveAsync(
-            this,
-            db,
-            () =>
-                store.UpdateAsync(
-                    id,
-                    update,
-                    current => knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0,
-                    cancellationToken
-                )
+        var change = await Form.TrySaveAsync(this, db, () =>
+            store.UpdateAsync(id, update, current => knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0, cancellationToken)
         );
         if (change is null)
             return Page();

@@ -78,10 +78,7 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
             return Return(id, DescribeRefusal(ProductChangeOutcome.Stale));
 
         // A field that was changed after the page was opened isn't part of what the user wants to revert.
-        plan = plan with
-        {
-            Fields = [.. plan.Fields.Where(value => value.Differs(shown.Content, plan.Target))],
-        };
+        plan = plan with { Fields = [.. plan.Fields.Where(value => value.Differs(shown.Content, plan.Target))] };
         if (step != "apply" && (plan.SellsAgain || (step == "check" && plan.NeedsReview)))
             return RedirectToPage("/Products/Revisions/History", new { id, to });
 

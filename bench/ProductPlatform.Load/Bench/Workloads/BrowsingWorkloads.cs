@@ -49,10 +49,8 @@ internal static class BrowsingWorkloads
     {
         var platform = await host.UseAsync(host.Options.LargeCatalogue);
         var load = await CreateLoadAsync(platform, path);
-        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(
-            load.RunAsync,
-            limit: null,
-            (samples, _) => GetP99(samples)
+        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(load.RunAsync, limit: null, (samples, _) =>
+            GetP99(samples)
         );
     }
 

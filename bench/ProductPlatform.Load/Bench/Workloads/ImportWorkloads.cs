@@ -58,17 +58,14 @@ internal static class ImportWorkloads
     internal static async Task<Cost> ImportAsync(Platform platform, Visitor visitor, ExcelType format, int rows)
     {
         var file = await CreateFileAsync(format, rows);
-        return await MeasureAsync(
-            platform,
-            async () =>
-            {
-                var preview = await PreviewAsync(visitor, file, FormattableString.Invariant($">{rows:N0} to add"));
-                var upload = preview.Split("name=\"previewed\" value=\"")[1].Split('"')[0];
-                using var response = await visitor.PostAsync(Page, ("previewed", upload), ("apply", "true"));
-                if (response.StatusCode != HttpStatusCode.Found)
-                    throw new InvalidOperationException($"The import was answered with {response.StatusCode}.");
-            }
-        );
+        return await MeasureAsync(platform, async () =>
+        {
+            var preview = await PreviewAsync(visitor, file, FormattableString.Invariant($">{rows:N0} to add"));
+            var upload = preview.Split("name=\"previewed\" value=\"")[1].Split('"')[0];
+            using var response = await visitor.PostAsync(Page, ("previewed", upload), ("apply", "true"));
+            if (response.StatusCode != HttpStatusCode.Found)
+                throw new InvalidOperationException($"The import was answered with {response.StatusCode}.");
+        });
     }
 
     private static async Task<string> PreviewAsync(Visitor visitor, byte[] file, string expected)

@@ -77,10 +77,8 @@ internal static class InsightWorkloads
     private static async Task<Measurement> MeasureLatencyAsync(PlatformHost host, int products)
     {
         var platform = await host.UseAsync(products);
-        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(
-            await PrepareAsync(platform),
-            limit: null,
-            (samples, _) => Spread.From(samples.Select(sample => sample.P50))!.Median
+        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(await PrepareAsync(platform), limit: null, (samples, _) =>
+            Spread.From(samples.Select(sample => sample.P50))!.Median
         );
     }
 

@@ -20,17 +20,11 @@ internal static class LargeCatalogueWorkloads
         var limit = $"the same at {Few:N0} products, time";
         return
         [
-            new(
-                $"GET {ListWorkloads.MainList}?after=, {size} products",
-                Units.Time,
-                limit,
-                host => PageAsync(host, ListWorkloads.MainList)
+            new($"GET {ListWorkloads.MainList}?after=, {size} products", Units.Time, limit, host =>
+                PageAsync(host, ListWorkloads.MainList)
             ),
-            new(
-                $"GET {ListWorkloads.AdminList}?after=, {size} products",
-                Units.Time,
-                limit,
-                host => PageAsync(host, ListWorkloads.AdminList)
+            new($"GET {ListWorkloads.AdminList}?after=, {size} products", Units.Time, limit, host =>
+                PageAsync(host, ListWorkloads.AdminList)
             ),
         ];
     }

@@ -46,20 +46,16 @@ internal sealed class LikeLag(Platform platform)
         await using var admin = await Platform.OpenAsync(platform.Scenario.AdminDatabase);
         var before = await Platform.ReadAsync(admin, CountSql);
         var started = Stopwatch.GetTimestamp();
-        var load = OpenLoop.RunAsync(
-            rate,
-            time,
-            async () =>
-            {
-                var sent = Stopwatch.GetElapsedTime(started);
-                Interlocked.Increment(ref _open);
-                var accepted = await LikeWorkloads.LikeAsync(client, platform);
-                if (accepted)
-                    _sent.Add(sent);
-                Interlocked.Decrement(ref _open);
-                return accepted;
-            }
-        );
+        var load = OpenLoop.RunAsync(rate, time, async () =>
+        {
+            var sent = Stopwatch.GetElapsedTime(started);
+            Interlocked.Increment(ref _open);
+            var accepted = await LikeWorkloads.LikeAsync(client, platform);
+            if (accepted)
+                _sent.Add(sent);
+            Interlocked.Decrement(ref _open);
+            return accepted;
+        });
         await Eventually.IsTrueAsync(
             async () =>
             {

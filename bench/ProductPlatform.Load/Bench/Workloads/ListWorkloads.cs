@@ -45,10 +45,8 @@ internal static class ListWorkloads
         );
         return measured with
         {
-            OpenLoop = await OpenLoop.RunAsync(
-                OpenLoop.RateFrom(measured.Throughput!),
-                host.Options.Round,
-                () => client.SendAsync(HttpMethod.Get, path)
+            OpenLoop = await OpenLoop.RunAsync(OpenLoop.RateFrom(measured.Throughput!), host.Options.Round, () =>
+                client.SendAsync(HttpMethod.Get, path)
             ),
         };
     }

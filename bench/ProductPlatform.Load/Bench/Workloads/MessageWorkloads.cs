@@ -29,17 +29,13 @@ internal static class MessageWorkloads
     {
         var platform = await host.UseAsync(ListWorkloads.Small);
         await platform.SettleAsync();
-        return await CompareAsync(
-            host,
-            platform,
-            async messages =>
-            {
-                await using var admin = await Platform.OpenAsync(platform.Scenario.AdminDatabase);
-                var counted = await Platform.ReadAsync(admin, LikeLag.CountSql) + messages;
-                await CommitLikesAsync(platform, messages);
-                return await DrainAsync(admin, LikeLag.CountSql, counted, messages);
-            }
-        );
+        return await CompareAsync(host, platform, async messages =>
+        {
+            await using var admin = await Platform.OpenAsync(platform.Scenario.AdminDatabase);
+            var counted = await Platform.ReadAsync(admin, LikeLag.CountSql) + messages;
+            await CommitLikesAsync(platform, messages);
+            return await DrainAsync(admin, LikeLag.CountSql, counted, messages);
+        });
     }
 
     /// <summary>Fills the queue of Main.Worker while it is frozen, then measures how fast it catches up.</summary>
@@ -51,29 +47,19 @@ internal static class MessageWorkloads
         await using var publisher = await PipelinedPublisher.OpenAsync(platform.Scenario.Broker);
         // Higher than the IDs of products that the other workloads create.
         var next = 10_000_000;
-        return await CompareAsync(
-            host,
-            platform,
-            async messages =>
-            {
-                await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
-                var counted = await Platform.ReadAsync(main, count) + messages;
-                await FillQueueAsync(
-                    platform,
-                    publisher,
-                    EventNames.ProductCreated,
-                    Enumerable.Range(next, messages),
-                    ProductVersions.First
-                );
-                next += messages;
+        return await CompareAsync(host, platform, async messages =>
+        {
+            await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
+            var counted = await Platform.ReadAsync(main, count) + messages;
+            await FillQueueAsync(platform, publisher, EventNames.ProductCreated, Enumerable.Range(next, messages), ProductVersions.First);
+            next += messages;
 
-                // The worker applies the events in their order. Counting all rows at each check would keep the server busy.
-                var sample = await DrainAsync(main, "SELECT MAX(id) FROM product", next - 1, messages);
-                return await Platform.ReadAsync(main, count) >= counted
-                    ? sample
-                    : throw new InvalidOperationException("Main.Worker has skipped product events.");
-            }
-        );
+            // The worker applies the events in their order. Counting all rows at each check would keep the server busy.
+            var sample = await DrainAsync(main, "SELECT MAX(id) FROM product", next - 1, messages);
+            return await Platform.ReadAsync(main, count) >= counted
+                ? sample
+                : throw new InvalidOperationException("Main.Worker has skipped product events.");
+        });
     }
 
     /// <summary>Changes the same products in each round. The warm-up creates them.</summary>
@@ -84,16 +70,12 @@ internal static class MessageWorkloads
         await platform.SettleAsync();
         await using var publisher = await PipelinedPublisher.OpenAsync(platform.Scenario.Broker);
         var version = ProductVersions.First;
-        return await CompareAsync(
-            host,
-            platform,
-            async messages =>
-            {
-                await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
-                await FillQueueAsync(platform, publisher, EventNames.ProductUpdated, Enumerable.Range(first, messages), ++version);
-                return await DrainAsync(main, $"SELECT version FROM product WHERE id = {first + messages - 1}", version, messages);
-            }
-        );
+        return await CompareAsync(host, platform, async messages =>
+        {
+            await using var main = await Platform.OpenAsync(platform.Scenario.MainDatabase);
+            await FillQueueAsync(platform, publisher, EventNames.ProductUpdated, Enumerable.Range(first, messages), ++version);
+            return await DrainAsync(main, $"SELECT version FROM product WHERE id = {first + messages - 1}", version, messages);
+        });
     }
 
     /// <summary>Publishes an event for each product while Main.Worker is frozen. Each version has another title.</summary>

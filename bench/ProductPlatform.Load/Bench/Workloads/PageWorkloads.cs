@@ -39,11 +39,8 @@ internal static class PageWorkloads
             {
                 Goal = Goal.AtLeast(0.6),
             },
-            new(
-                $"GET {StorefrontList}",
-                Units.Rate,
-                ListWorkloads.Limit,
-                host => ListWorkloads.ListAsync(host, StorefrontList, ListWorkloads.Small)
+            new($"GET {StorefrontList}", Units.Rate, ListWorkloads.Limit, host =>
+                ListWorkloads.ListAsync(host, StorefrontList, ListWorkloads.Small)
             ),
         ];
 
@@ -76,15 +73,11 @@ internal static class PageWorkloads
             {
                 using var shop = VisitorLikes.CreateClient(platform);
                 var waiting = new Queue<WrkRequest>(await VisitorLikes.PrepareAsync(platform, (int)(time.TotalSeconds * LikesPerSecond)));
-                var likes = OpenLoop.RunAsync(
-                    LikesPerSecond,
-                    time,
-                    async () =>
-                    {
-                        await VisitorLikes.SendAsync(shop, waiting.Dequeue());
-                        return true;
-                    }
-                );
+                var likes = OpenLoop.RunAsync(LikesPerSecond, time, async () =>
+                {
+                    await VisitorLikes.SendAsync(shop, waiting.Dequeue());
+                    return true;
+                });
                 var sample = await pages.RunAsync(time);
                 lastLikes = await likes;
                 return sample;

@@ -25,9 +25,8 @@ internal static class ProductWorkloads
         if (path == Versioned)
             headers["Authorization"] = $"Bearer {await Staff.AddTokenAsync(platform.Scenario)}";
         var service = new Wrk(platform.AdminApi.Address, create) { Headers = headers };
-        return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync }.RunAsync(
-            service.RunAsync,
-            time => host.WriteRowsAsync(RowKind.Product, time)
+        return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync }.RunAsync(service.RunAsync, time =>
+            host.WriteRowsAsync(RowKind.Product, time)
         );
     }
 }

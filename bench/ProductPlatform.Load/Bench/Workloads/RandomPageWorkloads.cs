@@ -27,11 +27,8 @@ internal static class RandomPageWorkloads
         return
         [
             new($"{name}, the first 10 s", Units.Rate, "the second minute", MeasureFirstSecondsAsync),
-            new(
-                name,
-                Units.Rate,
-                Limit,
-                host => CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
+            new(name, Units.Rate, Limit, host =>
+                CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
             )
             {
                 Goal = Goal.AtLeast(0.8),

@@ -11,10 +11,10 @@ internal static class TelemetryWorkloads
     internal static IEnumerable<Workload> All =>
         [
             Create("GET " + ListWorkloads.MainList, platform => new Wrk(platform.MainApi.Address, new WrkRequest(ListWorkloads.MainList))),
-            Create(
-                "GET " + ListWorkloads.AdminList,
-                platform => new Wrk(platform.AdminApi.Address, new WrkRequest(ListWorkloads.AdminList))
-            ),
+            Create("GET " + ListWorkloads.AdminList, platform => new Wrk(
+                platform.AdminApi.Address,
+                new WrkRequest(ListWorkloads.AdminList)
+            )),
             Create("POST like", LikeWorkloads.LikeAllProducts, warmUps: 3),
         ];
 
@@ -25,11 +25,8 @@ internal static class TelemetryWorkloads
         Create(request, (platform, time) => load(platform).RunAsync(time), warmUps);
 
     private static Workload Create(string request, Func<Platform, TimeSpan, Task<Sample>> load, int warmUps) =>
-        new(
-            $"{request} with telemetry, {ListWorkloads.Small} products",
-            Units.Rate,
-            "the same without telemetry",
-            host => RunAsync(host, load, warmUps)
+        new($"{request} with telemetry, {ListWorkloads.Small} products", Units.Rate, "the same without telemetry", host =>
+            RunAsync(host, load, warmUps)
         );
 
     private static async Task<Measurement> RunAsync(PlatformHost host, Func<Platform, TimeSpan, Task<Sample>> load, int warmUps)

@@ -16,11 +16,8 @@ internal static class WebhookWorkloads
     internal static Workload Import(BenchOptions options)
     {
         var rows = ImportWorkloads.CountRows(options);
-        return new(
-            $"Webhooks of {rows:N0} imported products",
-            Units.Rate,
-            "L5: bare HttpClient, one after another",
-            host => ImportAsync(host, rows)
+        return new($"Webhooks of {rows:N0} imported products", Units.Rate, "L5: bare HttpClient, one after another", host =>
+            ImportAsync(host, rows)
         );
     }
 
@@ -67,10 +64,8 @@ internal static class WebhookWorkloads
                 await db.Webhooks.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, true));
                 await ImportWorkloads.ImportAsync(platform, visitor, ExcelType.CSV, rows);
                 await platform.SettleAsync();
-                return await TimeAsync(
-                    receiver,
-                    rows,
-                    () => db.Webhooks.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, false))
+                return await TimeAsync(receiver, rows, () =>
+                    db.Webhooks.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, false))
                 );
             },
             _ => RepeatWithLimitAsync(receiver)
