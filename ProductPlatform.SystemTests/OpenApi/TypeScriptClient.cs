@@ -9,14 +9,14 @@ internal static class TypeScriptClient
 {
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "OpenApi", "TypeScript");
 
-    /// <summary>Generates and compiles the clients and the program, and runs it.</summary>
+    /// <summary>Generates the clients, checks the types of the program, and runs it.</summary>
     /// <param name="program">The name of its script in package.json.</param>
     /// <returns>The lines of its output.</returns>
     internal static async Task<string[]> RunAsync(string program, Dictionary<string, string?> settings)
     {
         await InstallAsync();
         await NpmAsync(settings, "run", "generate");
-        await NpmAsync(settings, "run", "compile");
+        await NpmAsync(settings, "run", "check");
         var output = await NpmAsync(settings, "run", "--silent", program);
         return output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
@@ -25,7 +25,7 @@ internal static class TypeScriptClient
     internal static async Task<Command> PrepareModuleAsync(string source)
     {
         await InstallAsync();
-        return Cli.Wrap(Requires.Program("node")).WithArguments(["--input-type=module", "--eval", source]).WithWorkingDirectory(Folder);
+        return Cli.Wrap(Requires.Node("node")).WithArguments(["--input-type=module", "--eval", source]).WithWorkingDirectory(Folder);
     }
 
     /// <summary>Installs the packages once for each lock file, to avoid unnecessary requests to the registry.</summary>
@@ -36,13 +36,13 @@ internal static class TypeScriptClient
         if (File.Exists(installed) && await File.ReadAllTextAsync(installed) == packages)
             return;
 
-        await NpmAsync([], "ci", "--no-audit", "--no-fund");
+        await NpmAsync([], "ci", "--engine-strict", "--no-audit", "--no-fund");
         await File.WriteAllTextAsync(installed, packages);
     }
 
     private static async Task<string> NpmAsync(Dictionary<string, string?> settings, params string[] arguments)
     {
-        var result = await Cli.Wrap(Requires.Program("npm"))
+        var result = await Cli.Wrap(Requires.Node("npm"))
             .WithArguments(arguments)
             .WithWorkingDirectory(Folder)
             .WithEnvironmentVariables(settings)

@@ -30,6 +30,13 @@ internal static class Requires
         return names.Select(ServerPrograms.FindProgram).FirstOrDefault(path => path is not null) ?? throw NotInstalled(program);
     }
 
+    /// <summary>Returns the path of a program of Node.js. Debian's package is too old, so <c>eng/install-servers</c> doesn't install it.</summary>
+    internal static string Node(string program)
+    {
+        Linux(program);
+        return ServerPrograms.FindProgram(program) ?? throw new MissingRequirementException("Node.js 26 or later");
+    }
+
     internal static string Chromium()
     {
         Linux("a browser");

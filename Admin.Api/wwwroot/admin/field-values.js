@@ -3,7 +3,10 @@
 /** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
 /** @typedef {Record<string, string | boolean>} Values */
 
-/** @type {(field: Field) => field is HTMLInputElement & { type: 'checkbox' | 'radio' }} */
+/**
+ * @param {Field} field
+ * @returns {field is HTMLInputElement & { type: 'checkbox' | 'radio' }}
+ */
 const isBox = field => field.type === 'checkbox' || field.type === 'radio';
 
 /** @type {(field: Field) => boolean} */
