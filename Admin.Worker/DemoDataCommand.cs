@@ -31,7 +31,8 @@ internal static class DemoDataCommand
             Describe
         );
         await parse.InvocationConfiguration.Output.WriteLineAsync(
-            $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them."
+            $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them.",
+            CancellationToken.None
         );
         return 0;
     }

@@ -99,7 +99,7 @@ app.MapRazorPages().WithStaticAssets();
 app.MapDefaultEndpoints();
 
 if (args is [SettingsValidation.Argument, .. var options])
-    return SettingsValidation.Run(app.Services, writesJson: options.Contains(SettingsValidation.JsonOption));
+    return await SettingsValidation.RunAsync(app.Services, writesJson: options.Contains(SettingsValidation.JsonOption));
 
 app.Run();
 return 0;

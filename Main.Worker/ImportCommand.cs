@@ -33,16 +33,20 @@ internal static class ImportCommand
             var outcome = await import.StoreAsync([.. page.Select(row => new ImportedLike(row.User, row.Product))], cancellationToken);
             (read, added, unknown) = (read + page.Count, added + outcome.Added, unknown + outcome.UnknownProducts);
             if (page.Count == PageSize)
-                await output.WriteLineAsync($"likes: {read} read so far");
+                await output.WriteLineAsync($"likes: {read} read so far", CancellationToken.None);
         }
 
-        await output.WriteLineAsync($"likes: {read} read, {added} added, {read - added - unknown} already stored or duplicate");
+        await output.WriteLineAsync(
+            $"likes: {read} read, {added} added, {read - added - unknown} already stored or duplicate",
+            CancellationToken.None
+        );
         if (unknown == 0)
             return 0;
 
         await output.WriteLineAsync(
             $"! {unknown} likes belong to products that Main does not have. If Admin has these products, run the import again after their events have arrived. "
-                + "Likes of deleted products are not imported."
+                + "Likes of deleted products are not imported.",
+            CancellationToken.None
         );
         return 2;
     }

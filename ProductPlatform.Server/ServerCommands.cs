@@ -179,7 +179,7 @@ internal static class ServerCommands
                 {
                     Progress.End();
                     if (await OutageNotice.FindAsync() is { } notice)
-                        await Console.Error.WriteLineAsync(notice);
+                        await Console.Error.WriteLineAsync(notice, CancellationToken.None);
                     throw;
                 }
                 finally

@@ -20,9 +20,9 @@ public static class SettingsValidation
     /// <summary>Prints the result for an application that is built, but not started. Returns the exit code.</summary>
     /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     /// <exception cref="OptionsValidationException">An option is invalid.</exception>
-    public static int Run(IServiceProvider services, bool writesJson)
+    public static async Task<int> RunAsync(IServiceProvider services, bool writesJson)
     {
-        services.GetRequiredService<IStartupValidator>().Validate();
+        await services.GetRequiredService<IAsyncStartupValidator>().ValidateAsync();
         foreach (var rule in services.GetServices<SettingsRule>())
             rule();
 

@@ -31,7 +31,8 @@ public static class WebDefaultsExtensions
     /// thrown later.</exception>
     public static void MapDefaultEndpoints(this WebApplication app)
     {
-        app.Services.GetService<IStartupValidator>()?.Validate();
+        // Teams call this method as in the template of Aspire, so it stays synchronous. No request is running yet.
+        app.Services.GetService<IAsyncStartupValidator>()?.ValidateAsync().GetAwaiter().GetResult();
         app.MapHealth();
         if (!app.Configuration.GetValue<bool>("OTEL_SDK_DISABLED"))
             app.MapMetrics().ForManagement();

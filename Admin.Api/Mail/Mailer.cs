@@ -46,7 +46,7 @@ internal sealed partial class Mailer(IOptions<SmtpOptions> options, TimeProvider
         {
             using var message = options.Value.CreateMessage(new MailboxAddress(user.Name, user.Email!), subject, text);
             if (complete is null || await complete(message))
-                await client.SendAsync(message, timeout.Token, transfer);
+                await client.SendAsync(new SendRequest(message) { TransferProgress = transfer }, timeout.Token);
         }
     }
 

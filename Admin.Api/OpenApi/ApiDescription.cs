@@ -81,7 +81,7 @@ internal static class ApiDescription
                     operation.RequestBody = new OpenApiRequestBody
                     {
                         Required = true,
-                        Content = MediaTypes.ToDictionary(type => type, _ => body),
+                        Content = MediaTypes.ToDictionary(type => type, IOpenApiMediaType (_) => body),
                     };
                 }
             );
@@ -106,15 +106,15 @@ internal static class ApiDescription
                     operation.RequestBody = new OpenApiRequestBody
                     {
                         Required = true,
-                        Content = new Dictionary<string, OpenApiMediaType>
+                        Content = new Dictionary<string, IOpenApiMediaType>
                         {
                             // Without an encoding, Kiota generates a method that can't send the form.
-                            ["multipart/form-data"] = new()
+                            ["multipart/form-data"] = new OpenApiMediaType
                             {
                                 Schema = form,
                                 Encoding = new Dictionary<string, OpenApiEncoding> { ["file"] = new() { ContentType = "image/*" } },
                             },
-                            ["application/octet-stream"] = new() { Schema = file },
+                            ["application/octet-stream"] = new OpenApiMediaType { Schema = file },
                         },
                     };
                     return Task.CompletedTask;

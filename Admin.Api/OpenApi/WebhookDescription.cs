@@ -76,9 +76,9 @@ internal static class WebhookDescription
             RequestBody = new OpenApiRequestBody
             {
                 Required = true,
-                Content = new Dictionary<string, OpenApiMediaType>
+                Content = new Dictionary<string, IOpenApiMediaType>
                 {
-                    [CompactJson.MediaType] = new() { Schema = DescribeBody(type, data) },
+                    [CompactJson.MediaType] = new OpenApiMediaType { Schema = DescribeBody(type, data) },
                 },
             },
             Responses = new()

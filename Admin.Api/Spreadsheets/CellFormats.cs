@@ -91,7 +91,7 @@ internal sealed class CellFormats
 
     /// <summary>Writes the 15 digits that Excel keeps, without an exponent if the number fits into a decimal.</summary>
     private static string ToPlain(double value) =>
-        Math.Abs(value) is > 1e-13 and < 1e28 ? ((decimal)value).ToString(Culture) : value.ToString(Culture);
+        Math.Abs(value) is > 1e-13 and < 1e28 ? Numbers.ToDecimal(value).ToString(Culture) : value.ToString(Culture);
 
     /// <summary>A sign in quotation marks or after a backslash is only text, and doesn't multiply the number.</summary>
     private static bool HasPercentSign(string code) =>

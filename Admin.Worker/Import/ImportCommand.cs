@@ -59,7 +59,8 @@ internal static class ImportCommand
         var commands = services.GetRequiredService<PrintedCommands>();
         await output.WriteLineAsync(
             $"Admin.Api publishes the products. When Main has them, run {commands.Create("main-worker", "import")}, "
-                + $"then {commands.Create(AdminWorker.Name, "reconcile")}."
+                + $"then {commands.Create(AdminWorker.Name, "reconcile")}.",
+            CancellationToken.None
         );
         return problems == 0 ? 0 : 2;
     }

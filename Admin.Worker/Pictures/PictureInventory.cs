@@ -49,7 +49,10 @@ internal sealed class PictureInventory(
             async (services, parse, cancellationToken) =>
             {
                 var inventory = await services.GetRequiredService<PictureInventory>().CompareAsync(cancellationToken);
-                await parse.InvocationConfiguration.Output.WriteLineAsync(JsonSerializer.Serialize(inventory, JsonSerializerOptions.Web));
+                await parse.InvocationConfiguration.Output.WriteLineAsync(
+                    JsonSerializer.Serialize(inventory, JsonSerializerOptions.Web),
+                    CancellationToken.None
+                );
                 return 0;
             }
         );

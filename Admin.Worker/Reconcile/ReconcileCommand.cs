@@ -51,7 +51,8 @@ internal static class ReconcileCommand
             )
             : await CompareAsync();
         await parse.InvocationConfiguration.Output.WriteLineAsync(
-            parse.GetValue(Json) ? JsonSerializer.Serialize(report, JsonOptions) : Format(report)
+            parse.GetValue(Json) ? JsonSerializer.Serialize(report, JsonOptions) : Format(report),
+            CancellationToken.None
         );
         return report.WrongProducts == 0 || report.Repaired ? 0 : 2;
     }

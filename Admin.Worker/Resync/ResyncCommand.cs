@@ -26,7 +26,8 @@ internal static class ResyncCommand
             {
                 var result = await CommandTrail.RunAsync(services, "resync", () => RunAsync(services, cancellationToken), Describe);
                 await parse.InvocationConfiguration.Output.WriteLineAsync(
-                    $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them."
+                    $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them.",
+                    CancellationToken.None
                 );
                 return 0;
             }

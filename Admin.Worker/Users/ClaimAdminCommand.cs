@@ -43,7 +43,8 @@ internal static class ClaimAdminCommand
             Its previous password no longer works, and it has no second factor. Add one again in My account.
             Open this link to choose the password of '{admin.Label}'. It works once, for {AccountLinks.Lifetime.Days} days:
             {link}
-            """
+            """,
+            CancellationToken.None
         );
         return 0;
     }

@@ -32,13 +32,19 @@ internal static class InviteCommand
             )
         )
         {
-            await Console.Error.WriteLineAsync("A superuser can sign in already. For a lost password, use 'change-password'.");
+            await Console.Error.WriteLineAsync(
+                "A superuser can sign in already. For a lost password, use 'change-password'.",
+                CancellationToken.None
+            );
             return 0;
         }
 
         var invited = await superusers.OrderBy(user => user.Id).FirstOrDefaultAsync(cancellationToken)
             ?? await AddAsync(services, parse.GetRequiredValue(Email), cancellationToken);
-        await parse.InvocationConfiguration.Output.WriteLineAsync(await CreateLinkAsync(services, invited, cancellationToken));
+        await parse.InvocationConfiguration.Output.WriteLineAsync(
+            await CreateLinkAsync(services, invited, cancellationToken),
+            CancellationToken.None
+        );
         return 0;
     }
 

@@ -36,7 +36,7 @@ public sealed class ShopProjector : IBatchHandler<MainDbContext, ShopChanged>
             await SampleLikeRows.ReplaceAsync(db, count, cancellationToken);
 
         // Makes every Main.Api read the shop again.
-        if (db.ChangeTracker.HasChanges() || events.Any(change => change.SampleLikes.Any()))
+        if (db.ChangeTracker.HasChanges() || events.Any(change => change.SampleLikes.Count > 0))
             await db.CountChangeAsync(cancellationToken);
     }
 }

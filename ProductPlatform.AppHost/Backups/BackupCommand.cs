@@ -89,7 +89,7 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
         await using var platform = await LocalPlatform.FindRunningAsync(data)
             ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
         var backup = await CreateAsync(platform, new DirectoryAccess(data, builder.Configuration), folder, cancellationToken);
-        await Console.Out.WriteLineAsync(backup.Folder);
+        await Console.Out.WriteLineAsync(backup.Folder, CancellationToken.None);
         PictureLoss.Check(platform, backup, backup.ReadInventory());
     }
 
@@ -108,10 +108,16 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
         var added = access.Restore(backup);
         restoration.Undo = () => added.ForEach(File.Delete);
         foreach (var file in added)
-            await Console.Out.WriteLineAsync($"The data of the backup needs this access rule outside Development: {file}");
+        {
+            await Console.Out.WriteLineAsync(
+                $"The data of the backup needs this access rule outside Development: {file}",
+                CancellationToken.None
+            );
+        }
+
         await restoration.RunAsync(cancellationToken);
         restoration.Complete();
         if (restoration.PictureWarning is { } warning)
-            await Console.Out.WriteLineAsync(warning);
+            await Console.Out.WriteLineAsync(warning, CancellationToken.None);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         builder.AddFastReadiness();
         builder.AddOrderedStop();
 
-        await Console.Out.WriteLineAsync("Starting the database server and the broker");
+        await Console.Out.WriteLineAsync("Starting the database server and the broker", CancellationToken.None);
         var started = new TemporaryServers(builder.Build());
         try
         {

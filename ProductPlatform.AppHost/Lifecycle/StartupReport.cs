@@ -54,7 +54,7 @@ internal sealed class StartupReport(
             );
             await ReportUntilAsync(healthy, cancellationToken);
             await healthy;
-            await output.WriteLineAsync(Describe());
+            await output.WriteLineAsync(Describe(), CancellationToken.None);
             return [];
         }
         catch (DistributedApplicationException exception)
@@ -63,7 +63,8 @@ internal sealed class StartupReport(
             var failed = programs.Find().ToList();
             var cause = failed is [var ended, ..] ? await programs.DescribeAsync(ended, cancellationToken) : exception.Message;
             await output.WriteLineAsync(
-                $"The platform is not ready: {cause}\nCtrl-C stops the other programs. Then start again.{DescribeLogs()}"
+                $"The platform is not ready: {cause}\nCtrl-C stops the other programs. Then start again.{DescribeLogs()}",
+                CancellationToken.None
             );
             return failed;
         }
@@ -79,7 +80,7 @@ internal sealed class StartupReport(
             foreach (var ended in failed.Except(reported))
             {
                 var failure = await programs.DescribeAsync(ended, cancellationToken);
-                await output.WriteLineAsync($"{failure}\nStart it again in the Aspire dashboard.{DescribeLogs()}");
+                await output.WriteLineAsync($"{failure}\nStart it again in the Aspire dashboard.{DescribeLogs()}", CancellationToken.None);
             }
 
             reported = failed;
@@ -102,13 +103,13 @@ internal sealed class StartupReport(
 
             var names = string.Join(", ", starting.Select(each => each.Resource.Name));
             if (names.Length > 0 && names != last)
-                await output.WriteLineAsync($"Waiting for {names}.");
+                await output.WriteLineAsync($"Waiting for {names}.", CancellationToken.None);
             last = names;
 
             foreach (var (resource, snapshot) in starting.Where(each => IsLate(each.Snapshot)))
             {
                 if (HealthProblem.FindReason(snapshot) is { } reason && explained.Add(resource.Name))
-                    await output.WriteLineAsync($"{resource.Name} is not healthy yet: {reason}");
+                    await output.WriteLineAsync($"{resource.Name} is not healthy yet: {reason}", CancellationToken.None);
             }
         }
     }

@@ -21,13 +21,13 @@ internal static class Copier
             var repository = new CopyRepository(settings.Keys);
             if (await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) is not { } series)
             {
-                await Console.Error.WriteLineAsync($"The backup was not copied. {LiveShop.Refusal}");
+                await Console.Error.WriteLineAsync($"The backup was not copied. {LiveShop.Refusal}", CancellationToken.None);
                 return;
             }
 
             await repository.AddAsync(backup, series, cancellationToken);
             (CopyStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
-            await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.");
+            await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.", CancellationToken.None);
 
             failure = "The backup was copied, but the check of the copies has failed.";
             await CheckIfDueAsync(repository, cancellationToken);
@@ -38,7 +38,7 @@ internal static class Copier
         catch (ResticException exception) when (exception.Cause == ResticCause.Locked && CopyStatus.Read().LastCopy == backup.Time)
         {
             // The next backup tries again. 'status' reports a check that is overdue.
-            await Console.Error.WriteLineAsync($"{failure} {exception.Message}");
+            await Console.Error.WriteLineAsync($"{failure} {exception.Message}", CancellationToken.None);
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {

@@ -34,7 +34,8 @@ internal sealed class SiteChange(Site published, Site next)
             // Catch everything, also Ctrl-C: a shop between two names has no working address.
             Progress.End();
             await Console.Error.WriteLineAsync(
-                cancellationToken.IsCancellationRequested ? "The command was interrupted." : exception.Message
+                cancellationToken.IsCancellationRequested ? "The command was interrupted." : exception.Message,
+                CancellationToken.None
             );
             await UndoAsync(isSaved: Files.ToJson(Site.Find()) != saved);
             throw new OperationException($"The change has failed. The shop is still at {published.Shop}, with all data.", exception);

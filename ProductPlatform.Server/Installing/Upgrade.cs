@@ -120,11 +120,12 @@ internal static class Upgrade
         {
             // Catch everything, also Ctrl-C: a version that hasn't passed its check must not stay.
             await Console.Error.WriteLineAsync(
-                cancellationToken.IsCancellationRequested ? $"The {command} was interrupted." : exception.Message
+                cancellationToken.IsCancellationRequested ? $"The {command} was interrupted." : exception.Message,
+                CancellationToken.None
             );
             Progress.Step($"Returning to version {version}");
             if (await WorkingSettings.TryReturnAsync(installed, (platform, token) => ActivateAsync(platform, known, token)) is { } outcome)
-                await Console.Error.WriteLineAsync(outcome);
+                await Console.Error.WriteLineAsync(outcome, CancellationToken.None);
             else
                 await ActivateAsync(installed, known, CancellationToken.None);
             throw new OperationException($"The {command} has failed. Version {version} runs again, with all data.", exception);

@@ -66,7 +66,7 @@ internal static class ServerMail
         {
             await client.ConnectAsync(Read(settings), timeout.Token);
             if (message is not null)
-                await client.SendAsync(message, timeout.Token);
+                await client.SendAsync(new SmtpSendRequest(message), timeout.Token);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {

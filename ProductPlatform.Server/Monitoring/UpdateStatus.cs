@@ -23,7 +23,7 @@ internal static class UpdateStatus
         var text = $"{age}, with .NET {runtime}";
         return days <= MaxDays
             ? new("Programs", text)
-            : new("Programs", $"{text}. For its security fixes, install the newest .NET 10 SDK, build again, and upgrade.")
+            : new("Programs", $"{text}. For its security fixes, install the newest .NET 11 SDK, build again, and upgrade.")
             {
                 IsNote = true,
             };

@@ -27,7 +27,10 @@ internal static partial class CaddyAccounts
             catch (IOException exception)
             {
                 // The check for alerts must go on, also with a read-only disk. A command can have deleted the account just before it.
-                await Console.Error.WriteLineAsync($"  Caddy's refused account in {account} can't be deleted: {exception.Message}");
+                await Console.Error.WriteLineAsync(
+                    $"  Caddy's refused account in {account} can't be deleted: {exception.Message}",
+                    CancellationToken.None
+                );
             }
         }
     }

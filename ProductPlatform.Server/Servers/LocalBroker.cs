@@ -149,7 +149,8 @@ internal static class LocalBroker
             when (exception is OperationException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
             await Console.Error.WriteLineAsync(
-                "The policies of the broker weren't updated. When it runs, repeat 'productplatform install'."
+                "The policies of the broker weren't updated. When it runs, repeat 'productplatform install'.",
+                CancellationToken.None
             );
         }
     }

@@ -26,12 +26,12 @@ public static class Probe
         try
         {
             using var response = await client.GetAsync(new Uri($"{address}{path}"), cancellationToken);
-            await Console.Out.WriteLineAsync(await response.Content.ReadAsStringAsync(cancellationToken));
+            await Console.Out.WriteLineAsync(await response.Content.ReadAsStringAsync(cancellationToken), CancellationToken.None);
             return response.IsSuccessStatusCode ? 0 : 1;
         }
         catch (Exception exception) when (exception is HttpRequestException or SocketException or TaskCanceledException)
         {
-            await Console.Error.WriteLineAsync($"{address}{path}: {exception.Message}");
+            await Console.Error.WriteLineAsync($"{address}{path}: {exception.Message}", CancellationToken.None);
             return 1;
         }
     }

@@ -11,7 +11,7 @@ internal sealed class ArchiveCheckout : IDisposable
     /// <summary>Publishes the script <c>program</c> in place of each project.</summary>
     private const string Sdk = """
         case $1 in
-            --version) echo 10.0.401 ;;
+            --version) echo 11.0.100 ;;
             msbuild) echo 1.1.0+0123abc ;;
             build) for argument; do [[ $argument != -p:RuntimeFolder=* ]] || mkdir "${argument#*=}"; done ;;
             publish)

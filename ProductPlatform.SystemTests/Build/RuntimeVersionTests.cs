@@ -8,9 +8,9 @@ namespace ProductPlatform.SystemTests.Build;
 public sealed class RuntimeVersionTests
 {
     [Theory]
-    [InlineData("10.0.9", false)]
-    [InlineData("10.0.100", true)]
-    [InlineData("11.0.0-rc.1.26425.128", false)]
+    [InlineData("11.0.0", false)]
+    [InlineData("11.0.100", true)]
+    [InlineData("12.0.0-rc.1.27425.128", false)]
     public async Task Archives_and_images_get_the_runtime_of_the_SDK_only_if_it_is_a_later_patch(string bundled, bool isTaken)
     {
         var minimum = XDocument.Load(Path.Combine(Repository.Root, "eng/Images.props")).Descendants("MinimumRuntimeVersion").Single().Value;

@@ -1,7 +1,6 @@
 using System.Data;
 using System.Globalization;
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;

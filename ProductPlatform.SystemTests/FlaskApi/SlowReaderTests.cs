@@ -31,7 +31,7 @@ public sealed class SlowReaderTests(MainApiFixture main) : IClassFixture<MainApi
             Assert.Equal(200, (await Answer.GetAsync(http, "POST", "/flask/api/products/1/like")).Status);
 
             var whole = await Answer.GetAsync(http, "GET", "/flask/api/products");
-            var ids = JsonDocument.Parse(whole.Body).RootElement.EnumerateArray().Select(product => product.GetProperty("id").GetInt32());
+            var ids = JsonElement.Parse(whole.Body).EnumerateArray().Select(product => product.GetProperty("id").GetInt32());
             Assert.Equal(Enumerable.Range(1, Products), ids);
         }
     }

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Observability;

@@ -30,9 +30,9 @@ public sealed class StandInTests
 
         Assert.Equal(
             Path.Combine(checkout, "offline", "AWSSDK.SecretsManager", "AWSSDK.SecretsManager.csproj"),
-            JsonDocument
+            JsonElement
                 .Parse(references.StandardOutput)
-                .RootElement.GetProperty("Items")
+                .GetProperty("Items")
                 .GetProperty("ProjectReference")[0]
                 .GetProperty("Identity")
                 .GetString()

@@ -105,7 +105,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
     {
         const string packages = "dpkg --get-selections | cut --fields=1";
         var status = await host.RunAsync($"{packages} >/root/packages; productplatform status");
-        Assert.Matches(@"ok +Programs +built .*, with \.NET 10\.0\.\d+\nnote +System +Automatic updates are off", status);
+        Assert.Matches(@"ok +Programs +built .*, with \.NET 11\.0\.\d+\nnote +System +Automatic updates are off", status);
         await host.RunAsync($"{FindCommand(status, "Automatic")} --no-install-recommends >/dev/null");
         Assert.Matches(@"ok +System +automatic updates are on\n", await host.RunAsync("productplatform status"));
 

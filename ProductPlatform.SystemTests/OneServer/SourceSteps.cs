@@ -11,7 +11,7 @@ internal static class SourceSteps
         await OpenFirewallAsync(host);
         await host.RunAsync("apt-get install --yes --no-install-recommends ca-certificates curl git '^libicu[0-9]+$' >/dev/null");
         await host.RunAsync("cd && git clone --quiet /shared/source.git productplatform");
-        Assert.Contains("The build needs the .NET 10 SDK", await host.FailAsync(Install), StringComparison.Ordinal);
+        Assert.Contains("The build needs the .NET 11 SDK", await host.FailAsync(Install), StringComparison.Ordinal);
 
         // The network has no internet access. These folders have what dotnet-install.sh and NuGet would download.
         await host.RunAsync(

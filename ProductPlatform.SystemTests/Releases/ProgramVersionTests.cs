@@ -61,7 +61,7 @@ public sealed class ProgramVersionTests : IDisposable
             Path.Combine(_folder, "Main.Worker", "Program.cs"),
             """Console.Write(AppContext.GetData("ProductPlatform.Version"));"""
         );
-        const string Program = "Main.Worker/bin/Debug/net10.0/Main.Worker.dll";
+        const string Program = "Main.Worker/bin/Debug/net11.0/Main.Worker.dll";
         const string CommitAndBuild = """
             git -c user.name=Test -c user.email=test@example.org commit --quiet --allow-empty -m Change
             dotnet build Main.Worker --disable-build-servers -p:OutputType=Exe -p:UseAppHost=false -p:RunAnalyzers=false -p:NuGetAudit=false >&2
@@ -93,7 +93,7 @@ public sealed class ProgramVersionTests : IDisposable
             """
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <Version>2.3.4</Version>
                 <RepoRoot>$(MSBuildThisFileDirectory)../</RepoRoot>
               </PropertyGroup>

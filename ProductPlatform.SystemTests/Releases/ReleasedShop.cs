@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using CliWrap;
@@ -47,7 +46,7 @@ internal sealed partial class ReleasedShop(string environment, string secrets) :
     internal async Task AddOwnerAsync(string checkout) =>
         await Cli.Wrap("dotnet")
             .WithArguments([
-                Path.Combine(checkout, "Admin.Worker/bin/Debug/net10.0/Admin.Worker.dll"),
+                Repository.ReleasedProgram(checkout, "Admin.Worker"),
                 "create-superuser",
                 "--no-input",
                 "--username",

@@ -59,9 +59,9 @@ public sealed class SlowReaderTests : IAsyncLifetime
     {
         using var visitor = await _dashboard.VisitAsync("products.view");
 
-        var rows = JsonDocument
+        var rows = JsonElement
             .Parse(await visitor.ReadAsync("/admin/products/export?format=json&sort=-likes"))
-            .RootElement.EnumerateArray()
+            .EnumerateArray()
             .Select(product => (Id: product.GetProperty("id").GetInt32(), Likes: product.GetProperty("likes").GetInt32()))
             .ToList();
 

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 

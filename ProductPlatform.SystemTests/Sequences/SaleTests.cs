@@ -26,9 +26,10 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         Assert.Equal(new Offer(42.90m, 53.90m), await clock.ReadOfferAsync());
     }
 
+    public static TheoryData<decimal, decimal> PricesOfRollbacks => new() { { 35m, 49m }, { 31.2m, 60m } };
+
     [Theory]
-    [InlineData(35, 49)]
-    [InlineData(31.2, 60)]
+    [MemberData(nameof(PricesOfRollbacks))]
     public async Task A_sale_from_the_time_of_a_rollback_ends_with_its_former_price(decimal price, decimal former)
     {
         using var clock = await AddReducedClockAsync();

@@ -62,11 +62,7 @@ public sealed class AspireDashboardTests(PlatformFixture platform)
     }
 
     private static async Task<List<string>> Products(HttpClient client, string path) =>
-        [
-            .. (await System.Net.Http.Json.HttpClientJsonExtensions.GetFromJsonAsync<Product[]>(client, path))!.Select(product =>
-                $"{product.Id} {product.Title}"
-            ),
-        ];
+        [.. (await client.GetFromJsonAsync<Product[]>(path))!.Select(product => $"{product.Id} {product.Title}")];
 
     private ResourceEvent Current(string resource)
     {

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.AppHost;

@@ -126,7 +126,7 @@ public sealed class ProductInputTests(AdminApiFixture admin) : IClassFixture<Adm
     {
         using var response = await Answer.SendAsync(admin.Http, "POST", "/api/products", body, contentType);
         var answer = await Answer.FromAsync(response);
-        var id = JsonDocument.Parse(answer.Body).RootElement.GetProperty("id").GetInt32();
+        var id = JsonElement.Parse(answer.Body).GetProperty("id").GetInt32();
 
         Assert.Equal(Answer.Json(HttpStatusCode.Created, $$"""{"id":{{id}},{{expected}}}"""), answer);
         Assert.Equal($"/api/products/{id}", response.Headers.Location?.ToString());

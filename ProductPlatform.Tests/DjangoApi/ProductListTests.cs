@@ -18,11 +18,7 @@ public sealed class ProductListTests(AdminApiFixture admin) : IClassFixture<Admi
             answer.Body,
             StringComparison.Ordinal
         );
-        var all = JsonDocument
-            .Parse(answer.Body)
-            .RootElement.EnumerateArray()
-            .Select(product => product.GetProperty("id").GetInt32())
-            .ToList();
+        var all = JsonElement.Parse(answer.Body).EnumerateArray().Select(product => product.GetProperty("id").GetInt32()).ToList();
         Assert.Equal(all.Order(), all);
     }
 
@@ -41,9 +37,9 @@ public sealed class ProductListTests(AdminApiFixture admin) : IClassFixture<Admi
         {
             using var response = await admin.Http.GetAsync(next);
             seen.AddRange(
-                JsonDocument
+                JsonElement
                     .Parse(await response.Content.ReadAsStringAsync())
-                    .RootElement.EnumerateArray()
+                    .EnumerateArray()
                     .Select(product => product.GetProperty("id").GetInt32())
             );
             next = response.Headers.TryGetValues("Link", out var links) ? Assert.Single(links).Split('<', '>')[1] : null;
@@ -98,9 +94,9 @@ public sealed class ProductListTests(AdminApiFixture admin) : IClassFixture<Admi
         var answer = await Answer.GetAsync(admin.Http, "GET", "/api/products");
 
         Assert.True(
-            JsonDocument
+            JsonElement
                 .Parse(answer.Body)
-                .RootElement.EnumerateArray()
+                .EnumerateArray()
                 .Count(product => product.GetProperty("title").GetString()!.StartsWith("bulk", StringComparison.Ordinal)) >= Count
         );
     }

@@ -87,7 +87,7 @@ public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiF
     [Fact]
     public async Task The_OpenAPI_document_describes_all_routes_and_response_types()
     {
-        var document = JsonDocument.Parse((await Answer.GetAsync(admin.Http, "GET", "/openapi/v1.json")).Body).RootElement;
+        var document = JsonElement.Parse((await Answer.GetAsync(admin.Http, "GET", "/openapi/v1.json")).Body);
         var operations = document
             .GetProperty("paths")
             .EnumerateObject()

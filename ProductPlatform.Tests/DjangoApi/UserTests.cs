@@ -37,7 +37,7 @@ public sealed class UserTests(AdminApiFixture admin) : IClassFixture<AdminApiFix
         for (var i = 0; i < Draws / 10; i++)
         {
             foreach (var answer in await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => Answer.GetAsync(admin.Http, "GET", "/api/user"))))
-                counts[JsonDocument.Parse(answer.Body).RootElement.GetProperty("id").GetInt32()]++;
+                counts[JsonElement.Parse(answer.Body).GetProperty("id").GetInt32()]++;
         }
 
         // With five users there are four degrees of freedom. An even distribution is below 23.5 in 9,999 of 10,000 runs.

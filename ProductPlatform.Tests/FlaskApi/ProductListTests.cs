@@ -40,9 +40,9 @@ public sealed class ProductListTests(MainApiFixture main) : IAsyncLifetime, ICla
         {
             using var response = await main.Http.GetAsync(next);
             seen.AddRange(
-                JsonDocument
+                JsonElement
                     .Parse(await response.Content.ReadAsStringAsync())
-                    .RootElement.EnumerateArray()
+                    .EnumerateArray()
                     .Select(product => product.GetProperty("id").GetInt32())
             );
             next = response.Headers.TryGetValues("Link", out var links) ? Assert.Single(links).Split('<', '>')[1] : null;

@@ -21,7 +21,7 @@ public sealed class ProtocolTests(MainApiFixture main) : IClassFixture<MainApiFi
         using var response = await Answer.SendAsync(main.Http, verb, path);
         var answer = await Answer.FromAsync(response);
         Assert.Equal((405, "application/problem+json"), (answer.Status, answer.ContentType));
-        Assert.Equal($"Method \"{verb}\" not allowed.", JsonDocument.Parse(answer.Body).RootElement.GetProperty("message").GetString());
+        Assert.Equal($"Method \"{verb}\" not allowed.", JsonElement.Parse(answer.Body).GetProperty("message").GetString());
         Assert.Equal(allowed, string.Join(',', response.Content.Headers.Allow.Order(StringComparer.Ordinal)));
     }
 
@@ -140,7 +140,7 @@ public sealed class ProtocolTests(MainApiFixture main) : IClassFixture<MainApiFi
     [Fact]
     public async Task The_OpenAPI_document_describes_all_routes_and_response_types()
     {
-        var document = JsonDocument.Parse((await Answer.GetAsync(main.Http, "GET", "/openapi/v1.json")).Body).RootElement;
+        var document = JsonElement.Parse((await Answer.GetAsync(main.Http, "GET", "/openapi/v1.json")).Body);
         var operations = document
             .GetProperty("paths")
             .EnumerateObject()

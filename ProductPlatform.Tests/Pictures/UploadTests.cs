@@ -198,7 +198,7 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
     private async Task<Image> GetPictureAsync(Answer answer)
     {
         Assert.Equal(201, answer.Status);
-        var path = new Uri(JsonDocument.Parse(answer.Body).RootElement.GetProperty("image").GetString()!).AbsolutePath;
+        var path = new Uri(JsonElement.Parse(answer.Body).GetProperty("image").GetString()!).AbsolutePath;
         return Image.NewFromBuffer(await _http.GetByteArrayAsync(path));
     }
 
@@ -209,10 +209,7 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
     }
 
     private async Task<string> UploadAsync(int seed) =>
-        JsonDocument
-            .Parse((await PostAsync(TestPictures.Png(20, 10, seed), "image/png")).Body)
-            .RootElement.GetProperty("image")
-            .GetString()!;
+        JsonElement.Parse((await PostAsync(TestPictures.Png(20, 10, seed), "image/png")).Body).GetProperty("image").GetString()!;
 
     private async Task AssertRefusedAsync(int status, string detail, byte[] file) =>
         Assert.Equal(

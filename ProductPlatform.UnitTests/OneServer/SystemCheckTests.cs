@@ -41,14 +41,14 @@ public sealed class SystemCheckTests
     }
 
     [Theory]
-    [InlineData(0, "^ok +Programs +built today, with .NET 10.0.16$")]
-    [InlineData(60, "^ok +Programs +built 60 days ago, with .NET 10.0.16$")]
+    [InlineData(0, "^ok +Programs +built today, with .NET 11.0.1$")]
+    [InlineData(60, "^ok +Programs +built 60 days ago, with .NET 11.0.1$")]
     [InlineData(61, "^note +Programs +built 61 days ago.* upgrade")]
     public void An_old_build_gets_the_advice_to_upgrade(int days, string line)
     {
         var built = new DateOnly(2026, 12, 31);
 
-        Assert.Matches(line, UpdateStatus.DescribeBuild(built, "10.0.16", built.AddDays(days)).ToString());
+        Assert.Matches(line, UpdateStatus.DescribeBuild(built, "11.0.1", built.AddDays(days)).ToString());
     }
 
     private static string Describe(string id, string version) => $"ID={id}\nVERSION_ID=\"{version}\"\nPRETTY_NAME=\"{id} {version}\"";

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Admin.Api.Languages;
 using ProductPlatform.Web.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
@@ -24,11 +25,11 @@ public sealed class CurrenciesTests
     [InlineData("en-US", "JPY", 1200, "¥1,200")]
     [InlineData("en-US", "KWD", 1.5, "KWD 1.500")]
     [InlineData("en-US", "USD", 0.0125, "$0.0125")]
-    public void A_price_has_the_format_of_the_reader_and_is_never_rounded(string culture, string currency, decimal price, string expected)
+    public void A_price_has_the_format_of_the_reader_and_is_never_rounded(string culture, string currency, double price, string expected)
     {
         PageCulture.Current = CultureInfo.GetCultureInfo(culture);
 
-        Assert.Equal(expected, Currencies.Format(price, currency).Replace('\u00a0', ' '));
+        Assert.Equal(expected, Currencies.Format(Numbers.ToDecimal(price), currency).Replace('\u00a0', ' '));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;
@@ -106,7 +107,7 @@ public sealed class PriceTests
     {
         PageCulture.Current = CultureInfo.GetCultureInfo(language);
 
-        Assert.Equal((decimal)expected, Parse(language, PriceField.Resolve(text, currency)).Price);
+        Assert.Equal(Numbers.ToDecimal(expected), Parse(language, PriceField.Resolve(text, currency)).Price);
     }
 
     [Fact]

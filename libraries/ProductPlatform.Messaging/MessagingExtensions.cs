@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Database.Retention;
@@ -14,8 +13,6 @@ public static class MessagingExtensions
 {
     /// <summary>The name of the connection string that Aspire sets.</summary>
     public const string ConnectionName = "messaging";
-
-    private static readonly Action<Activity, IDictionary<string, object?>> DefaultInjector = RabbitMQActivitySource.ContextInjector;
 
     /// <summary>Adds the relay, which publishes the events in the outbox of <typeparamref name="TContext"/>.</summary>
     /// <param name="queue">The queue of the worker that consumes the events.</param>
@@ -91,20 +88,6 @@ public static class MessagingExtensions
     private static TimeSpan GetInboxRetention(IServiceProvider services) =>
         services.GetRequiredService<IOptions<MessagingOptions>>().Value.InboxRetention;
 
-    /// <summary>
-    /// Keeps the original <c>traceparent</c> header of dead letters. In all other messages, the client replaces it with its publish span,
-    /// whose parent is the span of the change.
-    /// </summary>
-    private static void KeepTracesOfDeadLetters()
-    {
-        var inject = DefaultInjector;
-        RabbitMQActivitySource.ContextInjector = (activity, headers) =>
-        {
-            if (!headers.ContainsKey(MessageHeaders.Reason))
-                inject(activity, headers);
-        };
-    }
-
     private static void AddBroker(this IHostApplicationBuilder builder)
     {
         if (builder.Services.Any(service => service.ServiceType == typeof(BrokerStatus)))
@@ -132,6 +115,7 @@ public static class MessagingExtensions
                 factory.TopologyRecoveryEnabled = false;
                 factory.RequestedHeartbeat = TimeSpan.FromSeconds(10);
                 factory.ContinuationTimeout = TimeSpan.FromSeconds(10);
+                factory.TracingOptions = new ConnectionTracingOptions { Propagator = new TracePropagator() };
             }
         );
         builder.Services.AddSingleton(services => new BrokerConnector(
@@ -149,6 +133,5 @@ public static class MessagingExtensions
             .AddCheck<BrokerHealthCheck>("messaging", HealthStatus.Degraded, [HealthTags.Messaging])
             .AddCheck<QueueHealthCheck>("queues", HealthStatus.Degraded)
             .AddCheck<QueueAges>("delivery", HealthStatus.Degraded);
-        KeepTracesOfDeadLetters();
     }
 }

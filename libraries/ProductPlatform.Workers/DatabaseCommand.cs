@@ -101,14 +101,17 @@ public static class DatabaseCommand
     }
 
     private static async Task CountAsync(DbConnection connection, CancellationToken cancellationToken) =>
-        await Console.Out.WriteLineAsync(JsonSerializer.Serialize(await DatabaseTables.CountRowsAsync(connection, cancellationToken)));
+        await Console.Out.WriteLineAsync(
+            JsonSerializer.Serialize(await DatabaseTables.CountRowsAsync(connection, cancellationToken)),
+            CancellationToken.None
+        );
 
     private static async Task FindDataAsync(DbConnection connection, CancellationToken cancellationToken)
     {
         var hasData =
             await new KeptTables(connection).ExistAsync(cancellationToken)
             || await InstallationData.ExistsAsync(connection, cancellationToken);
-        await Console.Out.WriteLineAsync(JsonSerializer.Serialize(hasData));
+        await Console.Out.WriteLineAsync(JsonSerializer.Serialize(hasData), CancellationToken.None);
     }
 
     private static async Task DumpAsync(
@@ -127,7 +130,8 @@ public static class DatabaseCommand
         if (await DatabaseTables.ListOtherObjectsAsync(connection, cancellationToken) is [_, ..] others)
         {
             await Console.Error.WriteLineAsync(
-                $"The dump of {connection.Database} has only tables. Save these views, triggers or routines yourself: {string.Join(", ", others)}."
+                $"The dump of {connection.Database} has only tables. Save these views, triggers or routines yourself: {string.Join(", ", others)}.",
+                CancellationToken.None
             );
         }
 
@@ -157,7 +161,13 @@ public static class DatabaseCommand
         // Connects without deleting a message, so that an unavailable broker is found before anything changes.
         await PurgeAsync(services, [], cancellationToken);
         if (parse.GetValue(DropDamaged) && await kept.DropDamagedAsync(cancellationToken) is [_, ..] damaged)
-            await Console.Error.WriteLineAsync($"Deleted these damaged tables of {connection.Database}: {string.Join(", ", damaged)}.");
+        {
+            await Console.Error.WriteLineAsync(
+                $"Deleted these damaged tables of {connection.Database}: {string.Join(", ", damaged)}.",
+                CancellationToken.None
+            );
+        }
+
         await new DumpLoader(connection).LoadAsync(input, cancellationToken);
         await TWorker.AdaptRestoredAsync(connection, cancellationToken);
         if (parse.GetValue(NoCommit))

@@ -53,7 +53,7 @@ internal sealed partial class QueueReport(
         try
         {
             var messages = await depth.CountWaitingAsync(queue, cancellationToken);
-            await Console.Out.WriteLineAsync(JsonSerializer.Serialize(new { queue, messages }));
+            await Console.Out.WriteLineAsync(JsonSerializer.Serialize(new { queue, messages }), CancellationToken.None);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {

@@ -113,14 +113,15 @@ public static class WorkerHost
                 {
                     await Console.Error.WriteLineAsync(
                         $"The database is unavailable: {exception.GetBaseException().Message} Start it, or set its ConnectionStrings__ "
-                            + "variable, or SQL_HOST, SQL_USER, SQL_PASSWORD and SQL_DATABASE."
+                            + "variable, or SQL_HOST, SQL_USER, SQL_PASSWORD and SQL_DATABASE.",
+                        CancellationToken.None
                     );
                     return 1;
                 }
                 catch (Exception exception) when (exception is not OperationCanceledException)
                 {
                     // Catch everything. Print only the message, because it says what to do.
-                    await Console.Error.WriteLineAsync(exception.Message);
+                    await Console.Error.WriteLineAsync(exception.Message, CancellationToken.None);
                     return 1;
                 }
             }
@@ -151,7 +152,7 @@ public static class WorkerHost
             async (parse, _) =>
             {
                 await using var app = Build<TWorker>();
-                return SettingsValidation.Run(app.Services, parse.GetValue(json));
+                return await SettingsValidation.RunAsync(app.Services, parse.GetValue(json));
             }
         );
         return command;

@@ -28,9 +28,13 @@ internal static partial class Repository
             project,
             "bin",
             typeof(Repository).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration,
-            "net10.0",
+            "net11.0",
             $"{Path.GetFileName(project)}.dll"
         );
+
+    /// <summary>Returns the path of a project's program in the build of a release, whose version of .NET can differ.</summary>
+    public static string ReleasedProgram(string checkout, string project) =>
+        Path.Combine(Directory.GetDirectories(Path.Combine(checkout, project, "bin", "Debug")).Single(), $"{project}.dll");
 
     [GeneratedRegex(@"(^|/)(bin|obj|artifacts|node_modules|\.\w+)/")]
     private static partial Regex Generated();

@@ -1,3 +1,4 @@
+using Admin.Api.Languages;
 using Admin.Api.Spreadsheets;
 using Admin.Data.Insights;
 
@@ -39,7 +40,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         return new EmptyResult();
     }
 
-    private static object ToCell(double? rate) => rate is { } known ? Math.Round((decimal)known, 4) : "";
+    private static object ToCell(double? rate) => rate is { } known ? Math.Round(Numbers.ToDecimal(known), 4) : "";
 
     private static string ToText(object cell) => Convert.ToString(cell, CultureInfo.InvariantCulture) ?? "";
 

@@ -215,7 +215,7 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         var json = await (await tab.Http.GetAsync($"/admin/products/export?format=json&q={word}")).TextAsync();
 
         Assert.Equal($"\uFEFFid,title,image,likes\r\n{formula.Id},\"'=HYPERLINK(\"\"{word}\"\")\",/pictures/mug.svg,0\r\n", csv);
-        Assert.Equal(formula.Title, Assert.Single(JsonDocument.Parse(json).RootElement.EnumerateArray()).GetProperty("title").GetString());
+        Assert.Equal(formula.Title, Assert.Single(JsonElement.Parse(json).EnumerateArray()).GetProperty("title").GetString());
     }
 
     [Theory]

@@ -68,7 +68,8 @@ internal static class BenchCommand
         {
             var kind = options.OnlyGoals ? "workload with a goal" : "workload";
             await Console.Error.WriteLineAsync(
-                $"No {kind} has '{options.Only}' in its name. The result files in bench/results list the workloads."
+                $"No {kind} has '{options.Only}' in its name. The result files in bench/results list the workloads.",
+                CancellationToken.None
             );
             return 1;
         }

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Load.Traffic;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
 using ProductPlatform.Catalogue;
@@ -140,7 +139,7 @@ internal sealed class RequestLoad(IReadOnlyList<Uri> adminApi, IReadOnlyList<Uri
             RecordRefusal(answer, title);
             if (answer is { Status: HttpStatusCode.Created })
             {
-                var id = JsonDocument.Parse(answer.Body).RootElement.GetProperty("id").GetInt32();
+                var id = JsonElement.Parse(answer.Body).GetProperty("id").GetInt32();
                 mine.Add(id);
                 RecordContent(id, creation.Expected);
             }

@@ -12,7 +12,7 @@ internal sealed record ReleaseBuild(string Name, Func<string, string> Program)
     internal static readonly ReleaseBuild Current = new("this version", Repository.Program);
 
     internal static ReleaseBuild FromFolder(string folder) =>
-        new("the last release", project => Path.Combine(folder, project, "bin", "Debug", "net10.0", $"{project}.dll"));
+        new("the last release", project => Repository.ReleasedProgram(folder, project));
 
     /// <summary>Migrates both databases to the schema of this version, as a deployment does.</summary>
     internal async Task MigrateAsync(Scenario scenario, CancellationToken cancellationToken)

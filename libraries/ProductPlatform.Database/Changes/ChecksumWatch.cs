@@ -78,7 +78,11 @@ public sealed partial class ChecksumWatch<TContext>(
     }
 
     /// <returns>False if the service is stopping.</returns>
-    private async Task<bool> PauseAsync() => await Task.WhenAny(_disposed.Task, Task.Delay(Pause, time)) != _disposed.Task;
+    private async Task<bool> PauseAsync()
+    {
+        await _disposed.Task.WaitAsync(Pause, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return !_disposed.Task.IsCompleted;
+    }
 
     private async Task WatchAsync(TContext db)
     {

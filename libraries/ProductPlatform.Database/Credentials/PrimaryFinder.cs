@@ -86,7 +86,8 @@ internal sealed partial class PrimaryFinder(DatabaseAddresses addresses, ILogger
         while (!_isDisposed && addresses.Get().Hosts.FirstOrDefault(host => host.Name == name) is { } host)
         {
             var asking = AskAsync(host);
-            var isLate = await Task.WhenAny(asking, Task.Delay(SilentAfter)) != asking;
+            await ((Task)asking).WaitAsync(SilentAfter).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var isLate = !asking.IsCompleted;
             if (isLate)
                 Report(name, HostState.Silent);
 

@@ -29,18 +29,19 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
             cancellationToken
         );
         await output.WriteAsync(
-            "SET NAMES utf8mb4;\nSET time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0;\n"
+            "SET NAMES utf8mb4;\nSET time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0;\n",
+            cancellationToken
         );
         foreach (var table in await DatabaseTables.ListAsync(connection, cancellationToken))
         {
             var definition = await connection.ReadTextsAsync($"SHOW CREATE TABLE {DatabaseCollation.Quote(table)}", cancellationToken);
-            await output.WriteAsync($"\n{definition[0]};\n");
+            await output.WriteAsync($"\n{definition[0]};\n", cancellationToken);
             if (!WithoutRows.Contains(table))
                 await WriteRowsAsync(table, await ReadColumnsAsync(table, cancellationToken), cancellationToken);
         }
 
         await connection.ExecuteAsync("COMMIT", cancellationToken);
-        await output.WriteAsync($"\n{End}\n");
+        await output.WriteAsync($"\n{End}\n", cancellationToken);
     }
 
     private async Task<List<Column>> ReadColumnsAsync(string table, CancellationToken cancellationToken)
@@ -102,8 +103,8 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
 
         /// <summary>Also escapes line breaks, because <see cref="DumpLoader"/> finds the end of a statement at the end of a line.</summary>
         private static string Escape(string text) =>
-            MySqlHelper
-                .EscapeString(text)
+            text.Replace(@"\", @"\\", StringComparison.Ordinal)
+                .Replace("'", @"\'", StringComparison.Ordinal)
                 .Replace("\n", @"\n", StringComparison.Ordinal)
                 .Replace("\r", @"\r", StringComparison.Ordinal)
                 .Replace("\0", @"\0", StringComparison.Ordinal)

@@ -1,4 +1,5 @@
 using System.Data;
+using System.Text;
 
 namespace ProductPlatform.Database.Transactions;
 
@@ -22,7 +23,7 @@ public sealed class DatabaseLock(DbContext db, string purpose)
     public string IsHeldOnPrimary => $"({Holder} <=> CONNECTION_ID() AND NOT {DatabaseSession.IsReadOnly})";
 
     private string Holder =>
-        $"IS_USED_LOCK({Name.Replace("@purpose", $"'{MySqlHelper.EscapeString(purpose)}'", StringComparison.Ordinal)})";
+        $"IS_USED_LOCK({Name.Replace("@purpose", $"_utf8mb4 X'{Convert.ToHexString(Encoding.UTF8.GetBytes(purpose))}'", StringComparison.Ordinal)})";
 
     /// <summary>
     /// Creates the lock that allows only one migration of a database at a time. It is the lock of Pomelo's MySqlHistoryRepository, so that it

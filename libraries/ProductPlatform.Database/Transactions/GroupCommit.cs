@@ -93,7 +93,7 @@ public sealed class GroupCommit<TItem, TResult>
     {
         _gathered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         if (_waiting.Reader.Count < _lastCount)
-            await Task.WhenAny(_gathered.Task, Task.Delay(GatherTime, _time));
+            await _gathered.Task.WaitAsync(GatherTime, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private List<Entry> TakeEntries()

@@ -68,7 +68,8 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
             if (picture.Length == 0 || recorded.GetValueOrDefault(file, checksum) != checksum)
             {
                 await output.WriteLineAsync(
-                    $"The picture {picture.Name} is empty or has changed. If it is damaged, copy it from an earlier backup."
+                    $"The picture {picture.Name} is empty or has changed. If it is damaged, copy it from an earlier backup.",
+                    CancellationToken.None
                 );
             }
         }

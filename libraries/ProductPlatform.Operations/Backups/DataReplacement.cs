@@ -22,7 +22,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
     /// <param name="dropsDamaged">Whether tables that the server reports as damaged are deleted instead of kept.</param>
     public async Task LoadAsync(bool dropsDamaged, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("Restoring the pictures and the databases");
+        await output.WriteLineAsync("Restoring the pictures and the databases", CancellationToken.None);
         // After an interruption, Main.Worker can have run with the tables of the backup.
         MayHaveLostEvents = File.Exists(platform.RestoreMarker);
         if (!File.Exists(platform.RestoreMarker))
@@ -52,7 +52,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
         if (platform.PictureFolder is null || await Inventory.TryTakeAsync(platform, cancellationToken) is not { Missing: [_, ..] missing })
             return false;
 
-        await output.WriteLineAsync($"The backup lacks photos: {missing.Count}. Looking for them in other backups");
+        await output.WriteLineAsync($"The backup lacks photos: {missing.Count}. Looking for them in other backups", CancellationToken.None);
         var search = new PictureSearch(missing.Select(picture => picture.Name), AddPictureAsync, output);
         await search.TakeFromFolderAsync(Path.GetDirectoryName(backup.Folder)!, cancellationToken);
         if (searchAsync is not null)
@@ -63,7 +63,7 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
     /// <summary>This comes before Admin.Api starts, because it gives the products versions that are newer than those in Main.</summary>
     public async Task ResyncAsync(CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("Sending the products to the shop");
+        await output.WriteLineAsync("Sending the products to the shop", CancellationToken.None);
         MayHaveLostEvents = true;
         await platform.RunAsync(Service.MainWorker, ["database", "purge"], cancellationToken);
         _hasStartedWorker = true;

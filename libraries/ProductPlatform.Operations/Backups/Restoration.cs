@@ -62,7 +62,10 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
             !options.MayReplace && File.Exists(LoadedMarker) && await File.ReadAllTextAsync(LoadedMarker, cancellationToken) == Checksums;
         if (_isLoaded)
         {
-            await output.WriteLineAsync("Continuing the interrupted restore of this backup. To load its data again, add --replace.");
+            await output.WriteLineAsync(
+                "Continuing the interrupted restore of this backup. To load its data again, add --replace.",
+                CancellationToken.None
+            );
         }
         else if (options.MayReplace)
         {
@@ -83,12 +86,18 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         if (!_isLoaded)
             await ReplaceDataAsync(cancellationToken);
 
-        await output.WriteLineAsync("Starting the services and comparing the likes");
+        await output.WriteLineAsync("Starting the services and comparing the likes", CancellationToken.None);
         await platform.StartAsync(Service.All, cancellationToken);
         var likes = await platform.ReconcileAsync(cancellationToken);
-        await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.");
-        await output.WriteLineAsync("Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.");
-        await output.WriteLineAsync("If the shop has webhooks or weekly mails, they are off. Turn them on in the dashboard's overview.");
+        await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.", CancellationToken.None);
+        await output.WriteLineAsync(
+            "Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.",
+            CancellationToken.None
+        );
+        await output.WriteLineAsync(
+            "If the shop has webhooks or weekly mails, they are off. Turn them on in the dashboard's overview.",
+            CancellationToken.None
+        );
         if (
             (_lacksPictures || _isLoaded)
             && await Inventory.TryTakeAsync(platform, cancellationToken) is { } found
@@ -132,7 +141,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         try
         {
             if (await platform.HasDataAsync(cancellationToken))
-                await output.WriteLineAsync($"The current data is saved in {(await saveAsync()).Folder}");
+                await output.WriteLineAsync($"The current data is saved in {(await saveAsync()).Folder}", CancellationToken.None);
         }
         catch (OperationException exception)
         {
@@ -168,7 +177,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
     /// <returns>The outcome, for the operator.</returns>
     private async Task<string> RollBackAsync(DataReplacement replacement, CancellationToken cancellationToken)
     {
-        await output.WriteLineAsync("Returning to the previous data");
+        await output.WriteLineAsync("Returning to the previous data", CancellationToken.None);
         try
         {
             await replacement.RollBackAsync(cancellationToken);

@@ -12,6 +12,8 @@ public static class ApiDescriptionExtensions
 
     public static void Describe(this OpenApiOptions options, string title, string description, params (string Name, string About)[] tags)
     {
+        // Not all client generators read the framework's default, 3.2.
+        options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
         options.AddDocumentTransformer(
             (document, _, _) =>
             {

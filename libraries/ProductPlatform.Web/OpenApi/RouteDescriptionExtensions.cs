@@ -63,11 +63,12 @@ public static class RouteDescriptionExtensions
 
     public static RouteHandlerBuilder DescribeExample(this RouteHandlerBuilder route, int status, object body) =>
         route.Describe(operation =>
-            operation
+        {
+            var json = operation
                 .Responses![$"{status}"]
-                .Content!.Single(type => type.Key is CompactJson.MediaType or CompactJson.ProblemMediaType)
-                .Value.Example = CreateExample(body)
-        );
+                .Content!.Single(type => type.Key is CompactJson.MediaType or CompactJson.ProblemMediaType);
+            ((OpenApiMediaType)json.Value).Example = CreateExample(body);
+        });
 
     public static JsonNode? CreateExample(object body) => JsonSerializer.SerializeToNode(body, CompactJson.Options);
 

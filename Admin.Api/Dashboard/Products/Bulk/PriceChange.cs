@@ -1,4 +1,5 @@
 using Admin.Api.Fields;
+using Admin.Api.Languages;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
@@ -14,7 +15,7 @@ internal sealed record PriceRounding(decimal Step, decimal Deduction = 0)
         Currencies.GetDecimals(currency) is > 0 and var decimals
             ?
             [
-                new((decimal)Math.Pow(10, -decimals)),
+                new(Numbers.ToDecimal(Math.Pow(10, -decimals))),
                 new(0.05m),
                 new(0.1m),
                 new(0.5m),

@@ -63,7 +63,7 @@ internal sealed class Wrk(Uri address, params IReadOnlyList<WrkRequest> requests
                     IsOrdered ? "ordered" : "",
                 ])
                 .ExecuteBufferedAsync();
-            return Read(JsonDocument.Parse(result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1]).RootElement);
+            return Read(JsonElement.Parse(result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1]));
         }
         finally
         {
