@@ -33,7 +33,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         var setUp = await RunAsync(
             """
             mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE"/eng/{release,input-key,version} eng && cp "$SOURCE/.ci/run" .ci/real
-            for script in test .ci/run eng/mutations eng/conda-servers deploy/archive/build; do install recorder $script; done
+            for script in test .ci/run eng/mutations eng/conda-{servers,node} deploy/archive/build; do install recorder $script; done
             git init -q && git config user.name test && git config user.email test@example.org && git add . && git commit -qm first
             """
         );
