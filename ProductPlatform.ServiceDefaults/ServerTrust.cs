@@ -33,6 +33,9 @@ public sealed class ServerTrust(string setting, string? caFile, bool anyName = f
         return true;
     }
 
+    /// <summary>Returns why a handshake has failed. <see cref="SslStream"/> wraps the exception of <see cref="Verify"/> in one without a reason.</summary>
+    public static string GetReason(AuthenticationException failure) => failure.GetBaseException().Message;
+
     private string? FindProblem(X509Certificate2 certificate, X509Chain chain, SslPolicyErrors errors)
     {
         if (FindChainProblem(certificate, chain, errors) is { } problem)

@@ -1,5 +1,6 @@
 using System.Security.Authentication;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Database.Credentials;
 
@@ -53,7 +54,7 @@ internal sealed class DatabaseAddressInterceptor(DatabaseAddresses addresses, Pr
             return addresses.HandleRejectionAsync(connection.ConnectionString, cancellationToken);
 
         if (eventData.Exception.InnerException is AuthenticationException untrusted)
-            addresses.ReportProblem(untrusted.Message);
+            addresses.ReportProblem(ServerTrust.GetReason(untrusted));
         return Task.CompletedTask;
     }
 }

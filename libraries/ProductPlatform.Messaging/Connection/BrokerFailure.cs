@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
+using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Messaging.Connection;
 
@@ -10,7 +11,7 @@ internal static class BrokerFailure
     {
         var causes = GetCauses(failure).ToList();
         if (causes.OfType<AuthenticationException>().FirstOrDefault() is { } untrusted)
-            return untrusted.Message;
+            return ServerTrust.GetReason(untrusted);
 
         return causes.OfType<AuthenticationFailureException>().Any()
             ? $"The broker rejected the user or password in ConnectionStrings__{MessagingExtensions.ConnectionName} or RABBIT_MQ_URL."
