@@ -94,11 +94,11 @@ Write(
     ),
     new("Active requests", "none", "sum by (process) (platform(http_server_active_requests))"),
     new("Connections", "none", "sum by (process) (platform(kestrel_active_connections))"),
-    new("Outgoing requests", "none", "sum by (process) (platform(http_client_active_requests))"),
+    new("Outgoing requests", "reqps", "sum by (process) (platform(rate(http_client_request_duration_seconds_count[5m])))"),
     new("Processor", "percentunit", "sum by (process, instance) (platform(rate(dotnet_process_cpu_time_seconds_total[5m])))"),
     new("Memory", "bytes", "max by (process, instance) (platform(dotnet_process_memory_working_set_bytes))"),
     new("Garbage collections", "ops", "sum by (process, gc_heap_generation) (platform(rate(dotnet_gc_collections_total[5m])))"),
-    new("Thread pool queue length", "none", "max by (process, instance) (platform(dotnet_thread_pool_queue_length_total))"),
+    new("Thread pool queue length", "none", "max by (process, instance) (platform(dotnet_thread_pool_queue_length))"),
     new("Exceptions", "ops", "sum by (process, error_type) (platform(rate(dotnet_exceptions_total[5m])))")
 );
 

@@ -127,7 +127,7 @@ public sealed class ComposePlatform : IAsyncLifetime
             new("__RequestVerificationToken", token),
         ]);
         using var answer = await browser.PostAsync("/admin/login", form);
-        return answer.Headers.Location?.ToString() == "/admin";
+        return answer.Headers.Location?.OriginalString == "/admin";
     }
 
     internal Task<HttpResponseMessage> LikeAsync(int product) => Shop.PostAsync($"/flask/api/products/{product}/like", content: null);
