@@ -51,7 +51,7 @@ internal sealed class PublicShop(ShownProduct product, int likes = 0)
 
             using var plain = new Visitor(new Uri($"http://{host}"));
             using var redirect = await plain.GetAsync("/a?b=c");
-            Assert.Equal($"https://{host}/a?b=c", redirect.Headers.Location?.ToString());
+            Assert.Equal($"https://{host}/a?b=c", redirect.Headers.Location?.OriginalString);
         }
     }
 
@@ -66,7 +66,7 @@ internal sealed class PublicShop(ShownProduct product, int likes = 0)
             try
             {
                 using var response = await client.GetAsync(address);
-                return response.Headers.Location?.ToString() ?? $"status {response.StatusCode}";
+                return response.Headers.Location?.OriginalString ?? $"status {response.StatusCode}";
             }
             catch (HttpRequestException exception) when (exception.HttpRequestError == HttpRequestError.SecureConnectionError)
             {

@@ -61,7 +61,7 @@ public sealed class CopyTests : IAsyncLifetime
             ("copy", "true")
         );
 
-        Assert.Equal(Copies, response.Headers.Location!.ToString());
+        Assert.Equal(Copies, response.Headers.Location!.OriginalString);
         Assert.Contains("3 of 3 pictures copied", await WaitForResultAsync(), StringComparison.Ordinal);
         var pictures = (await ReadAsync("Mug")).GetPictures().ToList();
         Assert.Equal(3, pictures.Select(PictureName.FromAddress).OfType<string>().Distinct().Count());

@@ -198,7 +198,11 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
 
         using var response = await visitor.PostAsync("/admin/products/add", ("title", _word), ("image", "/i"), ("price", "1980 JPY"));
 
-        Assert.Contains("The currency is JPY", await visitor.ReadAsync(response.Headers.Location!.ToString()), StringComparison.Ordinal);
+        Assert.Contains(
+            "The currency is JPY",
+            await visitor.ReadAsync(response.Headers.Location!.OriginalString),
+            StringComparison.Ordinal
+        );
     }
 
     private static ProductContent WithPrice(ProductContent content, decimal price) =>

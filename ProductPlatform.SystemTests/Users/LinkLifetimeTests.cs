@@ -92,7 +92,7 @@ public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixtur
         await administrator.PostStatusAsync($"/admin/users/{user.Id}/link");
         using var own = await administrator.PostAsync($"/admin/users/{administrator.User!.Id}/link");
 
-        Assert.Equal("/admin/password", own.Headers.Location?.ToString());
+        Assert.Equal("/admin/password", own.Headers.Location?.OriginalString);
         var logged = await dashboard.QueryAsync(db =>
             db.AuditLog.SingleAsync(entry => entry.Actor == administrator.User.UserName && entry.Details.StartsWith("link"))
         );

@@ -230,7 +230,7 @@ public sealed partial class ChangesTests(DashboardFixture dashboard) : IClassFix
 
         using var response = await visitor.GetAsync("/admin/audit?q=lamp&kind=SignedIn");
 
-        Assert.Equal("/admin/changes?q=lamp&kind=SignedIn", response.Headers.Location!.ToString());
+        Assert.Equal("/admin/changes?q=lamp&kind=SignedIn", response.Headers.Location!.OriginalString);
     }
 
     [Fact]

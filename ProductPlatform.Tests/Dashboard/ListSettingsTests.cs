@@ -56,7 +56,7 @@ public sealed class ListSettingsTests(DashboardFixture dashboard) : IClassFixtur
         using var visitor = await dashboard.VisitAsync("products.view", "users.view");
         using var answer = await visitor.PostAsync("/admin/lists?handler=Save", ("list", list), ("name", name), ("filter", query));
         Assert.Equal(status, answer.StatusCode);
-        Assert.Equal(address, answer.Headers.Location?.ToString());
+        Assert.Equal(address, answer.Headers.Location?.OriginalString);
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class RedirectTests(DashboardFixture dashboard) : IClassFixture<Da
         using var answer = await anonymous.GetAsync(path);
 
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
-        Assert.Equal(expected, answer.Headers.Location!.ToString());
+        Assert.Equal(expected, answer.Headers.Location!.OriginalString);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class RedirectTests(DashboardFixture dashboard) : IClassFixture<Da
         using var browser = await client.SendAsync(asked);
         using var program = await client.GetAsync(new Uri("/", UriKind.Relative));
 
-        Assert.Equal((HttpStatusCode.Redirect, "/admin"), (browser.StatusCode, browser.Headers.Location!.ToString()));
+        Assert.Equal((HttpStatusCode.Redirect, "/admin"), (browser.StatusCode, browser.Headers.Location!.OriginalString));
         Assert.Equal(HttpStatusCode.NotFound, program.StatusCode);
         Assert.Equal("application/json", program.Content.Headers.ContentType!.MediaType);
     }

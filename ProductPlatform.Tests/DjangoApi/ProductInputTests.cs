@@ -129,7 +129,7 @@ public sealed class ProductInputTests(AdminApiFixture admin) : IClassFixture<Adm
         var id = JsonElement.Parse(answer.Body).GetProperty("id").GetInt32();
 
         Assert.Equal(Answer.Json(HttpStatusCode.Created, $$"""{"id":{{id}},{{expected}}}"""), answer);
-        Assert.Equal($"/api/products/{id}", response.Headers.Location?.ToString());
+        Assert.Equal($"/api/products/{id}", response.Headers.Location?.OriginalString);
         Assert.Equal(answer with { Status = 200 }, await Answer.GetAsync(admin.Http, "GET", $"/api/products/{id}"));
     }
 

@@ -43,7 +43,7 @@ public sealed class LiveLikeTests(DashboardFixture dashboard) : IClassFixture<Da
 
         Assert.Equal(302, await visitor.StatusAsync(Path));
         using var page = await visitor.GetAsync("/admin/products");
-        Assert.EndsWith("&ended=true", page.Headers.Location!.ToString(), StringComparison.Ordinal);
+        Assert.EndsWith("&ended=true", page.Headers.Location!.OriginalString, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class PreviewTests(AdminApiFixture admin) : IDisposable, IClassFix
         using var photo = new ByteArrayContent(TestPictures.TurnedJpeg());
         photo.Headers.ContentType = new MediaTypeHeaderValue("image/jpeg");
         using var upload = await http.PostAsync("/api/pictures", photo);
-        var file = PictureName.PreviewFile(PictureName.FromAddress(upload.Headers.Location!.ToString())!);
+        var file = PictureName.PreviewFile(PictureName.FromAddress(upload.Headers.Location!.OriginalString)!);
         File.Delete(Path.Combine(_folder.FullName, file));
         using var follower = new HttpClient { BaseAddress = http.BaseAddress };
         using var before = await follower.GetAsync($"/pictures/{file}");

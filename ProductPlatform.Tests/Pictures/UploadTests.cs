@@ -44,7 +44,7 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
         using var form = new MultipartFormDataContent { { new ByteArrayContent(photo), "file", "../../etc/chair.jpg" } };
         using var response = await _http.PostAsync("/api/pictures", form);
         var answer = await Answer.FromAsync(response);
-        var path = response.Headers.Location!.ToString();
+        var path = response.Headers.Location!.OriginalString;
         var name = PictureName.FromAddress(path);
 
         Assert.NotNull(name);
@@ -167,7 +167,7 @@ public sealed class UploadTests : IAsyncLifetime, IClassFixture<AdminApiFixture>
         {
             using var form = new MultipartFormDataContent { { new ByteArrayContent(TestPictures.Png(20, 10, seed)), "file", fileName } };
             using var response = await _http.PostAsync("/api/pictures", form);
-            return PictureName.FromAddress(response.Headers.Location!.ToString())!;
+            return PictureName.FromAddress(response.Headers.Location!.OriginalString)!;
         }
     }
 

@@ -120,7 +120,7 @@ public sealed partial class BulkChangeTests(DashboardFixture dashboard) : IClass
         await EditAsync(products[1].Id, $"{_word} cup");
 
         using var response = await visitor.PostAsync(undo);
-        var message = await visitor.ReadAsync(response.Headers.Location!.ToString());
+        var message = await visitor.ReadAsync(response.Headers.Location!.OriginalString);
 
         Assert.Contains("Undone. 1 product restored. 1 has changed since", message, StringComparison.Ordinal);
         Assert.Equal(["cup", "lamp"], await TitlesAsync());
@@ -137,7 +137,7 @@ public sealed partial class BulkChangeTests(DashboardFixture dashboard) : IClass
 
         using var response = await other.PostAsync(undo);
 
-        Assert.Contains("nothing to undo", await other.ReadAsync(response.Headers.Location!.ToString()), StringComparison.Ordinal);
+        Assert.Contains("nothing to undo", await other.ReadAsync(response.Headers.Location!.OriginalString), StringComparison.Ordinal);
         Assert.Equal(["Sale: " + _word + " lamp"], await TitlesAsync());
     }
 
@@ -155,7 +155,7 @@ public sealed partial class BulkChangeTests(DashboardFixture dashboard) : IClass
     {
         var seen = Seen(await PreviewAsync(visitor, change));
         using var response = await PostAsync(visitor, [.. change, ("step", "apply"), ("seen", seen)]);
-        return WebUtility.HtmlDecode(await visitor.ReadAsync(response.Headers.Location!.ToString()));
+        return WebUtility.HtmlDecode(await visitor.ReadAsync(response.Headers.Location!.OriginalString));
     }
 
     private static string Seen(string page) => Fingerprint().Match(page).Groups[1].Value;

@@ -24,7 +24,7 @@ public sealed partial class VisibilityTests(DashboardFixture dashboard) : IClass
             "/admin/products/visibility",
             [("everything", "true"), ("filter", $"?q={_word}"), ("visible", "false")]
         );
-        var list = await visitor.ReadAsync(response.Headers.Location!.ToString());
+        var list = await visitor.ReadAsync(response.Headers.Location!.OriginalString);
 
         Assert.Contains("2 products are now hidden in the shop.", list, StringComparison.Ordinal);
         Assert.Equal(0, await CountVisibleAsync());

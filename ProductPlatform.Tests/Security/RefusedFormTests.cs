@@ -19,7 +19,7 @@ public sealed class RefusedFormTests(DashboardFixture dashboard) : IClassFixture
         await EndSessionAsync(visitor);
 
         using var refused = await SaveAsync(visitor);
-        var login = refused.Headers.Location!.ToString();
+        var login = refused.Headers.Location!.OriginalString;
 
         Assert.Equal($"/admin/login?next={Uri.EscapeDataString(Page)}&ended=true", login);
         Assert.Contains("You were signed out. Sign in to continue.", await visitor.ReadAsync(login), StringComparison.Ordinal);
@@ -34,7 +34,7 @@ public sealed class RefusedFormTests(DashboardFixture dashboard) : IClassFixture
 
         using var refused = await SaveAsync(visitor);
 
-        Assert.Equal((HttpStatusCode.Redirect, Page), (refused.StatusCode, refused.Headers.Location?.ToString()));
+        Assert.Equal((HttpStatusCode.Redirect, Page), (refused.StatusCode, refused.Headers.Location?.OriginalString));
         Assert.Contains("The form was open for too long. Nothing was saved.", await visitor.ReadAsync(Page), StringComparison.Ordinal);
         Assert.False(await IsSavedAsync());
     }
@@ -52,7 +52,7 @@ public sealed class RefusedFormTests(DashboardFixture dashboard) : IClassFixture
         Assert.Equal(HttpStatusCode.BadRequest, outdated.StatusCode);
         Assert.EndsWith(
             $"/admin/login?next={Uri.EscapeDataString(Add)}&ended=true",
-            ended.Headers.Location!.ToString(),
+            ended.Headers.Location!.OriginalString,
             StringComparison.Ordinal
         );
     }
@@ -66,10 +66,10 @@ public sealed class RefusedFormTests(DashboardFixture dashboard) : IClassFixture
         using var anonymous = dashboard.NewVisitor();
         using var fresh = await anonymous.GetAsync(Add);
 
-        Assert.Contains("You were signed out.", await visitor.ReadAsync(ended.Headers.Location!.ToString()), StringComparison.Ordinal);
+        Assert.Contains("You were signed out.", await visitor.ReadAsync(ended.Headers.Location!.OriginalString), StringComparison.Ordinal);
         Assert.DoesNotContain(
             "You were signed out.",
-            await anonymous.ReadAsync(fresh.Headers.Location!.ToString()),
+            await anonymous.ReadAsync(fresh.Headers.Location!.OriginalString),
             StringComparison.Ordinal
         );
     }

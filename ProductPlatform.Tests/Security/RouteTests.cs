@@ -43,13 +43,13 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
             using var answer = await anonymous.GetAsync(path);
             Assert.True(
                 answer.StatusCode == HttpStatusCode.Redirect
-                    && answer.Headers.Location!.ToString().Contains("/admin/login?next=", StringComparison.Ordinal),
+                    && answer.Headers.Location!.OriginalString.Contains("/admin/login?next=", StringComparison.Ordinal),
                 $"GET {path}: {answer.StatusCode}"
             );
             using var posted = await anonymous.PostAsync(path);
             Assert.True(
                 posted.StatusCode == HttpStatusCode.Redirect
-                    && posted.Headers.Location!.ToString().Contains("/admin/login?next=", StringComparison.Ordinal),
+                    && posted.Headers.Location!.OriginalString.Contains("/admin/login?next=", StringComparison.Ordinal),
                 $"POST {path}: {posted.StatusCode}"
             );
         }

@@ -149,7 +149,11 @@ public sealed class SignInTests(DashboardFixture dashboard) : IClassFixture<Dash
     {
         using var visitor = dashboard.NewVisitor();
         using var response = await visitor.GetAsync("/admin/products?q=mug");
-        Assert.EndsWith("/admin/login?next=%2Fadmin%2Fproducts%3Fq%3Dmug", response.Headers.Location?.ToString(), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "/admin/login?next=%2Fadmin%2Fproducts%3Fq%3Dmug",
+            response.Headers.Location?.OriginalString,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

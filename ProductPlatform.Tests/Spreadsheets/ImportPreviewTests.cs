@@ -40,7 +40,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
 
         using var imported = await visitor.PostAsync(ImportSteps.Import, ("previewed", previewed), ("apply", "true"), ("skip", "true"));
         Assert.Equal(HttpStatusCode.TemporaryRedirect, imported.StatusCode);
-        using var rest = await visitor.PostAsync(imported.Headers.Location!.ToString(), ("previewed", previewed), ("apply", "true"));
+        using var rest = await visitor.PostAsync(imported.Headers.Location!.OriginalString, ("previewed", previewed), ("apply", "true"));
         var left = WebUtility.HtmlDecode(await rest.Content.ReadAsStringAsync());
         Assert.Contains(
             $"title,image,reason\r\n,i,Line 3: title is missing.\r\n{word} bad,,Line 4: image is missing.",
@@ -125,7 +125,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
 
         Assert.Contains(
             "Undone. 1 product restored. 2 added products were deleted. 1 has changed since",
-            await visitor.ReadAsync(response.Headers.Location!.ToString()),
+            await visitor.ReadAsync(response.Headers.Location!.OriginalString),
             StringComparison.Ordinal
         );
         Assert.Equal([$"{word} one", $"{word} zwei"], (await TitlesAsync(word)).Order(StringComparer.Ordinal));

@@ -17,7 +17,7 @@ public sealed partial class TokenTests(DashboardFixture dashboard) : IClassFixtu
         var key = await CreateTokenAsync("importer", "products:write");
         using var response = await SendAsync(key);
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
-        var id = int.Parse(response.Headers.Location!.ToString().Split('/')[^1], System.Globalization.CultureInfo.InvariantCulture);
+        var id = int.Parse(response.Headers.Location!.OriginalString.Split('/')[^1], System.Globalization.CultureInfo.InvariantCulture);
         Assert.Equal(
             "token: importer",
             await dashboard.QueryAsync(db =>

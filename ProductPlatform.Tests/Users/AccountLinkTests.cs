@@ -112,7 +112,7 @@ public sealed partial class AccountLinkTests(DashboardFixture dashboard) : IClas
 
     private static async Task<string> ReadLinkAsync(Visitor visitor, HttpResponseMessage created)
     {
-        var page = await visitor.ReadAsync(created.Headers.Location!.ToString());
+        var page = await visitor.ReadAsync(created.Headers.Location!.OriginalString);
         return new Uri(WebUtility.HtmlDecode(Link().Match(page).Groups[1].Value)).PathAndQuery;
     }
 

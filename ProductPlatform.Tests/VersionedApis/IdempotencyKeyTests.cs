@@ -37,7 +37,7 @@ public sealed class IdempotencyKeyTests : IAsyncLifetime
         async Task<(Answer, string?, string)> SendAsync()
         {
             using var response = await Answer.SendAsync(_client, "POST", Path, Vase, headers: Key);
-            return (await Answer.FromAsync(response), response.Headers.Location?.ToString(), response.Headers.ETag!.Tag);
+            return (await Answer.FromAsync(response), response.Headers.Location?.OriginalString, response.Headers.ETag!.Tag);
         }
     }
 

@@ -2,6 +2,7 @@ using Admin.Data;
 using Main.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Database;
@@ -208,7 +209,8 @@ internal sealed class Scenario : IAsyncDisposable
         {
             try
             {
-                await host.StopAsync();
+                // StopAsync of a disposed host would report its cancelled services as failures.
+                await host.Services.GetRequiredService<IHost>().StopAsync();
             }
             catch (ObjectDisposedException)
             {

@@ -54,7 +54,7 @@ public sealed partial class Visitor : IDisposable
     public async Task<string?> SignInAsync(string name, string password, string? next = null)
     {
         using var response = await PostAsync("/admin/login", ("username", name), ("password", password), ("next", next ?? ""));
-        return response.Headers.Location?.ToString();
+        return response.Headers.Location?.OriginalString;
     }
 
     public Task<HttpResponseMessage> GetAsync(string path) => Http.GetAsync(path);

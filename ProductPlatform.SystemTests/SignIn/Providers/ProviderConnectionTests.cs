@@ -194,6 +194,6 @@ public sealed class ProviderConnectionTests(ProviderFixture contoso) : IClassFix
             ("password", password),
             ("connect", "true")
         );
-        return response.Headers.Location?.ToString();
+        return response.Headers.Location?.OriginalString;
     }
 }

@@ -57,7 +57,7 @@ internal static class SecondFactorSteps
     internal static async Task<string> SubmitAsync(this Visitor browser, string path, params (string, string)[] fields)
     {
         using var response = await browser.PostAsync(path, fields);
-        return response.Headers.Location?.ToString() ?? Errors(Parse(await response.Content.ReadAsStringAsync()));
+        return response.Headers.Location?.OriginalString ?? Errors(Parse(await response.Content.ReadAsStringAsync()));
     }
 
     /// <summary>Opens a new browser, and enters the password.</summary>
@@ -82,7 +82,7 @@ internal static class SecondFactorSteps
     internal static async Task<string?> RedirectAsync(this Visitor browser, string path)
     {
         using var response = await browser.GetAsync(path);
-        return response.Headers.Location?.ToString();
+        return response.Headers.Location?.OriginalString;
     }
 
     internal static Task<List<string>> ReadAuditAsync(this DashboardFixture dashboard, User user) =>

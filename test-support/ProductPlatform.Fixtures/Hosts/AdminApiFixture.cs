@@ -37,7 +37,7 @@ public sealed class AdminApiFixture : IAsyncLifetime
             new FormUrlEncodedContent(new Dictionary<string, string> { ["title"] = title, ["image"] = image })
         );
         response.EnsureSuccessStatusCode();
-        return int.Parse(response.Headers.Location!.ToString().Split('/')[^1], System.Globalization.CultureInfo.InvariantCulture);
+        return int.Parse(response.Headers.Location!.OriginalString.Split('/')[^1], System.Globalization.CultureInfo.InvariantCulture);
     }
 
     public Task<int[]> AddUsersAsync(int count) =>

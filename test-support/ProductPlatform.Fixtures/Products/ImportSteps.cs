@@ -19,7 +19,7 @@ internal static class ImportSteps
     {
         var preview = await PreviewAsync(visitor, file);
         using var imported = await visitor.PostAsync(Import, ("previewed", Previewed(preview)), ("apply", "true"));
-        return await visitor.ReadAsync(imported.Headers.Location!.ToString());
+        return await visitor.ReadAsync(imported.Headers.Location!.OriginalString);
     }
 
     internal static async Task<string> PreviewAsync(Visitor visitor, byte[] file)

@@ -40,7 +40,7 @@ internal sealed record PageForm(string Action, IReadOnlyList<(string Name, strin
         using var content = new FormUrlEncodedContent(Fields.Select(field => KeyValuePair.Create(field.Name, field.Value)));
         using var response = await visitor.Http.PostAsync(Action, content, cancellationToken);
         var page = await response.Content.ReadAsStringAsync(cancellationToken);
-        return new FormAnswer((int)response.StatusCode, response.Headers.Location?.ToString(), page);
+        return new FormAnswer((int)response.StatusCode, response.Headers.Location?.OriginalString, page);
     }
 
     /// <summary>Sends the form, and returns the page that the browser shows afterward.</summary>
