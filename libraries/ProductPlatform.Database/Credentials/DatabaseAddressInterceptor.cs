@@ -1,6 +1,5 @@
 using System.Security.Authentication;
 using Microsoft.EntityFrameworkCore.Diagnostics;
-using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Database.Credentials;
 
