@@ -7,7 +7,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Releases;
 
 /// <summary>A request to a route of the service "admin" or "main".</summary>
-internal sealed record ClientRequest(string Service, string Method, string Route, string? Body = null);
+internal sealed record ClientRequest(string Service, string Method, string Route, string? Body = null, string? Token = null);
 
 internal sealed record RecordedCall(ClientRequest Request, ClientAnswer Answer);
 
@@ -44,9 +44,18 @@ internal sealed class RecordedClient(HttpClient admin, HttpClient shop)
     }
 
     /// <summary>Repeats the calls, and returns what the client would miss in the answers.</summary>
-    internal async Task<string[]> ReplayAsync(RecordedCall[] recorded)
+    /// <param name="token">For the calls of <c>/api/v2</c> that the release has allowed without one. The changelog has this step.</param>
+    internal async Task<string[]> ReplayAsync(RecordedCall[] recorded, string token)
     {
-        var repeated = await SendAsync([.. recorded.Skip(1).Select(call => call.Request)]);
+        var requests =
+            from call in recorded.Skip(1)
+            let wasAllowed = call.Answer.Status != HttpStatusCode.Unauthorized
+            let needsToken = wasAllowed && call.Request.Route.StartsWith("/api/v2/", StringComparison.Ordinal)
+            select call.Request with
+            {
+                Token = needsToken ? token : null,
+            };
+        var repeated = await SendAsync([.. requests]);
         return
         [
             .. from pair in recorded.Zip(repeated)
@@ -102,6 +111,7 @@ internal sealed class RecordedClient(HttpClient admin, HttpClient shop)
         var path = request.Route.Replace("{id}", id.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
         using var message = new HttpRequestMessage(new HttpMethod(request.Method), string.Concat(path.Split('{', '}')));
         message.Content = request.Body is null ? null : new StringContent(request.Body, Encoding.UTF8, "application/json");
+        message.Headers.Authorization = request.Token is null ? null : new("Bearer", request.Token);
         using var response = await GetHttp(request.Service).SendAsync(message);
         return await ClientAnswer.ReadAsync(response);
     }

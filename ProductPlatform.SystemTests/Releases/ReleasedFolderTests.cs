@@ -34,8 +34,8 @@ public sealed class ReleasedFolderTests : IDisposable
 
         Assert.Equal(released.Contents, await shop.ReadAsync(released.Photo));
         Assert.Equal("/admin", await shop.SignInAsync());
-        await shop.UseTokenAsync();
-        Assert.Equal("", string.Join('\n', await shop.Client.ReplayAsync(released.Calls)));
+        var differences = await shop.Client.ReplayAsync(released.Calls, await shop.AddTokenAsync());
+        Assert.True(differences is [], string.Join('\n', differences));
         await shop.AddLikedProductAsync("After the upgrade", "/pictures/mug.svg");
     }
 }

@@ -108,8 +108,8 @@ internal sealed partial class ReleasedShop(string environment, string secrets) :
 
     internal Task<string?> SignInAsync() => _admin.SignInAsync("owner", Password);
 
-    /// <summary>Gives the client a token of the signed-in owner, which <c>/api/v2</c> needs in Production.</summary>
-    internal async Task UseTokenAsync() => _admin.Http.DefaultRequestHeaders.Authorization = new("Bearer", await _admin.AddApiTokenAsync());
+    /// <summary>Returns a new token of the signed-in owner.</summary>
+    internal Task<string> AddTokenAsync() => _admin.AddApiTokenAsync();
 
     /// <summary>The addresses of photos have the shop's port, which differs between runs.</summary>
     private static string WithoutPort(string text) => LocalAddress().Replace(text, "");
