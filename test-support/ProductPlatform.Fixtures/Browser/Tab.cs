@@ -34,13 +34,13 @@ internal sealed class Tab : IAsyncDisposable
         page.PageError += (_, error) => Add(true, $"script: {error}");
         page.Response += (_, response) =>
             Add(response.Status >= 400 && !response.Request.IsNavigationRequest, $"{response.Status} {response.Url}");
-        // The browser aborts a request for like counts when the user leaves the page, and its redirect after the session has ended. Filters
-        // abort their request when the user types more.
+        // The browser aborts open requests when the user leaves the page, such as those of lazy images. Filters abort their request when
+        // the user types more. The redirect of a request for like counts fails after the session has ended.
         page.RequestFailed += (_, request) =>
             Add(
                 !(request.RedirectedFrom ?? request).Url.Contains("/admin/likes/live", StringComparison.Ordinal)
                     && !request.IsNavigationRequest
-                    && request is not { ResourceType: "fetch", Failure: "net::ERR_ABORTED" },
+                    && request.Failure != "net::ERR_ABORTED",
                 $"failed: {request.Url} ({request.Failure})"
             );
     }
