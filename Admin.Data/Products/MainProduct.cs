@@ -1,4 +1,5 @@
 using ProductPlatform.Catalogue;
+using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Data.Products;
 
@@ -18,6 +19,13 @@ public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDet
 
     internal MemberSet Filled =>
         new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
+
+    /// <summary>
+    /// Whether the shop has removed the product with a later event than Admin's version. After a restore, Admin can give the version of
+    /// its removal to a second change. A deletion without a version by another producer keeps the version, and doesn't count.
+    /// </summary>
+    internal bool IsRemovedSince(long version) =>
+        Deleted && ProductVersions.IsValid(Version) && (Version > version || (Version == version && IsFromAdmin));
 
     /// <summary>Stands for a product of which Main has received no event.</summary>
     public static MainProduct Unknown(int id) => new(id, Version: 0, Deleted: true);

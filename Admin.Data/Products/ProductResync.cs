@@ -4,11 +4,12 @@ using ProductPlatform.Messaging.Publishing;
 
 namespace Admin.Data.Products;
 
-public sealed record ResyncResult(int Announced, int Deleted);
+/// <param name="Hidden">The IDs of the products that were visible in Admin, although Main had removed them later.</param>
+public sealed record ResyncResult(int Announced, int Deleted, IReadOnlyList<int> Hidden);
 
 /// <summary>
 /// Publishes every product again, so that Main's copy becomes correct. Main ignores events that are not newer than its copy, so each event
-/// gets a version above those of Admin and Main. The history gets no entries because the products don't change.
+/// gets a version above those of Admin and Main. The history gets entries only for the products that it hides.
 /// </summary>
 public sealed class ProductResync(AdminDbContext db, TimeProvider time)
 {
@@ -22,6 +23,7 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
     public async Task<ResyncResult> RunAsync(IReadOnlyDictionary<int, MainProduct> main, CancellationToken cancellationToken)
     {
         await ReserveIdsAsync(main, cancellationToken);
+        var hidden = await HideRemovedAsync(main, cancellationToken);
 
         var (announced, last, count) = (0, 0, BatchSize);
         while (count == BatchSize)
@@ -34,7 +36,7 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
         foreach (var batch in (await FindDeletedAsync(main, cancellationToken)).Chunk(BatchSize))
             deleted += await AnnounceDeletedAsync(batch, main, cancellationToken);
 
-        return new ResyncResult(announced, deleted);
+        return new ResyncResult(announced, deleted, hidden);
     }
 
     /// <summary>
@@ -51,6 +53,30 @@ public sealed class ProductResync(AdminDbContext db, TimeProvider time)
         );
         if (highest > given)
             await db.ReserveProductIdsAsync(highest, cancellationToken);
+    }
+
+    /// <summary>
+    /// Hides the products that were hidden or deleted after the backup from which Admin was restored. The shop would otherwise show them
+    /// again. This must precede the announcements, whose versions pass those of Main.
+    /// </summary>
+    private async Task<List<int>> HideRemovedAsync(IReadOnlyDictionary<int, MainProduct> main, CancellationToken cancellationToken)
+    {
+        var visible = await db
+            .Products.Where(product => product.HiddenAt == null)
+            .OrderBy(product => product.Id)
+            .Select(product => new { product.Id, product.Version })
+            .ToListAsync(cancellationToken);
+        var store = new ProductStore(db, time);
+        var hide = new ProductUpdate(content => content, Actor: "resync") { IsHidden = true };
+        List<int> hidden = [];
+        foreach (var product in visible.Where(product => main.GetValueOrDefault(product.Id)?.IsRemovedSince(product.Version) == true))
+        {
+            var change = await store.UpdateAsync(product.Id, hide, ProductStore.HasVersion(product.Version), cancellationToken);
+            if (change.Outcome == ProductChangeOutcome.Done)
+                hidden.Add(product.Id);
+        }
+
+        return hidden;
     }
 
     private Task<(int Last, int Count)> AnnounceAsync(

@@ -27,7 +27,6 @@ internal static class DifferenceText
             {
                 DifferenceCause.MainIsAhead =>
                     $"Main has changes of {subjects} that Admin lacks: Admin was restored, or another producer uses the same IDs. "
-                        + "First hide again what was hidden since the backup, because the shop gets every product that is visible in Admin. "
                         + $"To overwrite these changes, and delete all products that only Main has, run '{correction}'.",
                 DifferenceCause.Undecided => $"Admin can't tell whether it has counted {subjects}. "
                     + $"To set all counts to Main's likes, without those of other producers, run '{correction}'.",

@@ -29,6 +29,15 @@ internal static class ResyncCommand
                     $"{Describe(result)}. Admin.Api publishes the events and Main.Worker applies them.",
                     CancellationToken.None
                 );
+                if (result.Hidden.Count > 0)
+                {
+                    await parse.InvocationConfiguration.Output.WriteLineAsync(
+                        $"These products are now hidden, because the shop had removed them: {string.Join(", ", result.Hidden)}. "
+                            + "You can show or delete them in the dashboard.",
+                        CancellationToken.None
+                    );
+                }
+
                 return 0;
             }
         );

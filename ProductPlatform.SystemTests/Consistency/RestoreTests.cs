@@ -35,7 +35,7 @@ public sealed class RestoreTests : IAsyncLifetime
         if (isComparedFirst)
         {
             await _loss.CompareAsync();
-            Assert.Matches($"product {product} .* hide again .* resync", await _loss.ReadProblemAsync());
+            Assert.Matches($"product {product} .* resync", await _loss.ReadProblemAsync());
         }
 
         await _loss.EditAsync(product, "First edit");
@@ -69,7 +69,34 @@ public sealed class RestoreTests : IAsyncLifetime
         await _loss.ResyncAsync();
         await _loss.DeliverAsync();
         await AssertAgreementAsync();
-        Assert.Equal(["Mug"], await _loss.ReadShopAsync());
+        Assert.Empty(await _loss.ReadShopAsync());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_product_that_was_hidden_after_the_backup_of_Admin_stays_hidden_after_resync_until_the_owner_shows_it(bool isEdited)
+    {
+        var hidden = await _loss.AddProductAsync("Mug");
+        await _loss.AddProductAsync("Vase");
+        var backup = await DumpAsync(Admin);
+        await _loss.EditAsync(hidden, "Mug", isHidden: true);
+        await _loss.DeliverAsync();
+        await LoadAsync(Admin, backup);
+        if (isEdited)
+            await SetPriceAsync(hidden, 50);
+
+        await _loss.ResyncAsync();
+        await _loss.DeliverAsync();
+        await AssertAgreementAsync();
+        Assert.Equal(["Vase"], await _loss.ReadShopAsync());
+
+        // The second resync runs while Main still has the product as hidden.
+        await _loss.EditAsync(hidden, "Mug", isHidden: false);
+        await _loss.ResyncAsync();
+        await _loss.DeliverAsync();
+        await AssertAgreementAsync();
+        Assert.Equal(["Mug", "Vase"], await _loss.ReadShopAsync());
     }
 
     [Fact]

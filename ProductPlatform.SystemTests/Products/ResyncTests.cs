@@ -91,8 +91,9 @@ public sealed class ResyncTests : IAsyncLifetime
         await _platform.MainSqlAsync($"UPDATE product SET title = 'ahead', version = version + 100 WHERE id = {products[1]}");
         await _platform.MainSqlAsync($"UPDATE product SET deleted_at = NOW(6), version = version + 100 WHERE id = {products[2]}");
 
-        await ResyncAsync();
+        var result = await ResyncAsync();
 
+        Assert.Equal([products[2]], result.Hidden);
         await _platform.WaitUntilProductsMatchAsync();
     }
 
