@@ -42,7 +42,9 @@ public sealed class OneDatabaseTests : IAsyncLifetime
 
         await using var admin = _platform.Scenario.OpenAdmin();
         Assert.True((await admin.Webhooks.SingleAsync()).IsHeld);
-        await AssertProductsAsync((_edited, "first"), (_deleted, "second"));
+        await AssertProductsAsync((_edited, "first"));
+        var returned = await admin.Products.SingleAsync(product => product.Id == _deleted);
+        Assert.Equal(("second", true), (returned.Title, returned.IsHidden));
         await AssertLikesAsync(_edited, 2);
         await AssertLikesAsync(_deleted, 1);
         Assert.True(await _platform.CreateProductAsync("new") > _made);
