@@ -6,7 +6,7 @@ namespace Main.Worker;
 
 /// <summary>
 /// Counts the likes for the gauge <c>likes.stored</c>, to compare with <c>likes.total</c> of Admin. If the totals of the products have
-/// another sum, it corrects them. This happens during an upgrade, while a version without totals still stores likes.
+/// another sum, it corrects them. This happens after likes were changed with SQL.
 /// </summary>
 internal sealed partial class LikeTotals : PeriodicJob
 {

@@ -24,7 +24,6 @@ internal static class DashboardExtensions
             .Services.AddRazorPages(pages =>
             {
                 pages.RootDirectory = "/Dashboard";
-                pages.Conventions.AddPageRouteModelConvention("/Insights/Index", AddIndexRoute);
                 pages.Conventions.AddFolderRouteModelConvention("/", Prefix);
             })
             .RejectInvalidRequests()
@@ -104,15 +103,6 @@ internal static class DashboardExtensions
     }
 
     private static bool IsTemporary(Exception exception) => exception is HashingBusyException || DatabaseFailure.IsUnavailable(exception);
-
-    /// <summary>A page with a route of its own doesn't get the second one of an index page, which bookmarks can have.</summary>
-    private static void AddIndexRoute(PageRouteModel page) =>
-        page.Selectors.Add(
-            new SelectorModel
-            {
-                AttributeRouteModel = new() { Template = "likes/Index", SuppressLinkGeneration = true },
-            }
-        );
 
     private static void Prefix(PageRouteModel page)
     {

@@ -71,7 +71,7 @@ public sealed partial class AuditLog(AdminDbContext db, TimeProvider time, ILogg
     }
 
     /// <summary>
-    /// The search, the export and earlier versions read the English text. A text that is too long for its column is stored without codes,
+    /// The search and the export read the English text. A text that is too long for its column is stored without codes,
     /// so that a client can't make an entry arbitrarily large.
     /// </summary>
     private static (string English, string? Coded) ToColumns(AuditText text, int maxLength)

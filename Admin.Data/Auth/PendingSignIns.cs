@@ -20,7 +20,7 @@ public sealed class PendingSignIn
 }
 
 /// <summary>
-/// Stores the sign-ins that wait for a code. They aren't sessions, because an earlier version would accept those. They aren't encrypted
+/// Stores the sign-ins that wait for a code. They aren't sessions, so that nothing can mistake them for one. They aren't encrypted
 /// cookies either, because a copy of the database can contain the keys to forge one and so to skip the password.
 /// </summary>
 public sealed class PendingSignIns(AdminDbContext db, TimeProvider time)

@@ -157,7 +157,7 @@ public sealed class Sessions(AdminDbContext db, IOptions<SessionLimits> limits, 
     public Task<int> EndAllAsync(int userId, CancellationToken cancellationToken) =>
         db.Sessions.Where(session => session.UserId == userId).ExecuteDeleteAsync(cancellationToken);
 
-    /// <summary>An earlier version asks for no code, so its sessions don't count for a user with a second factor.</summary>
+    /// <summary>A session that began without a code doesn't count for a user with a second factor.</summary>
     private static bool HasEnoughProof(UserSession session, User user) =>
         !user.HasSecondFactor || session.Proof is not (null or SignInProof.Password);
 

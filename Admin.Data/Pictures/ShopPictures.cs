@@ -3,10 +3,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Pictures;
 
-/// <summary>
-/// Keeps the pictures of the shop's settings and text pages by treating them as uploaded again. After a rollback, the clean-up of a version
-/// that doesn't know them then keeps them for a while too.
-/// </summary>
+/// <summary>Keeps the clean-up from deleting the pictures of the shop's settings and text pages.</summary>
 internal static partial class ShopPictures
 {
     /// <summary>Returns the names of the uploaded pictures that texts show or link.</summary>

@@ -121,15 +121,11 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             .Take(count)
             .ToListAsync(cancellationToken);
 
-    /// <summary>
-    /// Forgets pictures that no gallery and no history entry has any more, and treats the others as uploaded again. After a rollback, the
-    /// clean-up of a version without galleries then keeps them for a while too.
-    /// </summary>
-    /// <param name="before">Only pictures that were uploaded before this time are renewed.</param>
-    public async Task RenewGalleriesAsync(DateTime before, CancellationToken cancellationToken)
+    /// <summary>Forgets the pictures that no gallery and no history entry has any more, and records the missing ones.</summary>
+    /// <param name="before">Only pictures that were uploaded before this time are recorded.</param>
+    public async Task UpdateGalleriesAsync(DateTime before, CancellationToken cancellationToken)
     {
-        var rows = db.Set<GalleryPicture>();
-        var unused = rows.Where(used =>
+        var unused = db.Set<GalleryPicture>().Where(used =>
             !db.Products.Any(product => product.Id == used.ProductId && product.GalleryJson!.Contains(used.PictureName))
             && !db.ProductHistory.Any(entry => entry.ProductId == used.ProductId && entry.GalleryJson!.Contains(used.PictureName))
         );
@@ -146,13 +142,7 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         }
 
         await db.CompleteGalleriesAsync(before, cancellationToken);
-        var old = db.Pictures.Where(picture => picture.UploadedAt < before && rows.Any(used => used.PictureName == picture.Name));
-        await db.RenewPicturesAsync(await old.Select(picture => picture.Name).ToListAsync(cancellationToken), Now, cancellationToken);
     }
-
-    /// <inheritdoc cref="ShopPictures"/>
-    public async Task RenewShopPicturesAsync(CancellationToken cancellationToken) =>
-        await db.RenewPicturesAsync(await ShopPictures.FindUsedAsync(db, cancellationToken), Now, cancellationToken);
 
     /// <summary>Returns pictures from before <paramref name="oldest"/> that no product, history entry, setting or text page uses.</summary>
     public async Task<List<string>> FindUnusedAsync(DateTime oldest, CancellationToken cancellationToken)

@@ -5,10 +5,10 @@ namespace Admin.Data.Products;
 
 /// <summary>A product in Main's database.</summary>
 /// <param name="Deleted">Whether Main only stores that the product was deleted.</param>
-/// <param name="Members">The bits of the members that have a value. Earlier releases send only the two flags.</param>
-public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDetails = false, bool HasDisplay = false, long Members = 0)
+/// <param name="Members">The bits of the members that have a value.</param>
+public sealed record MainProduct(int Id, long Version, bool Deleted, long Members = 0)
 {
-    /// <summary>When Main applied the last event, in UTC. Earlier releases don't send it, and the first one didn't store it.</summary>
+    /// <summary>When Main applied the last event, in UTC; null if it has received none.</summary>
     public DateTime? ChangedAt { get; init; }
 
     /// <summary>The <see cref="ContentHash"/>; null if the product is deleted.</summary>
@@ -17,8 +17,7 @@ public sealed record MainProduct(int Id, long Version, bool Deleted, bool HasDet
     /// <summary>Whether Main knows that an event of Admin made the last change.</summary>
     public bool IsFromAdmin { get; init; }
 
-    internal MemberSet Filled =>
-        new MemberSet(Members).Union(HasDetails ? MemberSet.First : MemberSet.None).Union(HasDisplay ? MemberSet.Display : MemberSet.None);
+    internal MemberSet Filled => new(Members);
 
     /// <summary>
     /// Whether the shop has removed the product with a later event than Admin's version. After a restore, Admin can give the version of

@@ -72,7 +72,7 @@ public static class SampleShop
         {
             page.Change(content: null);
             page.Version = ProductVersions.Next(pages.Max(place => place.Version));
-            db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, now));
+            db.Outbox.Add(OutgoingEvents.PageChanged(page, now));
         }
 
         await db.SaveChangesAsync(cancellationToken);

@@ -56,7 +56,7 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                     await PutLastAsync(shop, page, token);
 
                 page.Change(content);
-                return await AnnounceAsync(shop, page, pages, token);
+                return await AnnounceAsync(page, pages, token);
             },
             cancellationToken
         );
@@ -83,21 +83,16 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                 deleted.RestoreTo(page);
                 await MoveEarlierAsync(earlier => earlier.DeletedPageId == deleted.Id, page.Id, deletedId: null, token);
                 db.DeletedPages.Remove(deleted);
-                return await AnnounceAsync(shop, page, pages, token);
+                return await AnnounceAsync(page, pages, token);
             },
             cancellationToken
         );
 
-    private async Task<PageOutcome> AnnounceAsync(
-        StoredShop shop,
-        StoredPage page,
-        List<StoredPage> all,
-        CancellationToken cancellationToken
-    )
+    private async Task<PageOutcome> AnnounceAsync(StoredPage page, List<StoredPage> all, CancellationToken cancellationToken)
     {
         // All pages share one sequence, so Main can tell which of two pages took a slug last.
         page.Version = ProductVersions.Next(all.Max(place => place.Version));
-        db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, Now));
+        db.Outbox.Add(OutgoingEvents.PageChanged(page, Now));
         await db.SaveChangesAsync(cancellationToken);
         return PageOutcome.Saved;
     }

@@ -86,7 +86,7 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 foreach (var page in pages)
                 {
                     page.Version = version;
-                    db.Outbox.AddRange(OutgoingEvents.PageChanged(shop, page, Now));
+                    db.Outbox.Add(OutgoingEvents.PageChanged(page, Now));
                 }
 
                 await db.SaveChangesAsync(token);

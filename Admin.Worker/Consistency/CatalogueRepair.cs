@@ -97,7 +97,7 @@ internal sealed class CatalogueRepair(
         foreach (var id in ids[SubjectKind.Page])
         {
             var page = await db.Pages.AsNoTracking().SingleAsync(row => row.Id == id, cancellationToken);
-            events.AddRange(OutgoingEvents.PageChanged(shop, page, now));
+            events.Add(OutgoingEvents.PageChanged(page, now));
         }
 
         return events.ConvertAll(message => new RepeatedEvent(message.Type, message.Version, message.Body));

@@ -24,8 +24,7 @@ internal sealed partial class UnusedPictures(
     {
         var oldest = time.GetUtcNow().UtcDateTime - retention.Value.UnusedPictures;
         var pictures = scope.GetRequiredService<StoredPictures>();
-        await pictures.RenewGalleriesAsync(oldest + retention.Value.UnusedPictures / 2, cancellationToken);
-        await pictures.RenewShopPicturesAsync(cancellationToken);
+        await pictures.UpdateGalleriesAsync(oldest, cancellationToken);
         var deleted = 0;
         var failuresInARow = 0;
         foreach (var name in await pictures.FindUnusedAsync(oldest, cancellationToken))

@@ -60,11 +60,5 @@ internal static class ProductEndpoints
         );
 
     /// <param name="Members">The bits of the members that have a value.</param>
-    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash, bool IsFromAdmin)
-    {
-        // Admin.Worker of earlier releases reads these instead of the members.
-        public bool HasDetails => new MemberSet(Members).Overlaps(MemberSet.First);
-
-        public bool HasDisplay => new MemberSet(Members).Overlaps(MemberSet.Display);
-    }
+    private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash, bool IsFromAdmin);
 }

@@ -15,7 +15,7 @@ internal sealed record AlertState(IReadOnlyDictionary<Alert, OpenAlert> Open, Ma
 {
     public static readonly AlertState Empty = new(new Dictionary<Alert, OpenAlert>(), null);
 
-    /// <summary>Earlier versions have files of their own, because they can't read this one after a rollback.</summary>
+    /// <summary>The number is that of the format. Raise it if the previous release couldn't read the file after a rollback.</summary>
     private const string File = $"{Paths.Runtime}/open-alerts-2.json";
 
     private static readonly TimeSpan ReminderInterval = TimeSpan.FromDays(7);

@@ -2,7 +2,7 @@ namespace ProductPlatform.Server.Platform;
 
 /// <summary>
 /// The Unix socket through which Caddy reaches an API. systemd keeps it open while the service restarts, so no form is lost. The service
-/// also keeps its port, on which every earlier version listens after a rollback.
+/// also keeps its port, which health checks and other web servers use.
 /// </summary>
 internal static class SocketUnit
 {

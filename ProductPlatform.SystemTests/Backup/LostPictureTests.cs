@@ -51,7 +51,7 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
         await using var db = _scenario.OpenAdmin();
         await new ProductStore(db, TimeProvider.System).DeleteAsync(vase, condition: null, "test", None);
         var inventory = await Inventory.TakeAsync(_platform, None);
-        Assert.Equal(new MissingPicture(Name('a'), Use: null), Assert.Single(inventory!.Missing));
+        Assert.Equal(new MissingPicture(Name('a'), Use: null), Assert.Single(inventory.Missing));
         PictureLoss.Check(_platform, later, inventory);
     }
 

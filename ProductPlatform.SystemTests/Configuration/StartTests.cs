@@ -32,7 +32,7 @@ public sealed class StartTests
     [InlineData("Main.Worker", "Logging__LogLevel__Default", "Verbose", "Write one of Trace, Debug, ")]
     [InlineData("Main.Api", "Proxy__Hops", "0", "Proxy:Hops = '0' is not a number from 1")]
     [InlineData("Main.Api", "LikeLimits__PagePerMinute", "0", "LikeLimits: The field PagePerMinute must be between 1 and")]
-    [InlineData("Main.Api", "AdminUsers__Retries", "many", "'many' at 'AdminUsers:Retries'")]
+    [InlineData("Main.Api", "AdminUsers__MaxWaiting", "many", "'many' at 'AdminUsers:MaxWaiting'")]
     [InlineData("Main.Api", "AdminUsers__Resilience__Retry__MaxRetryAttempts", "0", "AdminUsers-standard: ")]
     [InlineData("Main.Worker", "DatabaseSecret__Timeout", "never", "'never' at 'DatabaseSecret:Timeout'")]
     [InlineData("Admin.Worker", "DatabaseSecret__Timeout", "01:00:00", "DatabaseSecret: ")]

@@ -15,7 +15,7 @@ internal sealed record ShownProduct(int Id, string Image, byte[] Photo)
         {
             { new StringContent(await staff.TokenAsync()), "__RequestVerificationToken" },
             { new StringContent(Title), "title" },
-            { new ByteArrayContent(TestPictures.TurnedJpeg()), "file", "vase.jpg" },
+            { new ByteArrayContent(TestPictures.TurnedJpeg()), "photos", "vase.jpg" },
         };
         using var added = await staff.Http.PostAsync("/admin/products/add", form);
         Assert.Equal(HttpStatusCode.Redirect, added.StatusCode);

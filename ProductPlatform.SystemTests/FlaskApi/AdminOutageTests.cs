@@ -126,10 +126,15 @@ public sealed class AdminOutageTests(MainApiFixture main) : IAsyncLifetime, ICla
     [Fact]
     public async Task A_like_waits_for_an_Admin_that_has_just_started()
     {
-        // The defaults leave time for a third attempt. The test allows more of them, because a busy machine can delay any.
-        var defaults = new AdminUsersOptions();
-        Assert.True(defaults.Retries >= 2 && defaults.TotalTimeout > 3 * (defaults.AttemptTimeout + defaults.RetryDelay));
-        await using var app = main.Start(_admin, [.. NoBreaker, ("AdminUsers:Retries", "10"), ("AdminUsers:TotalTimeout", "00:05:00")]);
+        // The test allows more attempts than the default, because a busy machine can delay any.
+        await using var app = main.Start(
+            _admin,
+            [
+                .. NoBreaker,
+                ("AdminUsers:Resilience:Retry:MaxRetryAttempts", "10"),
+                ("AdminUsers:Resilience:TotalRequestTimeout:Timeout", "00:05:00"),
+            ]
+        );
         using var http = app.NewClient();
         var path = await PathAsync();
         var slow = 2;

@@ -24,34 +24,14 @@ public sealed class AdminUsersSettingsTests(MainApiFixture main) : IAsyncLifetim
     }
 
     [Fact]
-    public void The_short_setting_names_change_the_defaults_of_the_pipeline()
+    public void The_defaults_leave_time_for_a_third_attempt()
     {
-        using var app = main.Start(
-            _admin,
-            ("AdminUsers:AttemptTimeout", "00:00:03"),
-            ("AdminUsers:TotalTimeout", "00:00:11"),
-            ("AdminUsers:Retries", "5"),
-            ("AdminUsers:RetryDelay", "00:00:00.2"),
-            ("AdminUsers:BreakerWindow", "00:00:30"),
-            ("AdminUsers:BreakerMinimum", "7"),
-            ("AdminUsers:BreakerPause", "00:00:09"),
-            ("AdminUsers:Resilience:CircuitBreaker:BreakDuration", "00:00:08")
-        );
+        using var app = main.Start(_admin);
 
         var pipeline = app.Services.GetRequiredService<IOptionsMonitor<HttpStandardResilienceOptions>>().Get("AdminUsers-standard");
 
-        Assert.Equal(
-            (3, 11, 5, 0.2, 30, 7, 8),
-            (
-                pipeline.AttemptTimeout.Timeout.TotalSeconds,
-                pipeline.TotalRequestTimeout.Timeout.TotalSeconds,
-                pipeline.Retry.MaxRetryAttempts,
-                pipeline.Retry.Delay.TotalSeconds,
-                pipeline.CircuitBreaker.SamplingDuration.TotalSeconds,
-                pipeline.CircuitBreaker.MinimumThroughput,
-                pipeline.CircuitBreaker.BreakDuration.TotalSeconds
-            )
-        );
+        Assert.True(pipeline.Retry.MaxRetryAttempts >= 2);
+        Assert.True(pipeline.TotalRequestTimeout.Timeout > 3 * (pipeline.AttemptTimeout.Timeout + pipeline.Retry.Delay));
     }
 
     public Task DisposeAsync() => _admin.StopAsync();

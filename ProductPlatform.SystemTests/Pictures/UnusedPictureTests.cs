@@ -97,11 +97,6 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         Assert.Equal([$"https://moved.example/pictures/{PictureName.FromAddress(picture)}.webp"], moved.Content.Display.Gallery);
 
         await products.DeleteAsync(product.Id, null, "test", default);
-        // A version without galleries knows only this time.
-        var stored = db.Pictures.Where(row => row.Name == PictureName.FromAddress(picture));
-        await stored.ExecuteUpdateAsync(set => set.SetProperty(row => row.UploadedAt, DateTime.UtcNow.AddDays(-16)));
-        await DeleteUnusedAsync(TimeSpan.Zero);
-        Assert.True(await stored.AnyAsync(row => row.UploadedAt > DateTime.UtcNow.AddDays(-1)));
         await DeleteUnusedAsync(TimeSpan.FromDays(31));
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(picture));
 

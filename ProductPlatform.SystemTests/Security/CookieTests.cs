@@ -135,21 +135,6 @@ public sealed class CookieTests(DashboardFixture dashboard) : IAsyncLifetime, IC
         }
     }
 
-    [Fact]
-    public async Task A_session_with_the_previous_cookie_name_continues_and_can_be_ended()
-    {
-        using var visitor = await SignInAsync(dashboard);
-        var own = Assert.Single(_cookies.GetAllCookies(), cookie => cookie.Name.StartsWith("session-admin-", StringComparison.Ordinal));
-        var cookies = new CookieContainer();
-        cookies.Add(new Cookie("session", own.Value, own.Path, own.Domain));
-        using var later = dashboard.App.NewVisitor(cookies: cookies);
-
-        Assert.Equal(200, await later.StatusAsync("/admin"));
-        Assert.Equal(own.Name, Assert.Single(cookies.GetAllCookies(), cookie => cookie.Value == own.Value).Name);
-        Assert.Equal(302, await later.PostStatusAsync("/admin/logout"));
-        Assert.Equal(302, await later.StatusAsync("/admin"));
-    }
-
     private async Task<Visitor> SignInAsync(DashboardFixture fixture)
     {
         var user = await fixture.AddUserAsync(user => user.IsSuperuser = true);

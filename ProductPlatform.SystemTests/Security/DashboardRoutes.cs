@@ -70,7 +70,6 @@ internal static class DashboardRoutes
         "/admin/groups/{id:int}/delete",
         "/admin/tokens",
         "/admin/tokens/add",
-        "/admin/audit",
         "/admin/changes",
         "/admin/changes/batch",
         "/admin/changes/export",

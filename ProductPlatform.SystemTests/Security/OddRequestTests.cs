@@ -78,7 +78,7 @@ public sealed class OddRequestTests(DashboardFixture dashboard) : IClassFixture<
     [Theory]
     [InlineData("/admin")]
     [InlineData("/admin/likes")]
-    [InlineData("/admin/audit")]
+    [InlineData("/admin/changes")]
     [InlineData("/admin/products/export?format=csv")]
     public async Task A_page_without_a_form_accepts_no_POST_requests(string path)
     {
@@ -124,7 +124,7 @@ public sealed class OddRequestTests(DashboardFixture dashboard) : IClassFixture<
         await anonymous.GetAsync("/admin/login");
         var suffix = anonymous.CookieHeader.Split('=')[0]["antiforgery".Length..];
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        foreach (var path in (string[])["/admin/login", "/admin", "/admin/audit"])
+        foreach (var path in (string[])["/admin/login", "/admin", "/admin/changes"])
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, path);
             request.Headers.Add("Cookie", $"{name}{suffix}={value}; {visitor.CookieHeader}");

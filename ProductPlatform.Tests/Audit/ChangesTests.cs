@@ -224,16 +224,6 @@ public sealed partial class ChangesTests(DashboardFixture dashboard) : IClassFix
     }
 
     [Fact]
-    public async Task The_old_URL_of_the_audit_log_redirects_to_the_same_search()
-    {
-        using var visitor = await dashboard.VisitAsync("audit.view");
-
-        using var response = await visitor.GetAsync("/admin/audit?q=lamp&kind=SignedIn");
-
-        Assert.Equal("/admin/changes?q=lamp&kind=SignedIn", response.Headers.Location!.OriginalString);
-    }
-
-    [Fact]
     public async Task The_export_contains_the_filtered_changes_and_no_formulas()
     {
         await LogAsync(AuditKind.GroupAdded, "=HYPERLINK(1)", new DateTime(2020, 5, 2, 1, 2, 3, DateTimeKind.Utc));

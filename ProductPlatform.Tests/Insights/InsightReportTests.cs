@@ -26,7 +26,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         await LikeAsync(mug, new DateTime(2001, 3, 8, 0, 0, 0), 9);
 
         var all = await catalogue.ReadTextAsync("/admin/likes?from=2001-03-05&to=2001-03-07");
-        var kitchen = await catalogue.ReadTextAsync("/admin/likes/index?from=2001-03-07&to=2001-03-05&category=kitchen");
+        var kitchen = await catalogue.ReadTextAsync("/admin/likes?from=2001-03-07&to=2001-03-05&category=kitchen");
         var product = await catalogue.ReadTextAsync($"/admin/likes?from=2001-03-05&to=2001-03-07&product={lamp}");
 
         Assert.Matches(@"150 views \+219% 47 in the period before.* 5 likes none in the period before.* 5 clicks −3[78]% 8 in", all);

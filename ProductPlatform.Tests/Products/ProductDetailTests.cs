@@ -149,6 +149,19 @@ public sealed class ProductDetailTests(CatalogueFixture catalogue) : IClassFixtu
         Assert.Matches("(?s)>Mine</textarea>.*name=\"price\"[^>]*value=\"6.00\"", conflict);
     }
 
+    [Fact]
+    public async Task A_form_without_its_shown_values_needs_the_current_version()
+    {
+        var product = await catalogue.AddAsync(("price", "5"));
+        await catalogue.SaveAsync(product, ("price", "6"));
+        var path = $"/admin/products/{product.Id}";
+        (string, string)[] form = [("title", "Jug"), ("image", product.Image), ("price", "5")];
+
+        Assert.Equal(409, await catalogue.Staff.PostStatusAsync(path, [.. form, ("version", "1")]));
+        Assert.Equal(6, (await catalogue.ReadAsync(product.Id)).Price);
+        Assert.Equal(302, await catalogue.Staff.PostStatusAsync(path, [.. form, ("version", "2")]));
+    }
+
     private Task<int> ForgetDetailsAsync(Product product, int version) =>
         catalogue.Dashboard.QueryAsync(db =>
             db.Database.ExecuteSqlAsync(

@@ -73,7 +73,7 @@ public sealed class HeaderTests(DashboardFixture dashboard) : IClassFixture<Dash
     public async Task Pages_are_not_cached_by_the_browser()
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        foreach (var path in (string[])["/admin", "/admin/users", "/admin/login", "/admin/nowhere", "/admin/audit"])
+        foreach (var path in (string[])["/admin", "/admin/users", "/admin/login", "/admin/nowhere", "/admin/changes"])
         {
             using var response = await visitor.GetAsync(path);
             Assert.True(response.Headers.CacheControl?.NoStore, path);

@@ -107,10 +107,10 @@ public sealed class RouteTests(DashboardFixture dashboard) : IClassFixture<Dashb
     public async Task Rejected_requests_are_in_the_audit_log()
     {
         using var visitor = await dashboard.VisitAsync();
-        await visitor.StatusAsync("/admin/audit");
+        await visitor.StatusAsync("/admin/changes");
         using var manager = await dashboard.VisitAsSuperuserAsync();
         var page = await manager.ReadAsync($"/admin/changes?q={visitor.User!.UserName}&kind=AccessRefused");
-        Assert.Contains("GET /admin/audit", page, StringComparison.Ordinal);
+        Assert.Contains("GET /admin/changes", page, StringComparison.Ordinal);
     }
 
     private IEnumerable<string> Pages() => Endpoints().Select(Address).Distinct();

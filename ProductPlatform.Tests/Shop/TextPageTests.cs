@@ -12,7 +12,6 @@ namespace ProductPlatform.Tests.Shop;
 /// <summary>Tests what Main does with the events of pages and renames. It has its own database, because there is only one shop.</summary>
 public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
-    private static readonly StoredShop Shop = new() { Version = 1 };
     private static readonly CategoryRename[] Renames = [new("Mugs", "Cups"), new("Dishes", "Plates"), new("Saucers", "Plates")];
 
     [Fact]
@@ -101,7 +100,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
         foreach (var slug in (string[])["kbsvilkar", "vilkar", "kobsvilkar"])
             page.Change(new(slug, "Terms", "Pay first"));
         page.Version = 20;
-        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow)[^1]);
+        await ApplyAsync(OutgoingEvents.PageChanged(page, DateTime.UtcNow));
 
         await ReadAsync("/storefront/v1/pages/vilkar", "\"slug\":\"kobsvilkar\"");
         using var moved = await main.Http.GetAsync("/pages/kbsvilkar");
@@ -110,7 +109,7 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
         page.Change(null);
         page.Change(new("shipping", "Shipping", "By post"));
         page.Version = 22;
-        await ApplyAsync(OutgoingEvents.PageChanged(Shop, page, DateTime.UtcNow)[^1]);
+        await ApplyAsync(OutgoingEvents.PageChanged(page, DateTime.UtcNow));
         await ReadAsync("/pages/shipping", "By post");
         await ReadAsync("/storefront/v1/pages/vilkar", "no page with this slug");
     }
@@ -126,9 +125,18 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
         Assert.Equal(("Ash", true, "tel:1"), (shop.Name, shop.HidesName, shop.DefaultLink));
     }
 
+    [Fact]
+    public async Task A_page_in_a_stored_event_of_the_shop_is_applied()
+    {
+        var page = JsonElement.Parse(Page(6, 30, new("returns", "Returns", "Within two weeks")).Body);
+
+        await ApplyAsync(JsonSerializer.SerializeToUtf8Bytes(new { name = "Oak", currency = "EUR", page }), 1);
+
+        await ReadAsync("/pages/returns", "Within two weeks");
+    }
+
     private static OutboxMessage Page(int id, long version, TextPage? content) =>
         OutgoingEvents.PageChanged(
-            Shop,
             new StoredPage
             {
                 Id = id,
@@ -136,19 +144,22 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
                 Content = content,
             },
             DateTime.UtcNow
-        )[^1];
+        );
 
-    private Task ApplyAsync(OutboxMessage message) => ApplyAsync(message.Body, message.Version);
+    private Task ApplyAsync(OutboxMessage message) => ApplyAsync(message.Body, message.Version, message.Type);
 
-    private Task<int> ApplyAsync(byte[] body, long? version)
+    private Task<int> ApplyAsync(byte[] body, long? version, string type = EventNames.ShopChanged)
     {
         var properties = new BasicProperties { Headers = new Dictionary<string, object?> { ["x-version"] = version } };
-        var change = ShopChanged.Read(EventNames.ShopChanged, new IncomingMessage(properties, body))!;
+        var message = new IncomingMessage(properties, body);
         return main.WithDatabaseAsync(db =>
             db.InTransactionAsync(
                 async token =>
                 {
-                    await new ShopProjector().HandleAsync(db, [change], token);
+                    if (PageMessage.Read(type, message) is { } page)
+                        await new PageProjector().HandleAsync(db, [page], token);
+                    else
+                        await new ShopProjector().HandleAsync(db, [ShopChanged.Read(type, message)!], token);
                     return await db.SaveChangesAsync(token);
                 },
                 default

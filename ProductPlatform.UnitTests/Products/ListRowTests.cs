@@ -34,10 +34,6 @@ public sealed class ListRowTests
     }
 
     [Fact]
-    public void The_form_of_an_earlier_version_changes_the_picture_and_keeps_the_other_fields() =>
-        Assert.Equal(Lamp with { Content = Lamp.Content with { Image = "red.svg" } }, Send("image-1=red.svg&image-was-1=lamp.svg").Saved);
-
-    [Fact]
     public void An_invalid_price_stays_in_its_field()
     {
         var row = Send("price-1=cheap&price-was-1=80.00");

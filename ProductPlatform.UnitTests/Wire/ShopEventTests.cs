@@ -80,7 +80,10 @@ public sealed class ShopEventTests
             FormerSlugs = [.. Enumerable.Repeat(new string('a', TextPage.MaxSlugLength), TextPage.MaxFormerSlugs)],
         };
 
-        Assert.Equal(page.Content, Read(OutgoingEvents.PageChanged(Largest, page, DateTime.UnixEpoch)[1]).Page!.ReadContent());
+        var sent = OutgoingEvents.PageChanged(page, DateTime.UnixEpoch);
+
+        var received = new IncomingMessage(new BasicProperties { Type = sent.Type }, sent.Body).Read<PageMessage>("main.pages");
+        Assert.Equal(page.Content, received.ReadContent());
     }
 
     [Fact]

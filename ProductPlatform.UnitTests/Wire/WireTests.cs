@@ -85,7 +85,7 @@ public sealed class WireTests
                 3,
                 Occurred
             ),
-            "page_changed" => Assert.Single(OutgoingEvents.PageChanged(new(), new() { Id = 20, Version = 4 }, Occurred)),
+            "page_changed" => OutgoingEvents.PageChanged(new() { Id = 20, Version = 4 }, Occurred),
             "visits_counted" => OutgoingEvents.VisitsCounted(new(new(2026, 1, 2), [new(1, 3, 1)], [new("größe", false, 2)]), Occurred),
             "arrivals_counted" => OutgoingEvents.ArrivalsCounted(new(new(2026, 1, 2), [new("example.org", 2), new("", 1)]), Occurred),
             _ => OutgoingEvents.ProductLiked(1, 42, Occurred),

@@ -36,7 +36,7 @@ internal sealed class FormMerge
         Show(view, _fields.Select(sent => IsConflict(sent) ? sent.Saved with { Text = sent.Was } : sent.Saved));
     }
 
-    /// <summary>False for a program, or for a page of an earlier release.</summary>
+    /// <summary>False for a script that leaves out the hidden fields.</summary>
     internal bool HasShownValues => _fields.Count > 0;
 
     /// <summary>Whether any field has another saved value by now.</summary>

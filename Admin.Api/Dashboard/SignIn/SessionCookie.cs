@@ -7,7 +7,7 @@ namespace Admin.Api.Dashboard.SignIn;
 /// <summary>The cookie of the dashboard contains only the key of a session. Each request reads the user and the permissions.</summary>
 internal static class SessionCookie
 {
-    internal const string Name = OwnCookies.Session;
+    internal const string Name = "session";
 
     internal const string LoginPath = Addresses.Root + "/login";
 

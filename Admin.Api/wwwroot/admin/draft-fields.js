@@ -1,5 +1,5 @@
 // Compares the fields of one object with its draft. Only the fields that the user has changed are restored, so the others stay current.
-import { areEquivalent, fill, formatWas, keyOf, parseWas, read, readDefaults } from './field-values.js';
+import { areEquivalent, fill, keyOf, parseWas, read, readDefaults } from './field-values.js';
 
 /** @typedef {import('./field-values.js').Field} Field */
 /** @typedef {import('./field-values.js').Values} Values */
@@ -14,20 +14,6 @@ const wasSuffix = /-was(?=$|-\d+$)/;
 
 /** @type {(field: Field) => boolean} */
 const isTyped = field => !field.matches('[readonly], :disabled, [type=hidden], [type=password], [type=file], [type=submit], [type=button]');
-
-/**
- * Drafts of version 1.3 have two check boxes for the availability of a product.
- * @param {Work} work
- * @returns {Work}
- */
-const upgrade = ({ base, changes }) => {
-  if (!('soldOut=true' in base) || 'availability' in base) return { base, changes };
-  const [before, after] = [base, { ...base, ...changes }].map(values => {
-    if (values['soldOut=true']) return 'sold-out';
-    return values['reserved=true'] ? 'reserved' : 'available';
-  });
-  return { base: { ...base, availability: before }, changes: before === after ? changes : { ...changes, availability: after } };
-};
 
 export class DraftFields {
   /**
@@ -78,7 +64,7 @@ export class DraftFields {
    * @param {Work} [work]
    */
   continueFrom(work) {
-    const earlier = work ? upgrade(work).base : {};
+    const earlier = work?.base ?? {};
     this.base = { ...this.base, ...earlier, ...this.saved };
     const unsaved = this.#findWasFields(this.changed).flatMap(was => [was, ...this.#findInputs(was)].map(keyOf));
     this.#unsettled = Object.fromEntries(Object.entries(earlier).filter(([key]) => unsaved.includes(key)));
@@ -89,8 +75,7 @@ export class DraftFields {
    * @param {Work} work
    * @returns {boolean} Whether there is such a conflict.
    */
-  restore(work) {
-    const { base, changes } = upgrade(work);
+  restore({ base, changes }) {
     const unsaved = this.typed.filter(
       field => keyOf(field) in changes && !areEquivalent(field, changes[keyOf(field)], this.loaded[keyOf(field)]),
     );
@@ -104,10 +89,6 @@ export class DraftFields {
 
     const keys = [...(this.isNew ? this.typed : inputs), ...wasFields, ...(hasConflict ? this.versions : [])].map(keyOf);
     for (const key of keys) this.base[key] = base[key] ?? this.base[key];
-    // Most drafts of version 1.3 have no "was" fields.
-    for (const was of wasFields.filter(field => !(field.name in base) && this.#findInputs(field).length > 0)) {
-      this.base[was.name] = formatWas(this.#findInputs(was), this.base);
-    }
     this.fill(Object.fromEntries(keys.map(key => [key, changes[key] ?? this.base[key]])));
     return hasConflict;
   }

@@ -37,7 +37,7 @@ const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
  * @typedef {object} Origin
  * @property {string} tab
  * @property {number} at
- * @property {string} [revision] Changes with the work.
+ * @property {string} revision Changes with the work. A record without it has another format, and is removed.
  * @property {boolean} [isPrivate] Whether another tab has continued the work, so that only this one restores it.
  */
 
@@ -55,7 +55,7 @@ const isRefusal = answersForm || !user || document.querySelector('.flashes :is(.
 for (const storage of [browserStorage, tabStorage]) {
   for (const key of storage.keys().filter(name => name.startsWith(prefix))) {
     const record = storage.read(key);
-    if (!(Date.now() - record?.at < lifetime)) storage.remove(key);
+    if (!(record?.revision && Date.now() - record.at < lifetime)) storage.remove(key);
     else if (isRefusal && sent.some(draft => draft.key === key)) storage.write(key, { ...record, isUnconfirmed: false });
   }
 }

@@ -47,18 +47,6 @@ export const parseWas = (field, text) => {
 };
 
 /**
- * Returns the text of the "was" field for these values.
- * @param {Field[]} fields The fields with one name.
- * @param {Values} values
- */
-export const formatWas = (fields, values) => {
-  const [first] = fields;
-  if (isSingleBox(first) || !isBox(first)) return String(values[keyOf(first)]);
-  const ticked = fields.filter(field => values[keyOf(field)]);
-  return ticked.map(field => field.value).join(',');
-};
-
-/**
  * Whether two values mean the same. The server trims texts, and shows the price 55 as 55.00 or 55,00.
  * @param {Field} field
  * @param {(string | boolean)[]} values

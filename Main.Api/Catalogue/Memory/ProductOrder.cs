@@ -31,7 +31,7 @@ internal enum Sorting
 /// <summary>The place of a product in every order of the API. A list can continue after it, even if the product is deleted.</summary>
 internal sealed record ProductPosition(int Id, int Likes, decimal? Price)
 {
-    /// <summary>Only the order <see cref="Sorting.Featured"/> sets it, because earlier versions refuse a cursor with this member.</summary>
+    /// <summary>Only the order <see cref="Sorting.Featured"/> sets it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Featured { get; init; }
 

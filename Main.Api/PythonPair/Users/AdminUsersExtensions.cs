@@ -31,14 +31,7 @@ internal static partial class AdminUsersExtensions
         builder.Services.AddHostedService<AdminWarmUp>();
         var pipeline = client
             .AddStandardResilienceHandler()
-            .Configure(
-                (options, services) =>
-                    SetDefaults(
-                        options,
-                        services.GetRequiredService<IOptions<AdminUsersOptions>>().Value,
-                        services.GetRequiredService<ILogger<AdminUsers>>()
-                    )
-            );
+            .Configure((options, services) => SetDefaults(options, services.GetRequiredService<ILogger<AdminUsers>>()));
         const string resilience = $"{AdminUsersOptions.SectionName}:{nameof(AdminUsersOptions.Resilience)}";
         builder.AddUnknownKeyWarnings(resilience, typeof(HttpStandardResilienceOptions));
         builder
@@ -60,19 +53,19 @@ internal static partial class AdminUsersExtensions
         );
     }
 
-    private static void SetDefaults(HttpStandardResilienceOptions options, AdminUsersOptions settings, ILogger logger)
+    private static void SetDefaults(HttpStandardResilienceOptions options, ILogger logger)
     {
         // Do not queue requests, because the queue would only grow while Admin is slow.
         options.RateLimiter.DefaultRateLimiterOptions.QueueLimit = 0;
-        options.TotalRequestTimeout.Timeout = settings.TotalTimeout;
-        options.AttemptTimeout.Timeout = settings.AttemptTimeout;
-        options.Retry.MaxRetryAttempts = settings.Retries;
-        options.Retry.Delay = settings.RetryDelay;
+        options.TotalRequestTimeout.Timeout = TimeSpan.FromSeconds(4);
+        options.AttemptTimeout.Timeout = TimeSpan.FromSeconds(1);
+        options.Retry.MaxRetryAttempts = 2;
+        options.Retry.Delay = TimeSpan.FromMilliseconds(100);
         // If one of two replicas is unavailable, half of the requests fail and the retries succeed. The circuit must stay closed.
         options.CircuitBreaker.FailureRatio = 0.9;
-        options.CircuitBreaker.SamplingDuration = settings.BreakerWindow;
-        options.CircuitBreaker.MinimumThroughput = settings.BreakerMinimum;
-        options.CircuitBreaker.BreakDuration = settings.BreakerPause;
+        options.CircuitBreaker.SamplingDuration = TimeSpan.FromSeconds(10);
+        options.CircuitBreaker.MinimumThroughput = 20;
+        options.CircuitBreaker.BreakDuration = TimeSpan.FromSeconds(5);
 
         // The log of the pipeline is disabled, because it writes a stack trace for each failed request.
         options.CircuitBreaker.OnOpened = opened =>

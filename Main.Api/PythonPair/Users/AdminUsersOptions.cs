@@ -21,21 +21,6 @@ internal sealed class AdminUsersOptions
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan RetryAfter { get; set; } = TimeSpan.FromSeconds(5);
 
-    // Short names for common keys of Resilience. The keys in Resilience take precedence.
-    public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(1);
-
-    public TimeSpan TotalTimeout { get; set; } = TimeSpan.FromSeconds(4);
-
-    public int Retries { get; set; } = 2;
-
-    public TimeSpan RetryDelay { get; set; } = TimeSpan.FromMilliseconds(100);
-
-    public TimeSpan BreakerWindow { get; set; } = TimeSpan.FromSeconds(10);
-
-    public int BreakerMinimum { get; set; } = 20;
-
-    public TimeSpan BreakerPause { get; set; } = TimeSpan.FromSeconds(5);
-
     internal void SetRetryAfter(HttpResponse response) =>
         response.Headers.RetryAfter = Math.Ceiling(RetryAfter.TotalSeconds).ToString(CultureInfo.InvariantCulture);
 }

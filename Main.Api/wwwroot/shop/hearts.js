@@ -11,7 +11,7 @@
 
 /** After a like, the visitor gets pages of their own for this time, until the counts of the shared pages include it. */
 const sharedPageMilliseconds = 3000;
-/** A version without shared pages changes likes without discarding the copy. */
+/** Likes can change without this browser's knowledge, for example in a restore, so the copy expires. */
 const maxCopyMilliseconds = 30 * 60_000;
 const timeoutMilliseconds = 20_000;
 const { lang, dataset } = document.documentElement;

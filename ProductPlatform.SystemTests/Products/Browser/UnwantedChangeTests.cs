@@ -106,7 +106,7 @@ public sealed class UnwantedChangeTests(BrowserFixture dashboard) : IClassFixtur
     }
 
     [Fact]
-    public async Task A_draft_of_version_1_3_is_restored_with_its_availability_and_its_conflict()
+    public async Task A_draft_in_another_format_is_removed()
     {
         var chair = await AddAsync("chair");
         await using var tab = await dashboard.OpenAsync();
@@ -125,10 +125,9 @@ public sealed class UnwantedChangeTests(BrowserFixture dashboard) : IClassFixtur
         );
 
         await tab.Page.ReloadWhenLoadedAsync();
-        await tab.Button("Save").ClickAsync();
 
-        await Expect(tab.Page.Locator(".conflict")).ToContainTextAsync("Armchair");
-        await Expect(tab.Page.Locator("[name=availability]")).ToHaveValueAsync("reserved");
+        await tab.Page.WaitForFunctionAsync("() => !JSON.stringify(localStorage).includes('Armchair')");
+        await Expect(tab.Page.Locator("[name=title]")).ToHaveValueAsync($"{_word} chair");
     }
 
     private static async Task FillAsync(IPage page, string name, string value)

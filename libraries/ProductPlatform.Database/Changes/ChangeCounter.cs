@@ -38,7 +38,7 @@ public static class ChangeCounter
 
     /// <summary>
     /// Makes the copies read their data again in the background. The step is random, because after a restore an old entity tag could
-    /// refer to different data. It is small enough for the copies of version 1.1.0 to stay in use.
+    /// refer to different data. It is small enough for the copies to stay in use meanwhile.
     /// </summary>
     public static Task RenewCopiesAsync(this DbContext db, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(

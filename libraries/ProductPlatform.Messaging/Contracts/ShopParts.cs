@@ -4,15 +4,12 @@ using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 
-/// <summary>The body of <c>page_changed</c>, and the member <c>page</c> of <c>shop_changed</c>. A deleted page has only its ID and version.</summary>
+/// <summary>The body of <c>page_changed</c>, and the member <c>page</c> of a stored <c>shop_changed</c>. A deleted page has only its ID and version.</summary>
 /// <param name="Brotli">The text in UTF-8, compressed with Brotli. Otherwise, a long privacy statement wouldn't fit into a message.</param>
 public sealed record PageMessage(int Id, long Version, string? Slug = null, string? Title = null, byte[]? Brotli = null)
     : IIncomingEvent<PageMessage>
 {
-    /// <summary>Consumers of <c>shop_changed</c> know only the places up to this one, and refuse others.</summary>
-    public const int MaxIdInShopEvent = 5;
-
-    /// <summary>In Base64, this leaves room for the basic members of the largest identity.</summary>
+    /// <summary>In Base64, this stays well below the size that consumers accept.</summary>
     private const int MaxCompressedBytes = 30_000;
 
     /// <summary>Higher qualities take much longer and save little.</summary>

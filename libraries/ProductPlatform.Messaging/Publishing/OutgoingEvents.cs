@@ -71,14 +71,8 @@ public static class OutgoingEvents
             Version = version,
         };
 
-    /// <summary>Returns <c>page_changed</c>, and for the places that its consumers know, also <c>shop_changed</c>.</summary>
-    public static IReadOnlyList<OutboxMessage> PageChanged(StoredShop shop, StoredPage page, DateTime occurredAt)
-    {
-        var message = PageMessage.From(page);
-        var body = JsonSerializer.SerializeToUtf8Bytes(message, DetailedJson);
-        var own = new OutboxMessage(Topology.PageExchange, EventNames.PageChanged, body, occurredAt);
-        return page.Id <= PageMessage.MaxIdInShopEvent ? [own, CreateShopEvent(shop, "page", message, occurredAt)] : [own];
-    }
+    public static OutboxMessage PageChanged(StoredPage page, DateTime occurredAt) =>
+        new(Topology.PageExchange, EventNames.PageChanged, JsonSerializer.SerializeToUtf8Bytes(PageMessage.From(page), DetailedJson), occurredAt);
 
     public static OutboxMessage CategoriesRenamed(StoredShop shop, DateTime occurredAt) =>
         CreateShopEvent(shop, "renamedCategories", new RenamesMessage(shop.RenamesVersion, shop.Renames), occurredAt);
@@ -86,7 +80,7 @@ public static class OutgoingEvents
     public static OutboxMessage SampleLikesChanged(StoredShop shop, IReadOnlyList<SampleLikeCount> likes, DateTime occurredAt) =>
         CreateShopEvent(shop, "sampleLikes", likes, occurredAt);
 
-    /// <summary>Repeats the members that earlier workers require, and adds one. The other settings would leave no room for it.</summary>
+    /// <summary>Repeats the basic members, and adds one. The other settings would leave no room for it.</summary>
     private static OutboxMessage CreateShopEvent(StoredShop shop, string member, object value, DateTime occurredAt)
     {
         OrderedDictionary<string, object> members = [];

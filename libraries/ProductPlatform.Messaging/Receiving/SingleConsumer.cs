@@ -2,7 +2,7 @@ namespace ProductPlatform.Messaging.Receiving;
 
 /// <summary>
 /// Makes the holder of the <see cref="ConsumerLease{TContext}"/> wait for the previous consumer. That one may still have unacknowledged
-/// messages, or belong to a version that knows only the <see cref="QueueLock"/>.
+/// messages.
 /// </summary>
 internal static partial class SingleConsumer
 {

@@ -15,21 +15,9 @@ public sealed record Inventory(int Products, int Pictures, IReadOnlyList<Missing
     /// <summary>Returns the missing pictures that are in use. Replacing such a picture therefore ends its loss.</summary>
     public List<MissingPicture> ListLost() => [.. Missing.Where(picture => picture.Use is not null)];
 
-    /// <summary>Returns null if the worker is of a version without the comparison.</summary>
     /// <exception cref="OperationException">The database or the pictures can't be read.</exception>
-    public static async Task<Inventory?> TakeAsync(IPlatform platform, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return Parse(await platform.RunAsync(Service.AdminWorker, [Command], cancellationToken));
-        }
-        catch (OperationException)
-        {
-            if ((await platform.RunAsync(Service.AdminWorker, ["--help"], cancellationToken)).Contains(Command, StringComparison.Ordinal))
-                throw;
-            return null;
-        }
-    }
+    public static async Task<Inventory> TakeAsync(IPlatform platform, CancellationToken cancellationToken) =>
+        Parse(await platform.RunAsync(Service.AdminWorker, [Command], cancellationToken))!;
 
     /// <summary>Returns null after a failure. Data that is damaged or not migrated yet must be saved and restored too.</summary>
     internal static async Task<Inventory?> TryTakeAsync(IPlatform platform, CancellationToken cancellationToken) =>

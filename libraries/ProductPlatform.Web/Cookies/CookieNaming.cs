@@ -5,9 +5,6 @@ namespace ProductPlatform.Web.Cookies;
 /// <summary>Converts between the plain names of a service's cookies and their names in the browser. See <see cref="OwnCookies"/>.</summary>
 public sealed class CookieNaming(string prefix, string suffix, string path)
 {
-    /// <summary>The first characters of every value that ASP.NET Core data protection has encrypted.</summary>
-    private const string ProtectedPrefix = "CfDJ8";
-
     public string Path => path;
 
     /// <summary>The part of the suffix that names the service.</summary>
@@ -37,32 +34,6 @@ public sealed class CookieNaming(string prefix, string suffix, string path)
             ServiceSuffix = $"-{service}",
             Received = request.Headers.Cookie,
         };
-    }
-
-    /// <summary>Renames a cookie of an earlier version. Over HTTPS, it is ignored, because another host could have set it.</summary>
-    internal void RenameOldCookie(HttpContext context, string plain)
-    {
-        var own = NameOf(plain);
-        var request = context.Request;
-        if (
-            request.IsHttps
-            || request.Cookies.ContainsKey(own)
-            || request.Cookies[plain] is not { } value
-            || !value.StartsWith(ProtectedPrefix, StringComparison.Ordinal)
-        )
-        {
-            return;
-        }
-
-        request.Headers.Cookie = $"{request.Headers.Cookie}; {own}={value}";
-        var options = new CookieOptions
-        {
-            Path = Path,
-            HttpOnly = true,
-            SameSite = SameSiteMode.Lax,
-        };
-        context.Response.Cookies.Append(own, value, options);
-        context.Response.Cookies.Delete(plain, options);
     }
 
     /// <summary>Converts the Cookie header of a request to plain names, and removes other cookies that have one of these names.</summary>

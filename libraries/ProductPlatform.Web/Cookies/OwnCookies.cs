@@ -13,8 +13,6 @@ public static class OwnCookies
 {
     public const string Antiforgery = "antiforgery";
 
-    public const string Session = "session";
-
     /// <summary>Configures the antiforgery cookie, and the cookie <paramref name="message"/> for TempData.</summary>
     public static void AddFormCookies(this IServiceCollection services, string message)
     {
@@ -41,8 +39,6 @@ public static class OwnCookies
             {
                 var naming = CookieNaming.For(context.Request, service, path, await platform.GetAsync());
                 context.Features.Set(naming);
-                if (names.Contains(Session))
-                    naming.RenameOldCookie(context, Session);
                 if (context.Request.Headers.Cookie is { Count: > 0 } received)
                     context.Request.Headers.Cookie = naming.ConvertReceived(received, names);
                 await next(context);

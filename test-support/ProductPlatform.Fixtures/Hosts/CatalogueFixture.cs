@@ -1,3 +1,4 @@
+using Admin.Api.Fields;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
@@ -38,7 +39,8 @@ public sealed class CatalogueFixture : IAsyncLifetime
         var form = fields.UnionBy([("title", product.Title), ("image", product.Image), ("version", $"{product.Version}")], field =>
             field.Item1
         );
-        return SubmitAsync($"/admin/products/{product.Id}", [.. form]);
+        var shown = ProductField.Content.Select(field => ($"{field.Name}-was", field.Format(product.Content)));
+        return SubmitAsync($"/admin/products/{product.Id}", [.. form, .. shown]);
     }
 
     /// <summary>Undoes the last change of a product, and returns the page that follows.</summary>

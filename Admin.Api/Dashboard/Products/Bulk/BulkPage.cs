@@ -44,15 +44,14 @@ internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : Pa
         if (Conflicts.Count > 0)
             return false;
 
-        await SaveAsync(confirmed.Ids, confirmed.Contains, cancellationToken);
+        await SaveAsync(confirmed, cancellationToken);
         return true;
     }
 
-    /// <param name="isConfirmed">Checks the line of a locked product.</param>
-    protected async Task SaveAsync(IReadOnlyCollection<int> ids, Predicate<BulkLine> isConfirmed, CancellationToken cancellationToken)
+    private async Task SaveAsync(SeenPlan confirmed, CancellationToken cancellationToken)
     {
         Dictionary<int, string> left = [];
-        var result = await batches.ApplyAsync(ids, Apply, User.Name(), cancellationToken);
+        var result = await batches.ApplyAsync(confirmed.Ids, Apply, User.Name(), cancellationToken);
         TempData.Add(
             result.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, DescribeResult(result.Changed), result.At, list: Selection.Filter ?? "?")
@@ -64,7 +63,7 @@ internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : Pa
         ProductEdit Apply(ProductEdit product)
         {
             var line = BulkPlan.Plan(product, Change);
-            if (isConfirmed(line))
+            if (confirmed.Contains(line))
                 return product with { Content = line.Content };
 
             left[product.Id] = product.Content.Title;

@@ -6,11 +6,9 @@ internal sealed class EndSaleModel(AdminDbContext db, ProductBatches batches) : 
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index", new { state = ProductFilter.Reduced });
 
-    /// <param name="preview">Whether to ask first, as the list does. A script can end a sale with one request.</param>
     /// <param name="seen">The <see cref="SeenPlan"/>.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromForm] Selection selection,
-        [FromForm] bool preview,
         [FromForm] string? seen,
         CancellationToken cancellationToken
     )
@@ -21,13 +19,10 @@ internal sealed class EndSaleModel(AdminDbContext db, ProductBatches batches) : 
             return LocalRedirect(Back);
 
         Plan = BulkPlan.Create(await ReadSelectedAsync(cancellationToken), Change);
-        if (IsOutdated || (preview && Plan.Changes.Count > 0))
+        if (IsOutdated || Plan.Changes.Count > 0)
             return Page();
 
-        if (Plan.Changes.Count == 0)
-            TempData.Add(Flash.Warn(T("None of these products is reduced.")));
-        else
-            await SaveAsync([.. Plan.Changes.Select(line => line.Before.Id)], _ => true, cancellationToken);
+        TempData.Add(Flash.Warn(T("None of these products is reduced.")));
         return LocalRedirect(Back);
     }
 

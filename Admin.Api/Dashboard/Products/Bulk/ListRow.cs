@@ -7,14 +7,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 /// <summary>A product in Quick edit.</summary>
 internal sealed record ListRow(int Id, FormTexts Texts)
 {
-    /// <summary>The page shows no pictures' addresses, but the form of an earlier version sends them.</summary>
-    private static readonly ContentField[] EditedFields =
-    [
-        ProductField.Title,
-        ProductField.Image,
-        ProductField.Price,
-        ProductField.Category,
-    ];
+    private static readonly ContentField[] EditedFields = [ProductField.Title, ProductField.Price, ProductField.Category];
 
     /// <summary>The product as it is saved, with the row's changes if they were accepted; null if it is deleted.</summary>
     internal ProductEdit? Saved { get; private init; }

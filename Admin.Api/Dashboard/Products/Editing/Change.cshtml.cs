@@ -65,11 +65,13 @@ internal sealed class ChangeModel(
             return Forbid();
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
-        var knowsShown = await ReadFormAsync(cancellationToken);
+        await ReadFormAsync();
         var patch = Form.Check(ModelState, Product.Content, await identity.ReadAsync(cancellationToken));
         if (!ModelState.IsValid)
             return Page();
 
+        // A form without the values that it showed would overwrite later changes unnoticed.
+        var knowsShown = Request.Form.ContainsKey("title-was") || Form.Version == Product.Version;
         var update = new ProductUpdate(patch, User.Name()) { IsHidden = Form.BecomesHidden };
         var change = await Form.TrySaveAsync(this, db, () =>
             store.UpdateAsync(id, update, current => knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0, cancellationToken)
@@ -107,7 +109,7 @@ internal sealed class ChangeModel(
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
 
-        await ReadFormAsync(cancellationToken);
+        await ReadFormAsync();
         Form.ShowsPictures = true;
         return Page();
     }
@@ -138,22 +140,16 @@ internal sealed class ChangeModel(
         return RedirectToPage("/Products/Revisions/History", new { id });
     }
 
-    /// <summary>Returns whether the values that the form showed are known. A script, or a page of an earlier release, sends only a version.</summary>
-    private async Task<bool> ReadFormAsync(CancellationToken cancellationToken)
+    private async Task ReadFormAsync()
     {
-        var needsHistory = !Request.Form.ContainsKey("title-was") && Form.Version != Product.Version;
-        var opened =
-            needsHistory && Form.Version < Product.Version ? await db.FindVersionAsync(Product.Id, Form.Version, cancellationToken) : null;
-        var content = opened?.Content ?? Product.Content;
-        Form.WasVisible ??= !(opened?.Hidden ?? Product.IsHidden);
+        Form.WasVisible ??= !Product.IsHidden;
         Form.Visible ??= Form.WasVisible;
-        Form.ReadShown(Request.Form, content);
-        Form.ReadTexts(Request.Form, content);
+        Form.ReadShown(Request.Form, Product.Content);
+        Form.ReadTexts(Request.Form, Product.Content);
         var withdrawn = Request.Form["without"].ToString().Split(',');
         foreach (var field in ProductField.Content.Where(field => withdrawn.Contains(field.Name)))
             Form.Texts[field] = Form.Shown[field];
         await pictures.TakePictureAsync(this, Form);
-        return !needsHistory || opened is not null;
     }
 
     private async Task<IActionResult> ShowConflictAsync(Product current, CancellationToken cancellationToken)

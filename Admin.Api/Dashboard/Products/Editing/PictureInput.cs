@@ -11,30 +11,15 @@ internal static class PictureInput
 
     internal const long MaxFormBytes = PictureLimits.MaxRequestBytes;
 
-    /// <summary>Sets the image of the form to the uploaded or the chosen picture. Otherwise, it remains the typed link.</summary>
+    /// <summary>Sets the image of the form to the chosen picture, and adds the uploaded ones. Otherwise, it remains the typed link.</summary>
     internal static async Task TakePictureAsync(this PictureUploads uploads, PageModel page, ProductForm form)
     {
-        var cancellationToken = page.HttpContext.RequestAborted;
-        var image = form.Existing;
-        if (form.File is { Length: > 0 } file)
+        if (!string.IsNullOrEmpty(form.Existing))
         {
-            try
-            {
-                await using var stream = file.OpenReadStream();
-                image = uploads.GetAddress((await uploads.SaveAsync(stream, file.FileName, page.User.Name(), cancellationToken)).Name);
-            }
-            catch (PictureException exception)
-            {
-                page.ModelState.AddModelError("file", Describe(exception.Fault));
-            }
-        }
-        else if (!string.IsNullOrEmpty(image))
-        {
-            await uploads.KeepAsync(image, page.User.Name(), cancellationToken);
+            await uploads.KeepAsync(form.Existing, page.User.Name(), page.HttpContext.RequestAborted);
+            form.Texts[ProductField.Image] = form.Existing;
         }
 
-        if (!string.IsNullOrEmpty(image))
-            form.Texts[ProductField.Image] = image;
         if (form.Photos.Exists(photo => photo.Length > 0))
             await uploads.AddPhotosAsync(page, form);
     }

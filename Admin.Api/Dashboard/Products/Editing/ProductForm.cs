@@ -44,9 +44,6 @@ internal sealed class ProductForm
     /// <summary>Null unless the user has changed the visibility.</summary>
     internal bool? BecomesHidden => Visible == WasVisible ? null : !Visible;
 
-    /// <summary>A new picture, which replaces the image. Only the forms of earlier versions send it.</summary>
-    public IFormFile? File { get; set; }
-
     /// <summary>New pictures, which are added after the others.</summary>
     public List<IFormFile> Photos { get; set; } = [];
 
@@ -118,7 +115,7 @@ internal sealed class ProductForm
         foreach (var (field, sentences) in errors)
         {
             // A missing picture is an error of the photo, not of the link below it.
-            var shownAt = field == ProductField.Image.Name && string.IsNullOrWhiteSpace(Image) ? "file" : field;
+            var shownAt = field == ProductField.Image.Name && string.IsNullOrWhiteSpace(Image) ? "photos" : field;
             foreach (var sentence in sentences)
                 state.AddModelError(shownAt, sentence);
         }

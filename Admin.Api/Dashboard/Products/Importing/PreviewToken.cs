@@ -3,7 +3,7 @@ using Admin.Api.Importing;
 namespace Admin.Api.Dashboard.Products.Importing;
 
 /// <summary>The value <c>previewed</c> of a preview's form. It names the stored file and what the preview has shown.</summary>
-/// <param name="Fingerprint">That of the plan; null if the page has shown none, or is from a version that didn't record it.</param>
+/// <param name="Fingerprint">That of the plan; null if the page has shown none.</param>
 /// <param name="Choices">The values of the page's choices, in the order of <see cref="ImportForm.ChoiceNames"/>.</param>
 internal sealed record PreviewToken(Guid Upload, string? Fingerprint, IReadOnlyList<string> Choices)
 {
