@@ -37,7 +37,6 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     public DbSet<AccountLink> AccountLinks => Set<AccountLink>();
     public DbSet<AuditEntry> AuditLog => Set<AuditEntry>();
     public DbSet<SavedFilter> SavedFilters => Set<SavedFilter>();
-    public DbSet<ListColumns> ListColumns => Set<ListColumns>();
     public DbSet<Replay> Replays => Set<Replay>();
     public DbSet<StoredPicture> Pictures => Set<StoredPicture>();
     public DbSet<PictureCopy> PictureCopies => Set<PictureCopy>();

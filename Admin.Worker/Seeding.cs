@@ -10,11 +10,10 @@ internal static class Seeding
 {
     internal static async Task RunAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
-        await services.GetRequiredService<AdminDbContext>().CopyLegacyInitialPasswordAsync(cancellationToken);
         await services.GetRequiredService<ShopStore>().CountVisitsIfNewAsync(cancellationToken);
         if (services.GetRequiredService<IHostEnvironment>().IsDevelopment())
             await services.GetRequiredService<DemoData>().SeedEmptyAsync(cancellationToken);
-        // Binds the links of earlier versions to the current state of their accounts.
+        // Gives stored links the hash of their accounts if they lack it. A migration can't compute it with SQL.
         await services.GetRequiredService<AdminDbContext>().EndOutdatedLinksAsync(cancellationToken);
         await ActivatorUtilities.CreateInstance<FirstSuperuser>(services).ApplyAsync(cancellationToken);
     }

@@ -4,7 +4,7 @@ using ProductPlatform.Pictures;
 
 namespace Admin.Api.Pictures;
 
-/// <summary>Creates the preview files that pictures lack if an earlier version has stored them. It checks all pictures once after the start.</summary>
+/// <summary>Creates the missing previews of the pictures with <see cref="StoredPicture.MayLackPreview"/>, once after the start.</summary>
 internal sealed partial class MissingPreviews(
     IServiceProvider services,
     IPictureStorage storage,
@@ -14,7 +14,7 @@ internal sealed partial class MissingPreviews(
 {
     private const int NamesPerQuery = 500;
 
-    /// <summary>Leaves the processor to the start, and lets replicas of the earlier version end first.</summary>
+    /// <summary>Leaves the processor to the start.</summary>
     private static readonly TimeSpan FirstRun = TimeSpan.FromMinutes(5);
 
     protected override TimeSpan GetPause(int items) => Timeout.InfiniteTimeSpan;
@@ -23,12 +23,23 @@ internal sealed partial class MissingPreviews(
     {
         var pictures = scope.GetRequiredService<StoredPictures>();
         var created = 0;
-        for (var last = ""; await pictures.ListNamesAsync(last, NamesPerQuery, cancellationToken) is { Count: > 0 } names; last = names[^1])
+        for (
+            var last = "";
+            await pictures.ListUncheckedAsync(last, NamesPerQuery, cancellationToken) is { Count: > 0 } names;
+            last = names[^1]
+        )
         {
             foreach (var name in names)
             {
-                if (!await ExistsAsync(PictureName.PreviewFile(name), cancellationToken) && await TryCreateAsync(name, cancellationToken))
+                if (!await ExistsAsync(PictureName.PreviewFile(name), cancellationToken))
+                {
+                    // A missing or damaged picture is checked again after the next start, because it can be restored.
+                    if (!await TryCreateAsync(name, cancellationToken))
+                        continue;
                     created++;
+                }
+
+                await pictures.RecordPreviewAsync(name, cancellationToken);
             }
         }
 

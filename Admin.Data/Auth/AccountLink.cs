@@ -21,7 +21,7 @@ public sealed class AccountLink
     public User? User { get; init; }
     public DateTime ExpiresAt { get; init; }
 
-    /// <summary>The hash of the account's state for which the link is valid; null if an earlier version has created the link.</summary>
+    /// <summary>The hash of the account's state for which the link is valid. A link without it doesn't work until <c>migrate</c> has added it.</summary>
     public byte[]? AccountHash { get; init; }
 
     /// <summary>The only environment in which a sign-in link works; null means Development.</summary>

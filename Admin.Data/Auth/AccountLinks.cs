@@ -84,7 +84,7 @@ public sealed class AccountLinks(AdminDbContext db, AuditLog audit, IHostEnviron
             return null;
 
         var current = await AccountStates.ReadHashAsync(db, found.UserId, cancellationToken);
-        return found.AccountHash is null || found.AccountHash.SequenceEqual(current) ? found : null;
+        return found.AccountHash?.SequenceEqual(current) == true ? found : null;
     }
 
     /// <summary>Makes a link and the others of its user invalid. Returns false if another request has used it first.</summary>

@@ -5,7 +5,7 @@ namespace Admin.Data.Auth;
 
 /// <summary>
 /// Binds links to the credentials, address, rights and state of their accounts. A link stores a hash of these values, so that it also
-/// stops working after a change with SQL or by an earlier version.
+/// stops working after a change with SQL.
 /// </summary>
 public static class AccountStates
 {

@@ -1,9 +1,8 @@
 namespace Admin.Data.Lists;
 
-internal sealed class ListsModel : IEntityTypeConfiguration<SavedFilter>, IEntityTypeConfiguration<ListColumns>
+internal sealed class ListsModel : IEntityTypeConfiguration<SavedFilter>
 {
     private const int KeyLength = 20;
-    private const int ColumnsLength = 200;
 
     public void Configure(EntityTypeBuilder<SavedFilter> filter)
     {
@@ -16,14 +15,5 @@ internal sealed class ListsModel : IEntityTypeConfiguration<SavedFilter>, IEntit
             .IsUnique()
             .HasDatabaseName("ux_saved_filters_user_list_name");
         filter.HasOne<User>().WithMany().HasForeignKey(f => f.UserId).HasConstraintName("fk_saved_filters_user");
-    }
-
-    public void Configure(EntityTypeBuilder<ListColumns> columns)
-    {
-        columns.ToTable("list_columns");
-        columns.HasKey(c => new { c.UserId, c.List });
-        columns.Property(c => c.List).HasMaxLength(KeyLength);
-        columns.Property(c => c.Columns).HasMaxLength(ColumnsLength);
-        columns.HasOne<User>().WithMany().HasForeignKey(c => c.UserId).HasConstraintName("fk_list_columns_user");
     }
 }

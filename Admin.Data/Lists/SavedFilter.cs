@@ -16,13 +16,3 @@ public sealed class SavedFilter
     /// <summary>The query string of the list's URL, including the question mark.</summary>
     public required string Query { get; set; }
 }
-
-/// <summary>A row that only earlier versions write. See <see cref="Auth.InitialPassword"/>.</summary>
-public sealed class ListColumns
-{
-    public int UserId { get; init; }
-
-    /// <summary>The name of the setting.</summary>
-    public required string List { get; init; }
-    public required string Columns { get; set; }
-}

@@ -692,28 +692,6 @@ namespace Admin.Data.Migrations
                     b.ToTable("reconcile_fence", (string)null);
                 });
 
-            modelBuilder.Entity("Admin.Data.Lists.ListColumns", b =>
-                {
-                    b.Property<int>("UserId")
-                        .HasColumnType("int")
-                        .HasColumnName("user_id");
-
-                    b.Property<string>("List")
-                        .HasMaxLength(20)
-                        .HasColumnType("varchar(20)")
-                        .HasColumnName("list");
-
-                    b.Property<string>("Columns")
-                        .IsRequired()
-                        .HasMaxLength(200)
-                        .HasColumnType("varchar(200)")
-                        .HasColumnName("columns");
-
-                    b.HasKey("UserId", "List");
-
-                    b.ToTable("list_columns", (string)null);
-                });
-
             modelBuilder.Entity("Admin.Data.Lists.SavedFilter", b =>
                 {
                     b.Property<int>("Id")
@@ -864,6 +842,10 @@ namespace Admin.Data.Migrations
                     b.Property<int>("Height")
                         .HasColumnType("int")
                         .HasColumnName("height");
+
+                    b.Property<bool>("MayLackPreview")
+                        .HasColumnType("tinyint(1)")
+                        .HasColumnName("may_lack_preview");
 
                     b.Property<DateTime?>("PublicUntil")
                         .HasColumnType("datetime(6)")
@@ -2220,16 +2202,6 @@ namespace Admin.Data.Migrations
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_sessions_user");
-                });
-
-            modelBuilder.Entity("Admin.Data.Lists.ListColumns", b =>
-                {
-                    b.HasOne("Admin.Data.Users.User", null)
-                        .WithMany()
-                        .HasForeignKey("UserId")
-                        .OnDelete(DeleteBehavior.Cascade)
-                        .IsRequired()
-                        .HasConstraintName("fk_list_columns_user");
                 });
 
             modelBuilder.Entity("Admin.Data.Lists.SavedFilter", b =>

@@ -21,6 +21,9 @@ public sealed class StoredPicture
 
     /// <summary>The UTC time until which anybody can read a new picture that nothing uses yet; null after its first use.</summary>
     public DateTime? PublicUntil { get; init; }
+
+    /// <summary>Whether the picture can be older than the files for link previews. A migration sets it, and Admin.Api checks these.</summary>
+    public bool MayLackPreview { get; init; }
 }
 
 internal sealed class StoredPictureModel : IEntityTypeConfiguration<StoredPicture>

@@ -68,6 +68,17 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
             .Database.SqlQuery<string>($"SELECT name FROM pictures WHERE name > {after} ORDER BY name LIMIT {count}")
             .ToListAsync(cancellationToken);
 
+    /// <summary>Returns the next names of the pictures with <see cref="StoredPicture.MayLackPreview"/>, in their order.</summary>
+    public Task<List<string>> ListUncheckedAsync(string after, int count, CancellationToken cancellationToken) =>
+        db
+            .Database.SqlQuery<string>($"SELECT name FROM pictures WHERE may_lack_preview AND name > {after} ORDER BY name LIMIT {count}")
+            .ToListAsync(cancellationToken);
+
+    public Task RecordPreviewAsync(string name, CancellationToken cancellationToken) =>
+        db
+            .Pictures.Where(picture => picture.Name == name)
+            .ExecuteUpdateAsync(set => set.SetProperty(picture => picture.MayLackPreview, false), cancellationToken);
+
     /// <summary>Records the file name that a picture was uploaded under, or the address from which it was copied.</summary>
     public Task AddFileNameAsync(string name, string fileName, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
@@ -125,10 +136,11 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
     /// <param name="before">Only pictures that were uploaded before this time are recorded.</param>
     public async Task UpdateGalleriesAsync(DateTime before, CancellationToken cancellationToken)
     {
-        var unused = db.Set<GalleryPicture>().Where(used =>
-            !db.Products.Any(product => product.Id == used.ProductId && product.GalleryJson!.Contains(used.PictureName))
-            && !db.ProductHistory.Any(entry => entry.ProductId == used.ProductId && entry.GalleryJson!.Contains(used.PictureName))
-        );
+        var unused = db.Set<GalleryPicture>()
+            .Where(used =>
+                !db.Products.Any(product => product.Id == used.ProductId && product.GalleryJson!.Contains(used.PictureName))
+                && !db.ProductHistory.Any(entry => entry.ProductId == used.ProductId && entry.GalleryJson!.Contains(used.PictureName))
+            );
         foreach (var row in await unused.AsNoTracking().ToListAsync(cancellationToken))
         {
             // The statement checks again, because the product can have got the picture back.

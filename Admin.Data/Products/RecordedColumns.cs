@@ -4,13 +4,11 @@ using ProductPlatform.Catalogue;
 namespace Admin.Data.Products;
 
 /// <summary>
-/// Stores what only Admin knows: a product's sale, and which optional fields it has or had. Earlier releases read and write the first two
-/// columns of these fields, and all further fields share the third.
+/// Stores what only Admin knows: a product's sale, and which optional fields it has or had. Two groups of these fields have a column each,
+/// and all further fields share the third.
 /// </summary>
 public abstract class RecordedColumns : ProductColumns
 {
-    private static readonly SaleRecord NoSale = new();
-
     /// <summary>
     /// The members that the product has or had. Its events and history entries contain them, so that they also record a removal.
     /// A history entry has only those that its writer knew.
@@ -39,28 +37,22 @@ public abstract class RecordedColumns : ProductColumns
     [Precision(Prices.Digits, Prices.Decimals)]
     public decimal? PriceBeforeSale
     {
-        get => Sale.Before;
-        init => Sale = Sale with { Before = value };
+        get => Content.Details.PriceBeforeSale;
+        init => Content = value == PriceBeforeSale ? Content : Content with { Details = Content.Details with { PriceBeforeSale = value } };
     }
 
+    /// <summary>Only written. Version 1.4.0 ignores <see cref="PriceBeforeSale"/> unless this and the next column repeat the prices.</summary>
     [Precision(Prices.Digits, Prices.Decimals)]
     public decimal? SalePrice
     {
-        get => Sale.Price;
-        init => Sale = Sale with { Price = value };
+        get => PriceBeforeSale is null ? null : Price;
+        init => _ = value;
     }
 
     [Precision(Prices.Digits, Prices.Decimals)]
     public decimal? SaleFormerPrice
     {
-        get => Sale.Former;
-        init => Sale = Sale with { Former = value };
-    }
-
-    private SaleRecord Sale
-    {
-        get => Content.Details.Sale ?? NoSale;
-        set =>
-            Content = value == Sale ? Content : Content with { Details = Content.Details with { Sale = value == NoSale ? null : value } };
+        get => PriceBeforeSale is null ? null : FormerPrice;
+        init => _ = value;
     }
 }

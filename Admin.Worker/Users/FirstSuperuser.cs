@@ -100,7 +100,8 @@ internal sealed partial class FirstSuperuser(
 
         if (!isPassword)
             Log.PasswordKept(logger, UserName);
-        await db.StoreInitialPasswordAsync(admin, hash, cancellationToken);
+        admin.InitialPasswordHash = hash;
+        await db.SaveChangesAsync(cancellationToken);
     }
 
     /// <summary>Refuses a weak password, except in Development.</summary>
@@ -125,7 +126,7 @@ internal sealed partial class FirstSuperuser(
                 // Don't call SetPasswordAsync: the password rules don't apply to a password that a developer configures.
                 var admin = (await users.FindByNameAsync(UserName))!;
                 admin.PasswordHash = hash;
-                await db.StoreInitialPasswordAsync(admin, hash, cancellationToken);
+                admin.InitialPasswordHash = hash;
                 audit.Add(AuditKind.PasswordChanged, "command line", null, AuditText.FromUser(UserName), AuditPhrase.BySetting);
                 return await users.UpdateSecurityStampAsync(admin);
             },

@@ -34,9 +34,8 @@ public sealed class TableSizeTests : IAsyncLifetime
                 // Twenty endpoints, each with its last attempts.
                 "webhooks",
                 "webhook_attempts",
-                // At most fifty for each user, and at most one for each user and list.
+                // At most fifty for each user.
                 "saved_filters",
-                "list_columns",
                 // Ten for each user, and a user's expired codes are deleted with the next one.
                 "recovery_codes",
                 "used_codes",

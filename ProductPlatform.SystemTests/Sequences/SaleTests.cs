@@ -26,20 +26,22 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         Assert.Equal(new Offer(42.90m, 53.90m), await clock.ReadOfferAsync());
     }
 
-    public static TheoryData<decimal, decimal> PricesOfRollbacks => new() { { 35m, 49m }, { 31.2m, 60m } };
-
-    [Theory]
-    [MemberData(nameof(PricesOfRollbacks))]
-    public async Task A_sale_from_the_time_of_a_rollback_ends_with_its_former_price(decimal price, decimal former)
+    [Fact]
+    public async Task A_sale_is_stored_with_the_prices_that_the_previous_release_compares()
     {
         using var clock = await AddReducedClockAsync();
-        await dashboard.QueryAsync(db =>
-            db.Database.ExecuteSqlAsync($"UPDATE product SET price = {price}, former_price = {former} WHERE id = {clock.Id}")
+
+        var matching = await dashboard.QueryAsync(db =>
+            db.Database.SqlQuery<decimal>(
+                    $"""
+                    SELECT price_before_sale AS Value FROM product
+                    WHERE id = {clock.Id} AND sale_price = price AND sale_former_price = former_price
+                    """
+                )
+                .ToListAsync()
         );
 
-        await clock.SendAsync(await clock.OpenEndSaleAsync());
-
-        Assert.Equal(new Offer(former, null), await clock.ReadOfferAsync());
+        Assert.Equal([39m], matching);
     }
 
     [Fact]

@@ -125,10 +125,8 @@ public sealed class CommandTests(DashboardFixture dashboard) : IClassFixture<Das
         await other.DisposeAsync();
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task The_migration_applies_a_changed_password_of_the_user_admin(bool isUpgrade)
+    [Fact]
+    public async Task The_migration_applies_a_changed_password_of_the_user_admin()
     {
         var empty = new DashboardFixture();
         await empty.InitializeAsync();
@@ -141,24 +139,6 @@ public sealed class CommandTests(DashboardFixture dashboard) : IClassFixture<Das
         }
 
         await MigrateAsync("generated-0001-words");
-        if (isUpgrade)
-        {
-            // Earlier versions store the hash in another table.
-            await empty.QueryAsync(db =>
-                db.Database.ExecuteSqlAsync(
-                    $"""
-                    INSERT INTO list_columns (user_id, list, columns) SELECT id, 'admin-password', password_hash FROM users WHERE username = 'admin';
-                    UPDATE users SET initial_password_hash = NULL
-                    """
-                )
-            );
-            await MigrateAsync("");
-            Assert.Equal(
-                await empty.QueryAsync(db => db.ListColumns.Select(legacy => legacy.Columns).SingleAsync()),
-                await empty.QueryAsync(db => db.Users.MaxAsync(user => user.InitialPasswordHash))
-            );
-        }
-
         using var visitor = empty.NewVisitor();
         Assert.Equal("/admin", await visitor.SignInAsync("admin", "generated-0001-words"));
         Assert.DoesNotContain("admin-password", await MigrateAsync("generated-0001-words"), StringComparison.Ordinal);

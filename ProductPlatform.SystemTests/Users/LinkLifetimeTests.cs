@@ -39,12 +39,10 @@ public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixtur
     public async Task A_change_ends_the_links_of_its_account_only(string change)
     {
         var (user, key) = await InviteAsync();
-        var (earlierUser, earlierKey) = await InviteAsync();
+        var (otherUser, otherKey) = await InviteAsync();
 
-        await ForgetHashAsync(earlierUser);
-        Assert.True(await WorksAsync(earlierKey));
-        await ChangeAsync(earlierUser, Changes[change]);
-        Assert.False(await WorksAsync(earlierKey));
+        await ChangeAsync(otherUser, Changes[change]);
+        Assert.False(await WorksAsync(otherKey));
 
         Assert.True(await WorksAsync(key));
         await ChangeAsync(user, Changes[change]);
@@ -73,12 +71,26 @@ public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixtur
     }
 
     [Fact]
-    public async Task A_corrected_name_keeps_a_link_of_an_earlier_version()
+    public async Task A_corrected_name_keeps_a_link()
     {
         var (user, key) = await InviteAsync();
-        await ForgetHashAsync(user);
 
         await ChangeAsync(user, (_, account) => account.Name = "Corrected");
+
+        Assert.True(await WorksAsync(key));
+    }
+
+    [Fact]
+    public async Task A_link_that_was_stored_without_a_hash_works_after_the_migration()
+    {
+        var (user, key) = await InviteAsync();
+        await dashboard.QueryAsync(db =>
+            db.Database.ExecuteSqlAsync($"UPDATE account_links SET account_hash = NULL, environment = NULL WHERE user_id = {user.Id}")
+        );
+        Assert.False(await WorksAsync(key));
+
+        await using var scope = dashboard.App.Services.CreateAsyncScope();
+        await scope.ServiceProvider.GetRequiredService<AdminDbContext>().EndOutdatedLinksAsync(CancellationToken.None);
 
         Assert.True(await WorksAsync(key));
     }
@@ -133,12 +145,6 @@ public sealed class LinkLifetimeTests(DashboardFixture dashboard) : IClassFixtur
             await scope.ServiceProvider.GetRequiredService<AccountLinks>().CreateAsync(user, "test", null, CancellationToken.None)
         );
     }
-
-    /// <summary>Makes the link look like one of an earlier version.</summary>
-    private Task<int> ForgetHashAsync(User user) =>
-        dashboard.QueryAsync(db =>
-            db.Database.ExecuteSqlAsync($"UPDATE account_links SET account_hash = NULL, environment = NULL WHERE user_id = {user.Id}")
-        );
 
     private Task<int> ChangeAsync(User user, Action<AdminDbContext, User> change) =>
         dashboard.QueryAsync(async db =>

@@ -234,7 +234,7 @@ public sealed partial class ChangesTests(DashboardFixture dashboard) : IClassFix
         var all = await visitor.ReadAsync($"/admin/changes/export?who={_who}");
 
         Assert.Equal(
-            $"time,who,what,subject,details,address\r\n2020-05-02T01:02:03.000000Z,{_who},Group added,'=HYPERLINK(1),,192.0.2.7\r\n",
+            $"time,who,what,subject,details,address\r\n2020-05-02T01:02:03.000000Z,{_who},Role added,'=HYPERLINK(1),,192.0.2.7\r\n",
             await response.Content.ReadAsStringAsync()
         );
         Assert.Contains($"{_who},Product added,#{product.Id} {product.Title},", all, StringComparison.Ordinal);

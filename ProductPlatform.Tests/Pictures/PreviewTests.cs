@@ -1,5 +1,7 @@
 using System.Net.Http.Headers;
 using Admin.Api.Pictures;
+using Admin.Data;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using NetVips;
@@ -36,7 +38,7 @@ public sealed class PreviewTests(AdminApiFixture admin) : IDisposable, IClassFix
     }
 
     [Fact]
-    public async Task A_picture_without_a_preview_gets_one_and_is_shown_as_WebP_until_then()
+    public async Task A_migrated_picture_without_a_preview_gets_one_and_is_shown_as_WebP_until_then()
     {
         await using var app = admin.Start(("Pictures:Folder", _folder.FullName));
         using var http = app.NewClient();
@@ -50,8 +52,12 @@ public sealed class PreviewTests(AdminApiFixture admin) : IDisposable, IClassFix
         Assert.Equal("image/webp", before.Content.Headers.ContentType?.MediaType);
 
         var previews = app.Services.GetServices<IHostedService>().OfType<MissingPreviews>().Single();
-        Assert.Equal(1, await previews.RunOnceAsync(CancellationToken.None));
         Assert.Equal(0, await previews.RunOnceAsync(CancellationToken.None));
+        await using var scope = app.Services.CreateAsyncScope();
+        var pictures = scope.ServiceProvider.GetRequiredService<AdminDbContext>().Pictures;
+        await pictures.ExecuteUpdateAsync(set => set.SetProperty(picture => picture.MayLackPreview, true));
+        Assert.Equal(1, await previews.RunOnceAsync(CancellationToken.None));
+        Assert.False(await pictures.AnyAsync(picture => picture.MayLackPreview));
 
         using var after = await http.GetAsync($"/pictures/{file}");
         Assert.Equal("image/jpeg", after.Content.Headers.ContentType?.MediaType);

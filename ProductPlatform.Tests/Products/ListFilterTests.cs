@@ -54,7 +54,7 @@ public sealed class ListFilterTests(DashboardFixture dashboard) : IClassFixture<
             { "products", "on", "2020-13" },
             { "products", "likes", "5" },
             { "products", "updated", "yesterday" },
-            { "products", "deleted", "true" },
+            { "products", "deleted", "yes" },
             { "products", "q", new string('x', 501) },
             { "products/export", "state", "sold" },
             { "users", "on", "9999" },

@@ -76,7 +76,6 @@ public sealed partial class VisibilityTests(DashboardFixture dashboard) : IClass
         Assert.Equal("lamp", await TitlesAsync("&state=visible"));
         Assert.Equal("mug", await TitlesAsync("&state=hidden"));
         Assert.Equal("cup", await TitlesAsync("&state=deleted"));
-        Assert.Equal("cup", await TitlesAsync("&deleted=yes"));
         Assert.Contains("1 deleted product matches.", await visitor.ReadAsync($"/admin/products?q={_word}"), StringComparison.Ordinal);
         Assert.Contains("1 deleted product matches.", await visitor.ReadAsync($"/admin/search?q={_word}"), StringComparison.Ordinal);
         var history = await visitor.ReadAsync($"/admin/products/{deleted.Id}/history");

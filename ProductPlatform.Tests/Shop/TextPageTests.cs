@@ -130,7 +130,17 @@ public sealed class TextPageTests(MainApiFixture main) : IClassFixture<MainApiFi
     {
         var page = JsonElement.Parse(Page(6, 30, new("returns", "Returns", "Within two weeks")).Body);
 
-        await ApplyAsync(JsonSerializer.SerializeToUtf8Bytes(new { name = "Oak", currency = "EUR", page }), 1);
+        await ApplyAsync(
+            JsonSerializer.SerializeToUtf8Bytes(
+                new
+                {
+                    name = "Oak",
+                    currency = "EUR",
+                    page,
+                }
+            ),
+            1
+        );
 
         await ReadAsync("/pages/returns", "Within two weeks");
     }

@@ -16,7 +16,7 @@ public sealed class StorefrontApiTests(VersionedApiFixture apis) : IClassFixture
     {
         var fields = typeof(ProductDetails)
             .GetProperties()
-            .Where(field => field.Name != nameof(ProductDetails.Sale))
+            .Where(field => field.Name != nameof(ProductDetails.PriceBeforeSale))
             .ToDictionary(
                 field => JsonNamingPolicy.CamelCase.ConvertName(field.Name),
                 field => field.PropertyType == typeof(string) ? $"https://shop.example/{field.Name}" : "1.50"

@@ -30,7 +30,7 @@ public sealed class DetailMemberTests
     {
         foreach (var (filled, none) in new (object, object)[] { (Full.Details, ProductDetails.None), (Full.Display, ProductDisplay.None) })
         {
-            var published = filled.GetType().GetProperties().Where(field => field.Name != nameof(ProductDetails.Sale));
+            var published = filled.GetType().GetProperties().Where(field => field.Name != nameof(ProductDetails.PriceBeforeSale));
             Assert.All(published, field => Assert.NotEqual(field.GetValue(none), field.GetValue(filled)));
         }
 

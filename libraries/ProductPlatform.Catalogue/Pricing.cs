@@ -51,9 +51,3 @@ public readonly record struct Pricing
     /// <summary>Returns the prices from before the sale. If they aren't known, the former price becomes the price.</summary>
     public Pricing EndSale() => SetBoth(IsReduced ? BeforeSale ?? Former : Price, Former);
 }
-
-/// <summary>
-/// The stored price before a sale, with the two prices that it belongs to. After a rollback, a release can change these without knowing the
-/// record, which then no longer counts.
-/// </summary>
-public sealed record SaleRecord(decimal? Before = null, decimal? Price = null, decimal? Former = null);

@@ -62,7 +62,7 @@ public abstract class ProductColumns
         init => Details = Details with { Link = value ?? Link };
     }
 
-    /// <summary>A mailto or tel link. An earlier version would publish it from the column of web links, and its worker would refuse it.</summary>
+    /// <summary>A mailto or tel link. Version 1.4.0 couldn't change or remove one in the column of web links.</summary>
     [Column(TypeName = "text")]
     public string? ContactLink
     {

@@ -34,7 +34,7 @@ public sealed record ProductDetails
 
     /// <summary>Only Admin has it, so it is in no message, export or hash.</summary>
     [JsonIgnore]
-    public SaleRecord? Sale { get; init; }
+    public decimal? PriceBeforeSale { get; init; }
 
     /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
     public string? Link { get; init; }
@@ -47,14 +47,14 @@ public sealed record ProductDetails
     /// <summary>Returns the former price; null unless it is higher than the price.</summary>
     public decimal? FindStruckPrice() => FormerPrice > Price ? FormerPrice : null;
 
-    public Pricing GetPricing() => new(Price, FormerPrice, Sale?.Price == Price && Sale?.Former == FormerPrice ? Sale?.Before : null);
+    public Pricing GetPricing() => new(Price, FormerPrice, PriceBeforeSale);
 
     public ProductDetails With(Pricing pricing) =>
         this with
         {
             Price = pricing.Price,
             FormerPrice = pricing.Former,
-            Sale = pricing.BeforeSale is null ? null : new SaleRecord(pricing.BeforeSale, pricing.Price, pricing.Former),
+            PriceBeforeSale = pricing.BeforeSale,
         };
 
     /// <summary>Whether a text is a web, email or phone address that a page can link safely.</summary>

@@ -29,7 +29,7 @@ public static class ShopMembers
         return all.Deserialize<ShopIdentity>(Json)!;
     }
 
-    /// <summary>Whether version 1.1.0 knows a member. This list never grows.</summary>
+    /// <summary>Whether a member is stored outside the column <c>settings</c>. This list never grows.</summary>
     public static bool IsBasic(string name) => InIdentityColumn.Contains(name) || InOwnColumns.Contains(name);
 
     /// <summary>Returns an identity with only the members of the column <c>identity</c>.</summary>

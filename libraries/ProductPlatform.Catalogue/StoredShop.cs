@@ -45,7 +45,7 @@ public sealed class StoredShop
     /// <summary>The renames have a version of their own, so that they cause no conflict in the form of the identity.</summary>
     public long RenamesVersion { get; set; }
 
-    /// <summary>The members that all versions know. An earlier version replaces this column, so the other members are elsewhere.</summary>
+    /// <summary>The members of the column <c>identity</c>. The other members have the columns below.</summary>
     internal ShopIdentity Basics { get; private set; } = ShopIdentity.Default;
     internal bool HidesName { get; private set; }
     internal string? TileShape { get; private set; }

@@ -7,6 +7,10 @@ namespace Admin.Api.Dashboard.Audit;
 /// <param name="Name">The English name; <see cref="Label"/> translates it.</param>
 internal sealed record ChangeKind(string Area, string View, string Name)
 {
+    // Addresses and saved filters contain these values.
+    private const string Roles = "Groups";
+    private const string FailedMessages = "Dead letters";
+
     internal static readonly string Access = Translatable("Access");
 
     internal static readonly IReadOnlyList<ChangeKind> All =
@@ -22,13 +26,13 @@ internal sealed record ChangeKind(string Area, string View, string Name)
         new(PasswordChanged, Translatable("Password changed"), Translatable("Users"), Permissions.ViewUsers),
         new(SessionsRevoked, Translatable("Sessions ended"), Translatable("Users"), Permissions.ViewUsers),
         new(SettingsChanged, Translatable("Settings changed"), Translatable("Settings"), Permissions.ViewUsers),
-        new(GroupAdded, "Group added", "Groups", Permissions.ViewGroups),
-        new(GroupChanged, "Group changed", "Groups", Permissions.ViewGroups),
-        new(GroupDeleted, "Group deleted", "Groups", Permissions.ViewGroups),
+        new(GroupAdded, Translatable("Role added"), Roles, Permissions.ViewGroups),
+        new(GroupChanged, Translatable("Role changed"), Roles, Permissions.ViewGroups),
+        new(GroupDeleted, Translatable("Role deleted"), Roles, Permissions.ViewGroups),
         new(TokenAdded, Translatable("Token added"), Translatable("API tokens"), Permissions.ViewTokens),
         new(TokenRevoked, Translatable("Token revoked"), Translatable("API tokens"), Permissions.ViewTokens),
-        new(DeadLetterReplayed, "Dead letter replayed", "Dead letters", Permissions.ViewDeadLetters),
-        new(DeadLetterDiscarded, "Dead letter discarded", "Dead letters", Permissions.ViewDeadLetters),
+        new(DeadLetterReplayed, Translatable("Failed message replayed"), FailedMessages, Permissions.ViewDeadLetters),
+        new(DeadLetterDiscarded, Translatable("Failed message discarded"), FailedMessages, Permissions.ViewDeadLetters),
         new(CommandRun, Translatable("Command run"), Translatable("Commands"), Permissions.ViewProducts),
         new(SignedIn, Translatable("Signed in"), Access, Permissions.ViewAudit),
         new(SignInRefused, Translatable("Sign in refused"), Access, Permissions.ViewAudit, "bad"),
@@ -53,20 +57,14 @@ internal sealed record ChangeKind(string Area, string View, string Name)
     /// <summary>The value of the query parameter <c>kind</c>.</summary>
     internal string Value => Entry?.ToString() ?? $"Product{Revision}";
 
-    internal string Label => GetLabel(Name);
+    internal string Label => T(Name);
 
-    /// <summary>Translates a name or an area. Exports and addresses contain them, so they stay when pages use other words.</summary>
-    internal static string GetLabel(string name) =>
-        name switch
+    internal static string GetAreaLabel(string area) =>
+        area switch
         {
-            "Groups" => T("Roles"),
-            "Group added" => T("Role added"),
-            "Group changed" => T("Role changed"),
-            "Group deleted" => T("Role deleted"),
-            "Dead letters" => T("Failed messages"),
-            "Dead letter replayed" => T("Failed message replayed"),
-            "Dead letter discarded" => T("Failed message discarded"),
-            _ => T(name),
+            Roles => T("Roles"),
+            FailedMessages => T("Failed messages"),
+            _ => T(area),
         };
 
     internal static ChangeKind From(AuditKind entry) => All.First(kind => kind.Entry == entry);

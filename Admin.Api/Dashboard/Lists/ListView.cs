@@ -17,7 +17,6 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
             "likes",
             "updated",
             "state",
-            "deleted",
             "kind",
             "group",
             Period.Name,

@@ -68,8 +68,10 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal string Likes { get; } = query.Choice("likes", LikeRanges.Select(range => range.Value));
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
 
-    /// <summary>One of <see cref="States"/>; empty for all existing products. Saved addresses can contain <c>deleted=yes</c>.</summary>
-    internal string State { get; } = query.Choice("deleted", ["yes", "no"]) == "yes" ? DeletedState : query.Choice("state", States);
+    /// <summary>One of <see cref="States"/>; empty for all existing products.</summary>
+    /// <remarks>The argument <c>deleted</c> is refused. If it were ignored, its address would select the existing products.</remarks>
+    internal string State { get; } =
+        query.Raw("deleted").Length == 0 ? query.Choice("state", States) : throw new InvalidFilterException("deleted");
 
     /// <summary>A number also finds the product with this ID.</summary>
     private TitleQuery Query => field ??= new TitleQuery(Search, word => Numbers.ParsePositive(word.TrimStart('#')));

@@ -196,7 +196,7 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         var product = await dashboard.AddAsync(word);
         await dashboard.DeleteAsync(product);
         await using var tab = await dashboard.OpenAsync(new TabOptions { Script = script });
-        await tab.GoAsync($"/admin/products?deleted=yes&q={word}");
+        await tab.GoAsync($"/admin/products?state=deleted&q={word}");
         await tab.Button($"Restore {word}").ClickAsync();
 
         await Expect(tab.Message).ToHaveTextAsync($"The product {word} was restored.");

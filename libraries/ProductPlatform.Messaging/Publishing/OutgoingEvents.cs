@@ -72,7 +72,12 @@ public static class OutgoingEvents
         };
 
     public static OutboxMessage PageChanged(StoredPage page, DateTime occurredAt) =>
-        new(Topology.PageExchange, EventNames.PageChanged, JsonSerializer.SerializeToUtf8Bytes(PageMessage.From(page), DetailedJson), occurredAt);
+        new(
+            Topology.PageExchange,
+            EventNames.PageChanged,
+            JsonSerializer.SerializeToUtf8Bytes(PageMessage.From(page), DetailedJson),
+            occurredAt
+        );
 
     public static OutboxMessage CategoriesRenamed(StoredShop shop, DateTime occurredAt) =>
         CreateShopEvent(shop, "renamedCategories", new RenamesMessage(shop.RenamesVersion, shop.Renames), occurredAt);

@@ -23,7 +23,7 @@ internal static class DashboardPages
         "/admin",
         "/admin/products",
         "/admin/products?q=nothing-has-this",
-        "/admin/products?deleted=yes",
+        "/admin/products?state=deleted",
         "/admin/products?q=mug&sort=-likes",
         "/admin/products/edit?q=mug",
         "/admin/products/add",
