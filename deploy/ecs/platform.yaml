@@ -14,25 +14,13 @@ Parameters:
   PublicSubnets: { Type: "List<AWS::EC2::Subnet::Id>" }
   PrivateSubnets: { Type: "List<AWS::EC2::Subnet::Id>", Description: "Subnets with access to the internet, for example through a NAT gateway" }
   CertificateArn: { Type: String, Description: "The certificate for both hosts" }
-  mainHost: { Type: String, Default: "", Description: "The host name of the shop, for example shop.example.com" }
-  adminHost: { Type: String, Default: "", Description: "The host name of the dashboard, for example admin.example.com" }
+  mainHost: { Type: String, MinLength: 1, Description: "The host name of the shop, for example shop.example.com" }
+  adminHost: { Type: String, MinLength: 1, Description: "The host name of the dashboard, for example admin.example.com" }
   mainSecretName: { Type: String, Default: my-flask-db-secret-us-east-2, Description: "The secret with the database credentials of Main" }
   adminSecretName: { Type: String, Default: my-django-db-secret-us-east-2, Description: "The secret with the database credentials of Admin" }
   PlatformSecretArn: { Type: String, Description: "A secret with the keys main-rabbit-mq-url, admin-rabbit-mq-url, internal-secret and admin-password" }
   BrokerName: { Type: String, Default: "", Description: "The name of the Amazon MQ broker. With it, an alarm reports a broker without consumers." }
   AlarmEmail: { Type: String, Default: "", Description: "The email address for alarms. Its owner must confirm the first mail." }
-  ShopHost: { Type: String, Default: "", Description: "Another name for mainHost, which it overrides" }
-  AdminHost: { Type: String, Default: "", Description: "Another name for adminHost, which it overrides" }
-  MainSecretName: { Type: String, Default: "", Description: "Another name for mainSecretName, which it overrides" }
-  AdminSecretName: { Type: String, Default: "", Description: "Another name for adminSecretName, which it overrides" }
-
-Rules:
-  Hosts:
-    Assertions:
-      - Assert: !Or [!Not [!Equals [!Ref mainHost, ""]], !Not [!Equals [!Ref ShopHost, ""]]]
-        AssertDescription: Set mainHost to the host name of the shop.
-      - Assert: !Or [!Not [!Equals [!Ref adminHost, ""]], !Not [!Equals [!Ref AdminHost, ""]]]
-        AssertDescription: Set adminHost to the host name of the dashboard.
 
 Mappings:
   # The position of each side's value in a !Select.
@@ -51,10 +39,6 @@ Conditions:
   # Only create-superuser needs the superuser's password. It runs before the services start.
   IsFirstStart: !Equals [!Ref Replicas, "0"]
   IsRunning: !Not [!Condition IsFirstStart]
-  HasShopHost: !Not [!Equals [!Ref ShopHost, ""]]
-  HasAdminHost: !Not [!Equals [!Ref AdminHost, ""]]
-  HasMainSecretName: !Not [!Equals [!Ref MainSecretName, ""]]
-  HasAdminSecretName: !Not [!Equals [!Ref AdminSecretName, ""]]
   HasBrokerName: !Not [!Equals [!Ref BrokerName, ""]]
   HasAlarmEmail: !Not [!Equals [!Ref AlarmEmail, ""]]
 
@@ -106,12 +90,8 @@ Resources:
                 Action: "secretsmanager:GetSecretValue"
                 # AWS appends six characters to the name. An asterisk would also match other secrets, such as <name>-production.
                 Resource:
-                  - !Sub
-                    - "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${Name}-??????"
-                    - Name: !If [HasMainSecretName, !Ref MainSecretName, !Ref mainSecretName]
-                  - !Sub
-                    - "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${Name}-??????"
-                    - Name: !If [HasAdminSecretName, !Ref AdminSecretName, !Ref adminSecretName]
+                  - !Sub "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${mainSecretName}-??????"
+                  - !Sub "arn:aws:secretsmanager:${AWS::Region}:${AWS::AccountId}:secret:${adminSecretName}-??????"
         - PolicyName: pictures
           PolicyDocument:
             Version: "2012-10-17"
@@ -165,7 +145,7 @@ Resources:
     Properties:
       ListenerArn: !Ref Https
       Priority: 1
-      Conditions: [{ Field: host-header, HostHeaderConfig: { Values: [!If [HasAdminHost, !Ref AdminHost, !Ref adminHost]] } }]
+      Conditions: [{ Field: host-header, HostHeaderConfig: { Values: [!Ref adminHost] } }]
       Actions: [{ Type: forward, TargetGroupArn: !Ref adminTargets }]
 
   Alarms:
@@ -238,8 +218,8 @@ Resources:
                     - Name: SECRET_NAME
                       Value: !Select
                         - !FindInMap [Sides, !Ref Side, position]
-                        - - !If [HasMainSecretName, !Ref MainSecretName, !Ref mainSecretName]
-                          - !If [HasAdminSecretName, !Ref AdminSecretName, !Ref adminSecretName]
+                        - - !Ref mainSecretName
+                          - !Ref adminSecretName
                     - { Name: AWS_REGION, Value: !Ref AWS::Region }
                     # The certificate authorities of RDS, which the images contain.
                     - { Name: SQL_SSL_CA, Value: /app/rds-ca.pem }
@@ -247,9 +227,9 @@ Resources:
                     - Name: Proxy__PublicAddress
                       Value: !Select
                         - !FindInMap [Sides, !Ref Side, position]
-                        - - !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]]
-                          - !Join ["", ["https://", !If [HasAdminHost, !Ref AdminHost, !Ref adminHost]]]
-                    - { Name: Storefront__Address, Value: !Join ["", ["https://", !If [HasShopHost, !Ref ShopHost, !Ref mainHost]]] }
+                        - - !Sub "https://${mainHost}"
+                          - !Sub "https://${adminHost}"
+                    - { Name: Storefront__Address, Value: !Sub "https://${mainHost}" }
                     - { Name: services__admin-api__http__0, Value: !Sub "http://admin-api.${AWS::StackName}.internal:8080" }
                     - { Name: services__main-worker__http__0, Value: !Sub "http://main-worker.${AWS::StackName}.internal:8080" }
                     - { Name: Pictures__Bucket, Value: !Ref Pictures }

@@ -197,7 +197,7 @@ class ReleaseTest(StackTest):
 
         self.assertNotIn("staging", [stack["StackName"] for stack in self.client("cloudformation").describe_stacks()["Stacks"]])
 
-    def test_a_successor_keeps_the_parameters_and_accepts_both_spellings(self):
+    def test_a_stack_with_other_logical_ids_is_not_updated(self):
         parameters = dict(parameter.split("=") for parameter in self.network)
         parameters.update(ShopHost="shop.test", AdminHost="admin.test", MainSecretName="m", AdminSecretName="a", PlatformSecretArn="p")
         # The script reads only the parameters of the earlier stack. These are the names of 0f278ec.
@@ -208,17 +208,10 @@ class ReleaseTest(StackTest):
             Parameters=[{"ParameterKey": name, "ParameterValue": value} for name, value in parameters.items()],
         )
 
-        with self.assertRaisesRegex(AssertionError, "REPLACES=earlier"):
+        with self.assertRaisesRegex(AssertionError, "can't be updated in place"):
             self.run_script("deploy-ecs", version="2", STACK="earlier")
-        self.run_script("deploy-ecs", version="2", STACK="successor", REPLACES="earlier")
-        self.run_script("deploy-ecs", "mainHost=new.test", version="3", STACK="successor")
 
-        settings = self.settings("successor", "admin-api")
-        self.assertEqual("a", settings["SECRET_NAME"])
-        self.assertEqual("https://admin.test", settings["Proxy__PublicAddress"])
-        self.assertEqual("https://new.test", settings["Storefront__Address"])
-
-    def test_a_parameter_that_the_template_no_longer_has_stops_neither_an_update_nor_a_successor(self):
+    def test_a_parameter_that_the_template_no_longer_has_does_not_stop_an_update(self):
         secrets = ("mainSecretName=old-main", "adminSecretName=old-admin", "PlatformSecretArn=old")
         with tempfile.TemporaryDirectory() as folder:
             script = Path(folder, "ci/deploy-ecs")
@@ -229,14 +222,14 @@ class ReleaseTest(StackTest):
             template.write_text(template.read_text().replace("\nParameters:\n", "\nParameters:\n  Removed: { Type: String }\n"))
             self.run_script(script, *self.network, *secrets, "mainHost=old.test", "adminHost=b", "Removed=false", version="1", STACK="old")
 
-        # moto describes a list of subnets in another form than AWS.
-        self.run_script("deploy-ecs", *self.network, version="2", STACK="next", REPLACES="old")
-        self.run_script("deploy-ecs", "Removed=true", version="2", STACK="old")
+        self.run_script("deploy-ecs", "Removed=true", "adminHost=new.test", version="2", STACK="old")
 
-        for stack in ("old", "next"):
-            definition = self.client("ecs").describe_task_definition(taskDefinition=f"{stack}-admin-api")["taskDefinition"]
-            self.assertTrue(definition["containerDefinitions"][0]["image"].endswith(":2"))
-            self.assertEqual("https://old.test", self.settings(stack, "admin-api")["Storefront__Address"])
+        definition = self.client("ecs").describe_task_definition(taskDefinition="old-admin-api")["taskDefinition"]
+        self.assertTrue(definition["containerDefinitions"][0]["image"].endswith(":2"))
+        settings = self.settings("old", "admin-api")
+        self.assertEqual("old-admin", settings["SECRET_NAME"])
+        self.assertEqual("https://new.test", settings["Proxy__PublicAddress"])
+        self.assertEqual("https://old.test", settings["Storefront__Address"])
 
     def test_unchanged_images_only_get_another_tag(self):
         registry = self.client("ecr")
