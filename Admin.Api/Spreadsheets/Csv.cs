@@ -45,15 +45,15 @@ internal static partial class Csv
     internal static string Unescape(string cell) => EscapedFormula.Replace(EscapedStart.Replace(cell, ""), "$1");
 
     // Two apostrophes at the start get a third one. Otherwise reading would remove one of them.
-    [GeneratedRegex($"^(?=''|'*[\t\r\n{FormulaSigns}])")]
+    [GeneratedRegex($"^(?=''|'*[\t\r\n{FormulaSigns}])", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex PlainStart { get; }
 
-    [GeneratedRegex($"^'(?='|[\t\r\n{FormulaSigns}])")]
+    [GeneratedRegex($"^'(?='|[\t\r\n{FormulaSigns}])", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex EscapedStart { get; }
 
-    [GeneratedRegex($"{Separator}(?='*[{FormulaSigns}])")]
+    [GeneratedRegex($"{Separator}(?='*[{FormulaSigns}])", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex PlainFormula { get; }
 
-    [GeneratedRegex($"{Separator}'(?='*[{FormulaSigns}])")]
+    [GeneratedRegex($"{Separator}'(?='*[{FormulaSigns}])", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex EscapedFormula { get; }
 }

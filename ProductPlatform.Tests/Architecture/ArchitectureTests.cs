@@ -5,23 +5,6 @@ namespace ProductPlatform.Tests.Architecture;
 /// <summary>Tests the dependencies between projects and namespaces.</summary>
 public sealed class ArchitectureTests
 {
-    private static readonly string[] Projects =
-    [
-        "Admin.Api",
-        "Admin.Data",
-        "Admin.Worker",
-        "Main.Api",
-        "Main.Data",
-        "Main.Worker",
-        "ProductPlatform.AppHost",
-        "ProductPlatform.Catalogue",
-        "ProductPlatform.Database",
-        "ProductPlatform.Hosting",
-        "ProductPlatform.Messaging",
-        "ProductPlatform.ServiceDefaults",
-        "ProductPlatform.Web",
-    ];
-
     public static TheoryData<string> All => [.. ProductAssembly.All.Select(assembly => assembly.Name)];
 
     /// <summary>Projects and the prefixes of assembly names that they must not reference.</summary>
@@ -58,8 +41,22 @@ public sealed class ArchitectureTests
         };
 
     [Fact]
-    public void All_projects_are_checked() =>
-        Assert.Subset(ProductAssembly.All.Select(assembly => assembly.Name).ToHashSet(), Projects.ToHashSet());
+    public void All_projects_are_checked()
+    {
+        string[] withoutProduct = ["bench", "deploy", "eng", "offline", "test-support", "ProductPlatform.Scenarios"];
+        var projects =
+            from file in Repository.Files("*.csproj")
+            let name = Path.GetFileNameWithoutExtension(file)
+            where
+                !withoutProduct.Contains(Repository.GetRelativePath(file).Split('/')[0])
+                && !name.EndsWith("Tests", StringComparison.Ordinal)
+            select name;
+
+        Assert.Equal(
+            projects.Order(StringComparer.Ordinal),
+            ProductAssembly.All.Select(assembly => assembly.Name).Order(StringComparer.Ordinal)
+        );
+    }
 
     [Theory]
     [MemberData(nameof(All))]

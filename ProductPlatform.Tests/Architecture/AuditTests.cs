@@ -16,14 +16,15 @@ public sealed partial class AuditTests
     {
         var written = Repository
             .Files("*.cs")
-            .Where(file => file.Contains("Admin.Api", StringComparison.Ordinal))
-            .SelectMany(file => Write().Matches(File.ReadAllText(file)).Select(match => match.Groups[1].Value))
+            .Where(file => Repository.GetRelativePath(file).StartsWith("Admin.", StringComparison.Ordinal))
+            .SelectMany(file => Write().Matches(File.ReadAllText(file)).SelectMany(match => match.Groups[1].Captures))
+            .Select(kind => kind.Value)
             .ToHashSet();
 
         Assert.Contains("Exported", written);
         Assert.Subset(WithoutChange, written);
     }
 
-    [GeneratedRegex(@"WriteAsync\([^;]*?AuditKind\.(\w+)")]
+    [GeneratedRegex(@"WriteAsync\((?:[^;]*?AuditKind\.(\w+))+")]
     private static partial Regex Write();
 }

@@ -16,19 +16,19 @@ public sealed class RegexTests
     [MemberData(nameof(All))]
     public void Every_regular_expression_has_a_timeout(string project)
     {
-        var methods = ProductAssembly.All.Single(assembly => assembly.Name == project).Methods.ToList();
+        var assembly = ProductAssembly.All.Single(assembly => assembly.Name == project);
+        var generated = FindGenerated(assembly).ToList();
 
-        Assert.Empty(
-            methods
-                .SelectMany(Generated)
-                .Where(attribute => !HasLimit(attribute))
-                .Select(attribute => attribute.ConstructorArguments[0].Value)
-        );
-        Assert.Empty(methods.Where(method => Calls(method).Any(call => HasNoTimeout(call))).Select(method => method.FullName));
+        Assert.Equal(Sources.Find(project).Sum(file => File.ReadAllText(file).AsSpan().Count("[GeneratedRegex(")), generated.Count);
+        Assert.Empty(generated.Where(attribute => !HasLimit(attribute)).Select(attribute => attribute.ConstructorArguments[0].Value));
+        Assert.Empty(assembly.Methods.Where(method => Calls(method).Any(HasNoTimeout)).Select(method => method.FullName));
     }
 
-    private static IEnumerable<CustomAttribute> Generated(MethodDefinition method) =>
-        method.CustomAttributes.Where(attribute => attribute.AttributeType.Name == "GeneratedRegexAttribute");
+    private static IEnumerable<CustomAttribute> FindGenerated(ProductAssembly assembly) =>
+        from member in assembly.Methods.Concat<ICustomAttributeProvider>(assembly.Properties)
+        from attribute in member.CustomAttributes
+        where attribute.AttributeType.Name == "GeneratedRegexAttribute"
+        select attribute;
 
     private static bool HasLimit(CustomAttribute attribute) => attribute.ConstructorArguments is [_, _, { Value: int and > 0 }, ..];
 

@@ -13,7 +13,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.Tests.Dashboard;
 
 /// <summary>Tests the owner's guide as a user without any permission sees it.</summary>
-[Trait("Category", "Documents")]
 public sealed partial class HelpTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "docs", "guide");

@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.Tests.OpenApi;
 
 /// <summary>Tests that <c>docs/openapi</c> has the documents that the APIs serve. With <c>UPDATE_OPENAPI=1</c>, it rewrites them.</summary>
-[Trait("Category", "Documents")]
 public sealed class CommittedDocumentTests(DescriptionFixture apis) : IClassFixture<DescriptionFixture>
 {
     private static readonly JsonSerializerOptions Readable = new()

@@ -79,12 +79,14 @@ public sealed partial class LinkTests
         Documents[document]
             .Descendants<LinkInline>()
             .Select(link => link.Url!)
-            .Concat(
-                Documents[document]
-                    .Descendants<HtmlInline>()
-                    .SelectMany(html => Source().Matches(html.Tag).Select(match => match.Groups[1].Value))
-            )
-            .Where(link => !Uri.TryCreate(link, UriKind.Absolute, out _));
+            .Concat(ReadHtml(Documents[document]).SelectMany(html => Source().Matches(html)).Select(match => match.Groups[1].Value))
+            .Where(link => !Scheme().IsMatch(link));
+
+    private static IEnumerable<string> ReadHtml(MarkdownDocument document) =>
+        [
+            .. document.Descendants<HtmlInline>().Select(html => html.Tag),
+            .. document.Descendants<HtmlBlock>().Select(html => $"{html.Lines}"),
+        ];
 
     private static bool IsThere(string document, string link)
     {
@@ -106,7 +108,10 @@ public sealed partial class LinkTests
         );
     }
 
-    [GeneratedRegex("src=\"([^\"]+)\"")]
+    [GeneratedRegex("^[a-z]+:")]
+    private static partial Regex Scheme();
+
+    [GeneratedRegex("(?:src|href)=\"([^\"]+)\"")]
     private static partial Regex Source();
 
     /// <summary>Scripts have no extension. Neither have the secrets of Compose, which the test must not read.</summary>

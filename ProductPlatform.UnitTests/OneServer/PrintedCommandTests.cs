@@ -11,7 +11,7 @@ public sealed partial class PrintedCommandTests
 {
     [Theory]
     [InlineData("docs", "*.md")]
-    [InlineData("", "CHANGELOG.md")]
+    [InlineData("", "*.md")]
     [InlineData("ProductPlatform.Server", "*.cs")]
     public void Each_printed_command_exists_with_its_options(string folder, string pattern)
     {

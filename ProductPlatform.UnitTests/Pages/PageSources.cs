@@ -87,7 +87,7 @@ internal sealed partial class PageSources(string project, string languages, stri
     )]
     private static partial Regex KeysOfCode();
 
-    [GeneratedRegex(@"(?<!\w)T\(\s*'(?<text>[^']*)'")]
+    [GeneratedRegex("""(?<!\w)T\(\s*(?<quote>['"`])(?<text>.*?)\k<quote>""")]
     private static partial Regex KeysOfScript();
 
     /// <summary>Matches directives of Razor Pages, which the plain Razor engine doesn't support.</summary>

@@ -27,6 +27,8 @@ internal sealed partial class ProductAssembly
 
     internal IEnumerable<MethodDefinition> Methods => _module.GetTypes().SelectMany(type => type.Methods);
 
+    internal IEnumerable<PropertyDefinition> Properties => _module.GetTypes().SelectMany(type => type.Properties);
+
     /// <summary>
     /// Returns the dependencies between namespaces with one example for each. The root namespace is excluded, because registrations, the
     /// program and the DbContext use everything. Views and generated types are also excluded.
@@ -129,6 +131,6 @@ internal sealed partial class ProductAssembly
             _ => [],
         };
 
-    [GeneratedRegex(@"^((Admin|Main)\.(Api|Data|Worker)|ProductPlatform\.(?!Tests|SystemTests|TestEnvironment|Fixtures|Load)\w+)\.dll$")]
+    [GeneratedRegex(@"^((Admin|Main)\.\w+|ProductPlatform\.(?!Tests|SystemTests|TestEnvironment|Fixtures)\w+)\.dll$")]
     private static partial Regex IsProduct();
 }
