@@ -45,7 +45,6 @@ internal sealed class ArchiveCheckout : IDisposable
         "deploy/install",
         "eng/dotnet",
         "eng/version",
-        .. ListFiles("bench/results"),
         .. ListFiles("deploy/nginx"),
         .. ListFiles("docs"),
     ];

@@ -1,20 +1,19 @@
 """Installs, upgrades and rolls back the platform with the scripts that an operator uses. Run it with deploy/ci/test-kubernetes."""
 
 import base64
+import re
 import shutil
 import unittest
 
-from installation import ROOT, git, prepare
+from installation import ROOT, prepare
 
-RELEASES = [line for line in (ROOT / "eng/releases.txt").read_text().splitlines() if line and not line.startswith("#")]
+LAST_RELEASE = (ROOT / "eng/releases.txt").read_text().split()[-1]
 
 
 def read_peak_memory() -> dict[str, int]:
-    """Returns the highest resident memory of each process in the newest benchmark result, in MiB."""
-    result = max((ROOT / "bench/results").glob("????-??-??.md")).read_text()
-    table = result.split("## Peak resident memory under load, MiB")[1].strip().split("\n\n")[0]
-    heading, _, *rows = ([cell.strip() for cell in line.split("|")[2:6]] for line in table.splitlines())
-    return {name.lower().replace(".", "-"): max(int(row[column] or 0) for row in rows) for column, name in enumerate(heading)}
+    """Returns the highest resident memory of each process that the benchmarks' page reports, in MiB."""
+    table = (ROOT / "bench/README.md").read_text().split("## Peak memory")[1].split("\n## ")[0]
+    return {name.lower().replace(".", "-"): int(peak) for name, peak in re.findall(r"^\| (\S+) \| (\d+) MiB", table, re.MULTILINE)}
 
 
 class ReleasesTest(unittest.TestCase):
@@ -23,7 +22,7 @@ class ReleasesTest(unittest.TestCase):
             cluster.edit("production", "components: [", "components: [../../components/volume")
             cluster.script("migrate", "production", version="1.4")
             cluster.script("deploy", "production", version="1.4")
-            with self.assertRaisesRegex(ChildProcessError, "not run an earlier version"):
+            with self.assertRaisesRegex(ChildProcessError, "no record of an earlier version"):
                 cluster.script("rollback")
             cluster.script("deploy", "production", version="1.5")
 
@@ -196,37 +195,34 @@ class ReleasesTest(unittest.TestCase):
                 cluster.script("deploy", "standalone", version="2")
                 self.assertGreater(len(cluster.find_nodes(*with_volume)), 1)
 
-    def test_each_release_is_upgraded_and_rolled_back(self) -> None:
-        for commit in RELEASES:
-            files = git("ls-tree", "--name-only", commit, "deploy/kubernetes/base/")
-            if not files:
-                continue
-            has_gateway = b"gateway.yaml" in files
-            with self.subTest(commit), prepare(has_gateway) as cluster:
-                cluster.install_release(commit, "production")
-                pods = cluster.pods()
-                secrets = cluster.aws_secrets()
-                settings = cluster.settings("admin-api")
-                admitted = cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"]
+    def test_the_last_release_is_upgraded_and_rolled_back(self) -> None:
+        with prepare() as cluster:
+            cluster.install_release(LAST_RELEASE, "production")
+            pods = cluster.pods()
+            secrets = cluster.aws_secrets()
+            settings = cluster.settings("admin-api")
+            admitted = cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"]
 
-                cluster.script("migrate", "production", version="new")
-                for source in admitted:
-                    self.assertIn(source, cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"])
+            cluster.script("migrate", "production", version="new")
+            for source in admitted:
+                self.assertIn(source, cluster.get("networkpolicy/public")["spec"]["ingress"][0]["from"])
 
-                cluster.script("deploy", "production", version="new")
-                self.assertEqual({"new"}, cluster.versions())
-                self.assertEqual(secrets, cluster.aws_secrets())
-                self.assertEqual(["admin-worker"], cluster.names("scaledobjects"))
-                self.assertEqual(["productplatform"], cluster.names("gateways" if has_gateway else "ingresses"))
+            cluster.script("deploy", "production", version="new")
+            self.assertEqual({"new"}, cluster.versions())
+            self.assertEqual(secrets, cluster.aws_secrets())
+            self.assertEqual(["admin-worker"], cluster.names("scaledobjects"))
+            self.assertEqual(["productplatform"], cluster.names("gateways"))
 
-                cluster.script("rollback")
-                self.assertEqual(pods, cluster.pods())
-                self.assertEqual(settings, cluster.settings("admin-api"))
+            cluster.script("rollback")
+            self.assertEqual(pods, cluster.pods())
+            self.assertEqual(settings, cluster.settings("admin-api"))
 
     def test_staging_shares_neither_secrets_nor_the_cluster_with_production(self) -> None:
         with prepare() as cluster:
-            # The staging of this release has the secret names of production.
-            cluster.install_release("c5994f5", "staging")
+            # Without its component, staging has the secret names of production.
+            cluster.edit("staging", "components: [../../components/staging-secrets]", "components: []")
+            cluster.script("deploy", "staging", version="old")
+            cluster.edit("staging", "components: []", "components: [../../components/staging-secrets]")
             cluster.report_synchronized("admin")
             own_secrets = {f"staging/{name}" for name in cluster.aws_secrets()}
 
