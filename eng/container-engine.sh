@@ -83,10 +83,15 @@ describe_base_image() {
     basename "$archive" .tar
 }
 
+describe_uncommitted_changes() {
+    git diff --binary HEAD -- . ':!eng/passed-scenarios.txt'
+    git ls-files -z --others --exclude-standard | xargs -0 -r sha256sum --
+}
+
 # Deletes current.tar in the folder $1, unless it was built from this commit, with the same uncommitted changes and the same base image.
 discard_outdated_images() {
     local inputs
-    inputs=$(git rev-parse HEAD && eng/input-key uncommitted && describe_base_image)
+    inputs=$(git rev-parse HEAD && describe_uncommitted_changes | git hash-object --stdin && describe_base_image)
     [ "$(cat "$1/current.inputs" 2>/dev/null)" = "$inputs" ] || rm -f "$1/current.tar"
     echo "$inputs" >"$1/current.inputs"
 }

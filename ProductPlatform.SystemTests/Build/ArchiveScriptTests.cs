@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 namespace ProductPlatform.SystemTests.Build;
 
 /// <summary>Tests the scripts in <c>deploy/archive</c>. <c>./test archive</c> tests them with the real programs.</summary>
-[Trait("Category", "Documents")]
 public sealed partial class ArchiveScriptTests : IDisposable
 {
     private const string Program = "deploy/archive/programs/ProductPlatform.Server/ProductPlatform.Server";

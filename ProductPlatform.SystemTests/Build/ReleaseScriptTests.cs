@@ -4,10 +4,12 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;
 
-/// <summary>Tests which checks <c>./test release</c> and <c>.ci/run</c> start, and what they report. The checks only record their calls.</summary>
+/// <summary>Tests which checks <c>./test release</c> and <c>.ci/run</c> start, in a repository with the names of our files, whose checks only record their calls.</summary>
 public sealed class ReleaseScriptTests : IAsyncLifetime
 {
-    private const int Parts = 16;
+    private const string Commit = "git add --all && git commit -qm changed";
+
+    private static readonly string[] Always = [".ci/run ", "deploy/archive/build ", "./test archive"];
 
     // FAIL and STOP name the call that fails, and the one during which the run is killed.
     private const string Recorder = """
@@ -15,11 +17,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         mkdir -p artifacts
         echo "$0 $*" >>artifacts/calls
         [[ $0 != *build ]] || echo "$RANDOM$$" >"artifacts/productplatform-$(eng/version --label)-linux-x64.tar.gz"
-        [[ $1 != install ]] || test -e "$ARCHIVE" || exit 1
-        [[ $1 != containers ]] || { mkdir -p "$IMAGES" && touch "$IMAGES/current.tar"; } || exit 1
-        [[ $1 != kubernetes ]] || test -e "$IMAGES/current.tar" || exit 1
         [[ "$0 $*" != "$STOP" ]] || kill -KILL "$RUN"
-        [[ -z $LEAST_COVERAGE ]] || echo "Line coverage: 85.0 %"
         echo "2 passed, 0 failed"
         [[ "$0 $*" != "$FAIL" ]]
         """;
@@ -32,9 +30,13 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(_root, "recorder"), Recorder);
         var setUp = await RunAsync(
             """
-            mkdir -p .ci eng deploy/archive && echo artifacts >.gitignore && cp "$SOURCE"/eng/{release,input-key,version} eng && cp "$SOURCE/.ci/run" .ci/real
-            for script in test .ci/run eng/mutations eng/conda-{servers,node} deploy/archive/build; do install recorder $script; done
-            git init -q && git config user.name test && git config user.email test@example.org && git add . && git commit -qm first
+            set -e && git init -q && git config user.name test && git config user.email test@example.org
+            git -C "$SOURCE" ls-files --cached --others --exclude-standard -z >.git/files
+            xargs -0 dirname -z <.git/files | sort -uz | xargs -0 mkdir -p && xargs -0 touch <.git/files
+            cp -p "$SOURCE"/eng/{release,scenarios,version} eng && cp "$SOURCE"/eng/mutations.d/* eng/mutations.d
+            cp -p "$SOURCE/.ci/run" .ci/real && echo artifacts >.gitignore
+            for script in test .ci/run eng/conda-{servers,node} deploy/archive/build; do install recorder $script; done
+            git add . && git commit -qm first
             """
         );
         Assert.True(setUp.IsSuccess, setUp.StandardError);
@@ -47,107 +49,84 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_killed_run_continues_with_the_parts_that_have_not_passed_and_builds_once()
+    public async Task A_change_repeats_CI_the_archive_and_only_the_scenarios_that_it_can_affect()
     {
-        await RunAsync("export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
-        Assert.Matches(
-            @"(?s)\| ci \| \w{12} \| passed \| \d+ .*\| chaos \| \w+ \| failed .*\| install \| \w+ \| interrupted .*\| deploy \| - \| not run",
-            ReadReport()
+        await SucceedAsync($"eng/release && {Commit}");
+
+        await AssertDueAsync("Admin.Api/Dashboard/Index.cshtml libraries/ProductPlatform.Catalogue/ProductRules.cs eng/Version.props");
+        await AssertDueAsync("Main.Api/Storefront/New.cshtml Main.Api/Languages/de.json ProductPlatform.Tests/NewTests.cs CHANGELOG.md");
+        await AssertDueAsync("deploy/ecs/platform.yaml", "deploy");
+        await AssertDueAsync("ProductPlatform.Server/New.cs", "install", "install-trixie");
+        await AssertDueAsync("ProductPlatform.SystemTests/Sequences/OwnerSequenceTests.cs", "mutations");
+        await AssertDueAsync(
+            "libraries/ProductPlatform.Messaging/New/New.cs",
+            "upgrade chaos cluster drill mysql containers kubernetes install install-trixie".Split(' ')
         );
 
-        var result = await RunAsync("eng/release");
+        async Task AssertDueAsync(string files, params string[] scenarios)
+        {
+            await SucceedAsync($"for file in {files}; do mkdir -p $(dirname $file) && echo >>$file; done; {Commit}");
+            Assert.False((await RunAsync("eng/release report")).IsSuccess);
+            await SucceedAsync("rm artifacts/calls && eng/release");
+            Assert.Equal([.. Always, .. scenarios.Select(name => $"./test {name}")], ReadCalls());
+        }
+    }
 
-        Assert.True(result.IsSuccess, result.StandardError);
+    [Fact]
+    public async Task A_new_clone_knows_on_which_commit_each_scenario_has_passed()
+    {
+        var tested = await SucceedAsync("git rev-parse --short=12 HEAD");
+
+        await SucceedAsync($"eng/release && {Commit} && rm -r artifacts && eng/release");
+
+        Assert.Equal(Always, ReadCalls());
+        Assert.Contains($"| chaos | {tested.Trim()} |", ReadReport(), StringComparison.Ordinal);
+
+        await SucceedAsync("rm artifacts/calls && eng/release all");
+        Assert.Contains("./test chaos", ReadCalls());
+    }
+
+    [Fact]
+    public async Task A_killed_run_continues_with_what_has_not_passed_and_builds_once()
+    {
+        await RunAsync("export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
+
+        await SucceedAsync("eng/release");
+
         Assert.Equal(
             ["./test chaos", "./test install"],
             ReadCalls().CountBy(call => call).Where(call => call.Value > 1).Select(call => call.Key)
         );
-        Assert.Equal(Parts, ReadCalls().Distinct().Count());
-        Assert.Equal(Parts, ReadReport().Split("| passed |").Length - 1);
     }
 
     [Theory]
-    [InlineData("deploy/archive/build")]
-    [InlineData("rm artifacts/*.tar.gz")]
-    [InlineData("rm artifacts/*.tar.gz && eng/release install")]
-    [InlineData("git tag --delete v9.9.9 && git tag v10.0.0")]
-    [InlineData("git commit -q --allow-empty -m same")]
-    public async Task The_report_passes_only_with_the_tested_archive_and_names_it(string change)
+    [InlineData("FAIL='./test chaos' eng/release chaos", "| chaos | - | - | due: it failed")]
+    [InlineData("deploy/archive/build", "There is no tested archive")]
+    [InlineData("git commit -qam passes", "There is no tested archive")]
+    [InlineData("echo >>chaos && git commit -qam changed", "| due: chaos has changed |")]
+    public async Task The_report_fails_and_names_the_cause_if_a_pass_no_longer_counts(string change, string cause)
     {
-        const string archive = "artifacts/productplatform-v9.9.9-linux-x64.tar.gz";
-        await RunAsync("git tag v9.9.9 && eng/release");
+        await SucceedAsync("eng/release && eng/release report");
 
-        Assert.Contains((await RunAsync($"sha256sum {archive}")).StandardOutput, ReadReport(), StringComparison.Ordinal);
-
-        Assert.Equal(1, (await RunAsync($"{change} && eng/release report")).ExitCode);
-        Assert.DoesNotContain(".tar.gz", ReadReport(), StringComparison.Ordinal);
-
-        Assert.Equal(0, (await RunAsync("rm artifacts/calls && eng/release")).ExitCode);
-        Assert.Equal(["./test archive"], ReadCalls().Except(["deploy/archive/build "]));
-    }
-
-    [Fact]
-    public async Task Variables_that_weaken_tests_do_not_reach_a_part()
-    {
-        var result = await RunAsync(
-            "echo env >eng/mutations && git commit -qam second && VSTestTestCaseFilter=weak UPDATE_OPENAPI=weak FUZZ_SECONDS=weak eng/release mutations"
-        );
-
-        Assert.Contains("REQUIRE_ALL_TESTS=1", result.StandardOutput, StringComparison.Ordinal);
-        Assert.DoesNotContain("=weak", result.StandardOutput, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_empty_result_counts_as_not_run()
-    {
-        await RunAsync("eng/release && : >artifacts/release/drill.result; eng/release report");
-
-        Assert.Matches(@"(?s)\| drill \| - \| not run .*\| mutations \| \w+ \| passed", ReadReport());
-    }
-
-    [Fact]
-    public async Task A_second_check_in_the_same_clone_is_refused_but_the_report_is_shown()
-    {
-        var result = await RunAsync(
-            "echo 'eng/release deploy; eng/release report; true' >eng/mutations && git commit -qam second && eng/release mutations"
-        );
-
-        Assert.Matches(@"(?s)Wait for it.*\| mutations \| \w+ \| interrupted", result.StandardOutput);
-        Assert.False(File.Exists(Path.Combine(_root, "artifacts/calls")));
-    }
-
-    [Fact]
-    public async Task A_release_fails_with_a_failed_or_missing_part()
-    {
-        Assert.Equal(0, (await RunAsync("eng/release deploy")).ExitCode);
-        Assert.Equal(1, (await RunAsync("eng/release report")).ExitCode);
-        Assert.Equal(1, (await RunAsync("FAIL='./test upgrade' eng/release")).ExitCode);
-        Assert.Equal(0, (await RunAsync("eng/release upgrade && eng/release report")).ExitCode);
-    }
-
-    [Theory]
-    [InlineData("docs/guide/products.md", 2)]
-    [InlineData("docs/größe.svg", 2)]
-    [InlineData("README.md", 2)]
-    [InlineData("bench/results/today.json", 2)]
-    [InlineData("docs/example.conf", Parts)]
-    [InlineData("Admin.Api/README.md", Parts)]
-    [InlineData("unknown", Parts)]
-    public async Task A_change_voids_only_the_results_that_can_depend_on_it(string file, int voided)
-    {
-        Assert.Equal(0, (await RunAsync("eng/release")).ExitCode);
-
-        var result = await RunAsync($"install -D recorder {file} && git add . && git commit -qm changed && eng/release report");
+        var result = await RunAsync($"{change}; eng/release report");
 
         Assert.Equal(1, result.ExitCode);
-        Assert.Equal(voided, ReadReport().Split("| passed with other inputs |").Length - 1);
-        Assert.Equal(0, (await RunAsync("rm artifacts/calls && eng/release")).ExitCode);
-        Assert.Contains("./test archive", ReadCalls());
-        Assert.Equal(voided == Parts, ReadCalls().Contains("./test install"));
+        Assert.Contains(cause, ReadReport(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Variables_that_weaken_tests_do_not_reach_a_check()
+    {
+        var variables = await SucceedAsync(
+            $"echo env >test && {Commit} && VSTestTestCaseFilter=weak FUZZ_SECONDS=weak eng/release mutations"
+        );
+
+        Assert.Contains("REQUIRE_ALL_TESTS=1", variables, StringComparison.Ordinal);
+        Assert.DoesNotContain("=weak", variables, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("touch recorder artifacts/log", true)]
+    [InlineData("touch recorder artifacts/log && echo pass >>eng/passed-scenarios.txt", true)]
     [InlineData("git commit -q --allow-empty -m next", false)]
     [InlineData("echo >>recorder", false)]
     [InlineData("echo second >'new file'", false)]
@@ -169,13 +148,10 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("touch new-file; eng/release", "Commit your changes")]
     [InlineData("git config status.showUntrackedFiles no; touch new-file; eng/release", "Commit your changes")]
-    [InlineData("touch new-file; eng/release report", "?? new-file")]
-    [InlineData("rm -rf .git; eng/release report", "in a Git clone")]
-    [InlineData("eng/release everything", "The parts are: ci ")]
-    [InlineData("eng/release 'ci coverage'", "The parts are: ci ")]
-    public async Task Uncommitted_files_and_unknown_parts_are_refused(string command, string advice)
+    [InlineData("git mv deploy/nginx deploy/moved && git commit -qm moved && eng/release", "Correct the paths of 'install'")]
+    [InlineData("eng/release everything", "The checks are: ci ")]
+    public async Task Uncommitted_files_moved_folders_and_unknown_checks_are_refused(string command, string advice)
     {
         var result = await RunAsync(command);
 
@@ -200,6 +176,13 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     private string ReadReport() => File.ReadAllText(Path.Combine(_root, "artifacts/release.md"));
 
     private string[] ReadCalls() => File.ReadAllLines(Path.Combine(_root, "artifacts/calls"));
+
+    private async Task<string> SucceedAsync(string command)
+    {
+        var result = await RunAsync(command);
+        Assert.True(result.IsSuccess, result.StandardError);
+        return result.StandardOutput;
+    }
 
     private async Task<BufferedCommandResult> RunAsync(string command) =>
         await Cli.Wrap("env")

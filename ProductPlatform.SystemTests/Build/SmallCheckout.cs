@@ -29,6 +29,7 @@ internal sealed class SmallCheckout : IDisposable
         "deploy/images/build",
         "eng/dotnet",
         "eng/Images.props",
+        "eng/Version.props",
         "offline/Directory.Build.props",
         "offline/FirstRestore.targets",
         "offline/Offline.props",

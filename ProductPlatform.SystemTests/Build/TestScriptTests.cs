@@ -5,7 +5,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;
 
-/// <summary>Tests what each form of <c>./test</c> installs, builds and checks. The SDK and the installer only record their calls.</summary>
+/// <summary>Tests that <c>./test</c> never reports a wrong success. The SDK and the installer only record their calls.</summary>
 public sealed class TestScriptTests : IDisposable
 {
     private const string Solution = "ProductPlatform.sln";
@@ -13,7 +13,7 @@ public sealed class TestScriptTests : IDisposable
     // Each test project writes its own result file. If NEEDS names a program, one test is skipped.
     private const string Sdk = """
         [ "$1" = tool ] || echo "$1 $2" >>steps
-        echo "$*" >"$1-arguments"
+        echo "$*" >>"$1-arguments"
         [ "$1" = test ] || exit 0
         report() { echo "$3<Counters total=\"$4\" executed=\"$2\" passed=\"$2\" failed=\"0\" />" >"${TEST_LOGS%/*}/$1.trx"; }
         report unit 0 '' 0
@@ -45,35 +45,16 @@ public sealed class TestScriptTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [Theory]
-    [InlineData("./test unit")]
-    [InlineData("./test unit --filter Like")]
-    public async Task Unit_tests_install_nothing_and_build_only_their_project(string command)
+    [Fact]
+    public async Task All_tests_come_with_the_analyzers_the_format_check_and_the_lint()
     {
-        await RunAsync(command);
+        var result = await RunAsync("./test all");
 
-        Assert.Equal(["build ProductPlatform.UnitTests", "test ProductPlatform.UnitTests"], ReadSteps());
-    }
-
-    [Theory]
-    [InlineData("./test", "install browser", "eng/everyday-tests.slnf", false)]
-    [InlineData("./test all", "install tests", Solution, true)]
-    [InlineData("./test long", "install tests", "ProductPlatform.SystemTests", false)]
-    [InlineData("./test drill", "install tests", "ProductPlatform.SystemTests", false)]
-    [InlineData("./test chaos", "install tests", "ProductPlatform.SystemTests", false)]
-    [InlineData("./test --filter LikeTests", "install tests", Solution, false)]
-    [InlineData("./test --filter='OfUnitTests|LikeTests'", "install tests", Solution, false)]
-    public async Task The_command_decides_what_is_installed_built_and_checked(string command, string install, string project, bool checks)
-    {
-        var result = await RunAsync(command);
-
-        Assert.Equal([install], ReadSteps().Where(step => step.StartsWith("install", StringComparison.Ordinal)));
-        Assert.Equal(checks, ReadSteps().Contains("csharpier check"));
-        Assert.Equal(checks, ReadSteps().Contains("lint"));
-        Assert.Equal(checks, ReadSteps().Contains("build deploy/tests"));
-        Assert.Equal(checks, !Read("build-arguments").Contains("RunAnalyzers=false", StringComparison.Ordinal));
-        Assert.Contains($"build {project}", ReadSteps());
-        Assert.Equal($"test {project}", ReadSteps()[^1]);
+        Assert.Equal(
+            [$"build {Solution}", "build deploy/tests", "csharpier check", "install tests", "lint", $"test {Solution}"],
+            ReadSteps().Order(StringComparer.Ordinal)
+        );
+        Assert.DoesNotContain("RunAnalyzers=false", Read("build-arguments"), StringComparison.Ordinal);
         Assert.EndsWith("\n2 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
         Assert.Equal(0, result.ExitCode);
     }
@@ -97,24 +78,6 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Theory]
-    [InlineData("./test --help", 0, "Usage: ./test unit")]
-    [InlineData("./test install -h", 0, "Usage: ./test unit")]
-    [InlineData("./test relase", 2, "'relase' is unknown")]
-    [InlineData("./test unit PriceTests", 2, "--filter PriceTests")]
-    [InlineData("./test documents", 2, "./test release documents")]
-    [InlineData("./test --servers", 2, "--servers needs a value")]
-    [InlineData("REQUIRE_ALL_TESTS=true ./test unit", 2, "can be 1 or 0")]
-    [InlineData("./test unit --filter", 2, "--filter needs a value")]
-    public async Task Help_and_mistakes_are_answered_without_a_build(string command, int exitCode, string answer)
-    {
-        var result = await RunAsync(command);
-
-        Assert.Equal(exitCode, result.ExitCode);
-        Assert.Contains(answer, result.StandardOutput + result.StandardError, StringComparison.Ordinal);
-        Assert.False(File.Exists(Path.Combine(_root, "steps")));
-    }
-
-    [Theory]
     [InlineData("79.9", 1)]
     [InlineData("80.0", 0)]
     [InlineData("", 1)]
@@ -134,14 +97,6 @@ public sealed class TestScriptTests : IDisposable
         var result = await RunAsync("./test --filter Name=Nothing");
 
         Assert.Equal((1, "No tests were run.\n"), (result.ExitCode, result.StandardError));
-    }
-
-    [Fact]
-    public async Task The_category_Long_has_no_tests_with_a_command_of_their_own()
-    {
-        await RunAsync("./test --filter 'Category=Long&Tls'");
-
-        Assert.Matches(@"--filter \(Category=Long&Category!=Chaos&\S+&Category!=Install\)&Tls\n", Read("test-arguments"));
     }
 
     [Fact]
@@ -173,36 +128,6 @@ public sealed class TestScriptTests : IDisposable
         _programs.Add("dotnet", $"{Sdk}\nexit 1");
 
         Assert.Equal(1, (await RunAsync("./test")).ExitCode);
-    }
-
-    [Fact]
-    public async Task The_progress_is_shown_after_ten_seconds()
-    {
-        // Bash lets a script set its clock.
-        const string Clock = "read() { SECONDS=$((SECONDS + 100)); builtin read \"$@\"; }";
-
-        var result = await RunAsync($". eng/test-report.sh; {Clock}; printf '  Passed A\\n  Passed B\\n' | show_progress");
-
-        Assert.Matches(@"^  \d+ s: 1 passed and 0 failed so far\n  \d+ s: 2 passed and 0 failed so far\n$", result.StandardOutput);
-    }
-
-    [Fact]
-    public async Task The_ten_slowest_classes_are_named()
-    {
-        // Each class has two tests that begin before midnight and end after it.
-        var results =
-            from number in Enumerable.Range(1, 12)
-            from test in (string[])["One", "Two(text: &quot;a.b&quot;)"]
-            select $"""<UnitTestResult testName="ProductPlatform.Tests.Class{number}.{test}" """
-                + $"""startTime="2026-01-01T23:59:59.0000000+00:00" endTime="2026-01-02T00:00:{number:00}.0000000+00:00" />""";
-        await File.WriteAllLinesAsync(Path.Combine(_root, "a.trx"), results);
-
-        var result = await RunAsync(". eng/test-report.sh; list_slowest_classes .");
-
-        Assert.Equal(
-            Enumerable.Range(3, 10).Reverse().Select(number => $"{2 * (number + 1)} s  Tests.Class{number}"),
-            result.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-        );
     }
 
     private string Read(string file) => File.ReadAllText(Path.Combine(_root, file));

@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Deployment;
 
-[Trait("Category", "Documents")]
 public sealed class BrokerPolicyTests
 {
     [Theory]

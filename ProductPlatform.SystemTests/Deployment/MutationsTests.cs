@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Deployment;
 
 /// <summary>Tests that all mutations in eng/mutations.d apply to the current code. Running them takes an hour.</summary>
-[Trait("Category", "Documents")]
 public sealed class MutationsTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("productplatform-mutations-").FullName;

@@ -7,7 +7,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Observability;
 
 /// <summary>Tests the files of deploy/observability without a running platform.</summary>
-[Trait("Category", "Documents")]
 public sealed partial class RuleTests
 {
     private static readonly string Manual = Path.Combine(Repository.Root, "docs", "deploy", "monitoring.md");

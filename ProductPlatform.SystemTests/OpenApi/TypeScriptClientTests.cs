@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.OpenApi;
 
 /// <summary>Tests that generated TypeScript clients and the webhook receiver of the manual work. They share a folder of packages.</summary>
-[Trait("Category", "Documents")]
 public sealed class TypeScriptClientTests(DescriptionFixture apis, VersionedApiFixture emptyShop)
     : IClassFixture<VersionedApiFixture>,
         IClassFixture<DescriptionFixture>

@@ -5,7 +5,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.OpenApi;
 
 /// <summary>Tests that C# clients with the default settings of their generators do what the caller means, or are refused.</summary>
-[Trait("Category", "Documents")]
 public sealed class VersionedClientTests(AdminApiFixture admin) : IClassFixture<AdminApiFixture>
 {
     private const string StaffEdit = """{"description":"Glazed","gallery":["/pictures/mug.svg"],"featured":2,"soldOut":true}""";

@@ -55,7 +55,7 @@ public sealed class ProgramVersionTests : IDisposable
         Requires.Linux("shell scripts");
         Requires.Program("git");
         CreateSources();
-        foreach (var file in (string[])["Directory.Build.props", "eng/Images.props"])
+        foreach (var file in (string[])["Directory.Build.props", "eng/Images.props", "eng/Version.props"])
             File.Copy(Path.Combine(Repository.Root, file), Path.Combine(_folder, file));
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "Main.Worker", "Program.cs"),

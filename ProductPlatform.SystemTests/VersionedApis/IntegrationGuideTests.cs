@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.VersionedApis;
 
 /// <summary>Runs the commands of docs/integrate/examples.md in an empty shop, through the nginx of the manual.</summary>
-[Trait("Category", "Documents")]
 public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>, IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("integration-");

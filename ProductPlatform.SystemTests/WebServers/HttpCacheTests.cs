@@ -7,7 +7,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.WebServers;
 
 /// <summary>Runs the caches of the manual in front of the shop.</summary>
-[Trait("Category", "Documents")]
 public sealed partial class HttpCacheTests(MainApiFixture main) : IClassFixture<MainApiFixture>
 {
     private readonly string _category = $"{Guid.NewGuid():N}";

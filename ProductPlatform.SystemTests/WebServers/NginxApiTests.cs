@@ -6,7 +6,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.WebServers;
 
 /// <summary>Uses both APIs through deploy/nginx/productplatform.conf. <see cref="VersionedApis.IntegrationGuideTests"/> also does.</summary>
-[Trait("Category", "Documents")]
 public sealed class NginxApiTests(VersionedApiFixture apis) : IDisposable, IClassFixture<VersionedApiFixture>
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nginx-api-");

@@ -8,7 +8,6 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.WebServers;
 
 /// <summary>Tests that a product leaves the caches of the manual while visitors keep asking for it.</summary>
-[Trait("Category", "Documents")]
 public sealed class RemovedProductTests(VersionedApiFixture apis) : IClassFixture<VersionedApiFixture>
 {
     private const string OldList = "/flask/api/products";
