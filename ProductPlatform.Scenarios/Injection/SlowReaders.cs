@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text;
-using ProductPlatform.Scenarios.Traffic;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Fleets;
 
