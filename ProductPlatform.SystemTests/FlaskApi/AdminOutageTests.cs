@@ -1,5 +1,4 @@
 using System.Net;
-using Main.Api.PythonPair.Users;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.FlaskApi;
