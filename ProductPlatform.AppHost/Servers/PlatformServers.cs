@@ -18,8 +18,8 @@ internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IR
     internal const string MainDbName = "maindb";
     internal const string AdminDbName = "admindb";
 
-    private const string MySqlName = "mysql";
-    private const string MessagingName = "messaging";
+    internal const string MySqlName = "mysql";
+    internal const string MessagingName = "messaging";
     private const string MySqlPort = "Ports:MySql";
     private const string RabbitMqPort = "Ports:RabbitMQ";
 

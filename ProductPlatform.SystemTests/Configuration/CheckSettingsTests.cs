@@ -48,8 +48,7 @@ public sealed class CheckSettingsTests
     public async Task Each_setting_of_the_code_is_known()
     {
         var lines =
-            from name in ProgramNames.ReadSettings()
-            let key = name["setting ".Length..]
+            from key in ProgramNames.ReadSettings()
             where !OtherNames.Any(other => key.StartsWith(other, StringComparison.Ordinal))
             select $"{key.Replace(":", "__", StringComparison.Ordinal)}=";
 

@@ -78,7 +78,8 @@ public sealed class DumpTests
     public async Task The_dumps_of_all_releases_replace_each_other()
     {
         await using var target = await OpenAsync(await (await ServerPair.SharedAsync()).CreateDatabaseAsync());
-        foreach (var file in Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps"), "*.sql"))
+        var releases = Path.Combine(Repository.Root, "test-support", "releases");
+        foreach (var file in Directory.GetFiles(releases, "*.sql", SearchOption.AllDirectories))
         {
             var dump = await File.ReadAllTextAsync(file);
             await LoadAsync(target, $"SET foreign_key_checks = 0;\n{dump}\n-- Dump completed\n");

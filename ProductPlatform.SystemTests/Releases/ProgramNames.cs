@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Reflection;
 using System.Text.RegularExpressions;
-using CliWrap;
-using CliWrap.Buffered;
 using ProductPlatform.Server;
 using ProductPlatform.TestEnvironment;
 
@@ -14,11 +12,9 @@ internal static partial class ProgramNames
     /// <summary>Returns a command, its options and its subcommands, as <c>--help</c> shows them.</summary>
     internal static async Task<List<string>> ReadCommandsAsync(string program, params string[] command)
     {
-        var help = await Cli.Wrap("dotnet")
-            .WithArguments([Path.Combine(AppContext.BaseDirectory, $"{program}.dll"), .. command, "--help"])
-            .ExecuteBufferedAsync();
+        var help = await OperatorProcess.RunAsync(program, [.. command, "--help"], environment: []);
         var sections = help.StandardOutput.Split("Commands:");
-        var name = string.Join(' ', ["command", program, .. command]);
+        var name = string.Join(' ', [program, .. command]);
         List<string> names = [name, .. Option().Matches(sections[0]).Select(option => $"{name} {option.Value}")];
         foreach (var subcommand in sections.Skip(1).SelectMany(section => Subcommand().Matches(section)))
         {
@@ -28,11 +24,11 @@ internal static partial class ProgramNames
         return names;
     }
 
-    /// <summary>Returns the commands of <c>productplatform</c> with their options. Earlier versions also call its hidden ones.</summary>
+    /// <summary>Returns the commands of <c>productplatform</c> with their options.</summary>
     internal static IEnumerable<string> ReadServerCommands() =>
         from command in ServerCommands.Create().Subcommands
         from option in command.Options.Select(option => option.Name).Prepend("")
-        select $"command productplatform {command.Name} {option}".TrimEnd();
+        select $"productplatform {command.Name} {option}".TrimEnd();
 
     /// <summary>Returns the properties of options classes, and the keys that the code reads directly.</summary>
     internal static IEnumerable<string> ReadSettings()
@@ -44,11 +40,11 @@ internal static partial class ProgramNames
             where section is not null
             from key in ReadKeys(type)
             select $"{section.GetRawConstantValue()}:{key}";
-        return bound.Concat(FindInSources(SettingKey())).Where(key => !ForeignKey().IsMatch(key)).Select(key => $"setting {key}");
+        return bound.Concat(FindInSources(SettingKey())).Where(key => !ForeignKey().IsMatch(key));
     }
 
     /// <summary>Reads the sources, because a process creates some instruments only when it first needs them.</summary>
-    internal static IEnumerable<string> ReadMetrics() => FindInSources(Instrument()).Select(name => $"metric {name}");
+    internal static IEnumerable<string> ReadMetrics() => FindInSources(Instrument());
 
     private static IEnumerable<string> FindInSources(Regex pattern) =>
         ReadSources().SelectMany(source => pattern.Matches(source)).Select(match => match.Groups["name"].Value);
@@ -70,7 +66,7 @@ internal static partial class ProgramNames
     }
 
     /// <summary>Texts that look like settings, but are formats, computed values, annotations of EF Core or internal keys of frameworks.</summary>
-    [GeneratedRegex("^(HH:|MySql:|Relational:|DcpPublisher:|AppHost:|DisableStaticAsset|Proxy:Known$)")]
+    [GeneratedRegex("^(HH:|MySql:|Relational:|DcpPublisher:|AppHost:(?!KeepEnvironment)|DisableStaticAsset|Proxy:Known$)")]
     private static partial Regex ForeignKey();
 
     [GeneratedRegex(@"(?<=^  (-\S+, )*)--(?!help)[a-z-]+", RegexOptions.Multiline)]

@@ -6,19 +6,19 @@ using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Releases;
 
-/// <summary>Tests that the databases of each commit in <c>eng/releases.txt</c> open with all their data.</summary>
+/// <summary>Tests the migration of the folders <c>dumps</c>, which have short-lived rows that the backups lack, such as pending uploads.</summary>
 [Trait("Category", "BothServers")]
 public sealed class ReleasedDataTests
 {
-    public static TheoryData<string> Commits => [.. ReleasedVersions.Commits];
+    public static TheoryData<string> Commits => [.. ReleasedVersions.Commits.Where(ReleasedVersions.HasDumps)];
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public Task The_migration_of_Admin_keeps_every_value(string commit) => AssertKeptAsync<AdminDbContext>(commit);
+    public Task The_migration_of_Admin_keeps_every_row(string commit) => AssertKeptAsync<AdminDbContext>(commit);
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public Task The_migration_of_Main_keeps_every_value(string commit) => AssertKeptAsync<MainDbContext>(commit);
+    public Task The_migration_of_Main_keeps_every_row(string commit) => AssertKeptAsync<MainDbContext>(commit);
 
     [Fact]
     public async Task A_password_and_a_saved_filter_work_after_the_migration()
@@ -42,18 +42,10 @@ public sealed class ReleasedDataTests
         where TContext : DbContext
     {
         await using var released = await MigrationScenario<TContext>.CreateAsync(commit);
-        var columns = await DatabaseImage.QueryAsync(
-            released.Database,
-            "SELECT CONCAT(TABLE_NAME, '.', COLUMN_NAME) FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE()"
-        );
-        var rows = await DatabaseImage.ReadRowsAsync(released.Database);
-        // The migration converts the permissions of this release. MigrationTests checks the result.
-        rows.RemoveAll(row => commit == "628535c" && row.Split(' ')[0] is "group_permissions" or "user_permissions");
+        var rows = await ReleasedRows.ReadAsync(commit, released.Database);
 
         await released.MigrateAsync();
 
-        Assert.NotEmpty(rows);
-        Assert.Empty(rows.Except(await DatabaseImage.ReadRowsAsync(released.Database, columns)));
-        Assert.Equal(await NewSchema.GetAsync<TContext>(), await DatabaseImage.ReadSchemaAsync(released.Database));
+        await rows.AssertMigratedAsync<TContext>();
     }
 }

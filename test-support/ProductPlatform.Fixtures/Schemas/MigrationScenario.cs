@@ -37,7 +37,7 @@ internal sealed class MigrationScenario<TContext> : IAsyncDisposable
         if (version is not null)
         {
             var name = typeof(TContext) == typeof(AdminDbContext) ? AdminDataExtensions.ConnectionName : MainDataExtensions.ConnectionName;
-            var dump = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Database", "Dumps", $"{name}-{version}.sql"));
+            var dump = ReleasedVersions.ReadDump(version, name);
 
             // The dumps come from MariaDB. On MySQL, the same version has used that server's collation and syntax.
             var isMySql = await DatabaseImage.QueryAsync(database, "SELECT VERSION() LIKE '%MariaDB%'") is ["0"];
