@@ -24,7 +24,7 @@ internal static class PageLimit
         var samples = JsonSerializer.Deserialize<PageSamples>(await File.ReadAllBytesAsync(samplesFile, cancellationToken))!;
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
-        builder.Services.AddRazorPages(pages => pages.RootDirectory = "/Bench/Limits");
+        builder.Services.AddRazorPages(pages => pages.RootDirectory = "/Limits");
         builder.Services.AddResponseCompression();
         builder.Services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         builder.Services.AddSingleton(new BarePages(samples, database));
