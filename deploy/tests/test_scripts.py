@@ -19,8 +19,9 @@ SCRIPTS = [
     "deploy/images/build",
     "deploy/images/names.sh",
     *(f"deploy/ci/{name}" for name in "backup cluster.sh deploy install migrate render rollback smoke-test standalone.sh".split()),
-    "eng/dotnet",
-    "eng/version",
+    "run",
+    "test",
+    *(f"eng/{name}" for name in "build-if-changed dotnet install-servers start-apphost test-report.sh version".split()),
 ]
 NOT_ON_MACOS = [
     r"\b(declare|local) -[a-z]*[Agn]",
