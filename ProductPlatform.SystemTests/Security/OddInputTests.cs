@@ -18,7 +18,7 @@ public sealed class OddInputTests(DashboardFixture dashboard) : IClassFixture<Da
         "sort",
         "likes",
         "updated",
-        "deleted",
+        "state",
         "kind",
         "group",
         "days",
