@@ -14,11 +14,11 @@ public sealed class ReleasedDataTests
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public Task The_migration_of_Admin_keeps_every_row(string commit) => AssertKeptAsync<AdminDbContext>(commit);
+    public Task The_migration_of_Admin_keeps_every_value(string commit) => AssertKeptAsync<AdminDbContext>(commit);
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public Task The_migration_of_Main_keeps_every_row(string commit) => AssertKeptAsync<MainDbContext>(commit);
+    public Task The_migration_of_Main_keeps_every_value(string commit) => AssertKeptAsync<MainDbContext>(commit);
 
     [Fact]
     public async Task A_password_and_a_saved_filter_work_after_the_migration()
