@@ -76,8 +76,9 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     public async Task A_new_clone_knows_on_which_commit_each_scenario_has_passed()
     {
         var tested = await SucceedAsync("git rev-parse --short=12 HEAD");
+        const string Merge = "echo 'chaos 0123 older 1' >>eng/passed-scenarios.txt";
 
-        await SucceedAsync($"eng/release && {Commit} && rm -r artifacts && eng/release");
+        await SucceedAsync($"eng/release && {Merge} && {Commit} && rm -r artifacts && eng/release");
 
         Assert.Equal(Always, ReadCalls());
         Assert.Contains($"| chaos | {tested.Trim()} |", ReadReport(), StringComparison.Ordinal);
@@ -87,9 +88,11 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_killed_run_continues_with_what_has_not_passed_and_builds_once()
+    public async Task A_run_stops_after_a_failure_of_CI_and_continues_with_what_has_not_passed()
     {
-        await RunAsync("export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
+        await RunAsync("FAIL='.ci/run ' eng/release");
+        Assert.Equal([".ci/run "], ReadCalls());
+        await RunAsync("rm artifacts/calls; export RUN=$$; FAIL='./test chaos' STOP='./test install' exec eng/release");
 
         await SucceedAsync("eng/release");
 
@@ -100,7 +103,8 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("FAIL='./test chaos' eng/release chaos", "| chaos | - | - | due: it failed")]
+    [InlineData("FAIL='./test chaos' eng/release chaos; rm artifacts/release/chaos.failed", "| chaos | - | - | due: no pass")]
+    [InlineData("git commit -qam passes; FAIL='./test chaos' eng/release chaos; git checkout .", "due: its last run failed")]
     [InlineData("deploy/archive/build", "There is no tested archive")]
     [InlineData("git commit -qam passes", "There is no tested archive")]
     [InlineData("echo >>chaos && git commit -qam changed", "| due: chaos has changed |")]
@@ -150,8 +154,9 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     [Theory]
     [InlineData("git config status.showUntrackedFiles no; touch new-file; eng/release", "Commit your changes")]
     [InlineData("git mv deploy/nginx deploy/moved && git commit -qm moved && eng/release", "Correct the paths of 'install'")]
+    [InlineData("mkdir New && touch New/New.csproj && git add . && git commit -qm new && eng/release", "New/New.csproj\nAdd these")]
     [InlineData("eng/release everything", "The checks are: ci ")]
-    public async Task Uncommitted_files_moved_folders_and_unknown_checks_are_refused(string command, string advice)
+    public async Task Uncommitted_files_moved_folders_new_projects_and_unknown_checks_are_refused(string command, string advice)
     {
         var result = await RunAsync(command);
 
