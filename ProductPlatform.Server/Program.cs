@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.ServiceDefaults;
 
@@ -12,15 +11,12 @@ internal static class ServerProgram
         if (args is [PlatformVersion.Argument])
             return PlatformVersion.Print();
 
-        using var interruption = new CancellationTokenSource();
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Interrupt);
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Interrupt);
-        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Interrupt);
+        using var interruption = new Interruption();
         try
         {
             return await ServerCommands.RunAsync(args, interruption.Token);
         }
-        catch (OperationCanceledException) when (interruption.IsCancellationRequested)
+        catch (OperationCanceledException) when (interruption.Token.IsCancellationRequested)
         {
             await Console.Error.WriteLineAsync("The command was interrupted. You can repeat it.");
             return 130;
@@ -29,20 +25,6 @@ internal static class ServerProgram
         {
             await Console.Error.WriteLineAsync(AdaptCommands(exception.Message));
             return 1;
-        }
-
-        // The process continues, so that an upgrade can return to the previous version.
-        void Interrupt(PosixSignalContext context)
-        {
-            context.Cancel = true;
-            if (context.Signal == PosixSignal.SIGHUP)
-            {
-                // The SSH connection is gone, and writing to its terminal would fail.
-                Console.SetOut(TextWriter.Null);
-                Console.SetError(TextWriter.Null);
-            }
-
-            interruption.Cancel();
         }
     }
 

@@ -1,10 +1,13 @@
+using ProductPlatform.ServiceDefaults.InternalApi;
+
 namespace Admin.Api.PythonPair.Users;
 
 internal static class UserEndpoints
 {
     private const int MaxBatchSize = 1000;
 
-    internal static void MapUsers(this IEndpointRouteBuilder app) =>
+    internal static void MapUsers(this WebApplication app)
+    {
         app.MapGetAndHead("/api/user", PickAsync)
             .WithName("pickUser")
             .WithTags("Users")
@@ -12,9 +15,9 @@ internal static class UserEndpoints
             .ProducesExample(200, new UserBody(7))
             .Produces<ErrorBody>(StatusCodes.Status404NotFound);
 
-    /// <summary>Maps the internal endpoint from which Main gets up to <c>count</c> random users at once.</summary>
-    internal static void MapUserBatches(this IEndpointRouteBuilder internals) =>
-        internals.MapGet("/users", PickManyAsync).ExcludeFromDescription();
+        // Main gets several random users at once from this route.
+        app.MapInternal().MapGet("/users", PickManyAsync).ExcludeFromDescription();
+    }
 
     private static async Task<IResult> PickAsync(AdminDbContext db, CancellationToken cancellationToken) =>
         await RandomUsers.PickAsync(db, 1, cancellationToken) is [var id]
