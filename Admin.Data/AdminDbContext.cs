@@ -10,7 +10,6 @@ using Admin.Data.Sending;
 using Admin.Data.Shop;
 using Admin.Data.Webhooks;
 using Microsoft.EntityFrameworkCore.Design;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Publishing;

@@ -1,7 +1,7 @@
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore.Design;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Publishing;
 

@@ -3,7 +3,6 @@ using Admin.Api.Fields;
 using Admin.Api.Importing.Values;
 using Admin.Api.Pictures.Copying;
 using Admin.Data.Pictures;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace Admin.Api.Importing;

@@ -1,5 +1,3 @@
-using ProductPlatform.Catalogue;
-
 namespace Admin.Data.Pictures;
 
 /// <summary>Finds what shows an uploaded picture.</summary>

@@ -1,4 +1,3 @@
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Pictures;
 
 namespace Admin.Data.Pictures;

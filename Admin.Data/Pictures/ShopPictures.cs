@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Pictures;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.MemorySearch;
 
 namespace Admin.Data.Products;

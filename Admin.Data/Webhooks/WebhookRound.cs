@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Webhooks;
 

@@ -2,7 +2,7 @@ using Admin.Data.Consistency;
 using Admin.Data.Products;
 using Admin.Worker.InternalApi;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Worker.Consistency;

@@ -3,7 +3,7 @@ using Admin.Data.Products;
 using Admin.Worker.InternalApi;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;
 

@@ -1,5 +1,5 @@
 using Main.Api.Catalogue.Memory;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 
 namespace Main.Data.Products;
 

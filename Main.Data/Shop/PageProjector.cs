@@ -1,4 +1,4 @@
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;

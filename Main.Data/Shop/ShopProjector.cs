@@ -1,5 +1,6 @@
 using Main.Data.Likes;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;

@@ -1,4 +1,4 @@
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;

@@ -1,4 +1,4 @@
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 
 namespace Main.Worker.InternalApi;
 

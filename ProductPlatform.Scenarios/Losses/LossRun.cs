@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Scenarios.Chaos;
 using ProductPlatform.Scenarios.Checking;
 using ProductPlatform.Scenarios.Injection;

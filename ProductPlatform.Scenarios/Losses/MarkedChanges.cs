@@ -2,6 +2,7 @@ using System.Text.Json;
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Scenarios.Traffic;
 using ProductPlatform.TestEnvironment;

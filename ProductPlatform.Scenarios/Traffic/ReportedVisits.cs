@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Fleets;
 

@@ -2,6 +2,7 @@ using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 
 namespace ProductPlatform.SystemTests.Consistency;
 

@@ -2,6 +2,7 @@ using Admin.Data.Products;
 using Admin.Data.Shop;
 using MySqlConnector;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;

@@ -2,6 +2,7 @@ using Admin.Data.Seeding;
 using AngleSharp.Html.Parser;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Dashboard;

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Dashboard;

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
 using ProductPlatform.TestEnvironment;
@@ -74,7 +75,7 @@ public sealed class FailedRestoreTests : IAsyncLifetime, IAsyncDisposable
         await new Restoration(_platform, _backup, TextWriter.Null).RunAsync(CancellationToken.None);
 
         await using var db = _scenario.OpenAdmin();
-        Assert.Empty(await db.Set<Catalogue.StoredPage>().Where(page => page.Slug != null).ToListAsync());
+        Assert.Empty(await db.Set<StoredPage>().Where(page => page.Slug != null).ToListAsync());
         Assert.Empty(await DatabaseImage.QueryAsync(_scenario.AdminDatabase, "SHOW TABLES LIKE '%kept%'"));
         Assert.Empty(await DatabaseImage.QueryAsync(_scenario.MainDatabase, "SHOW TABLES LIKE '%kept%'"));
     }

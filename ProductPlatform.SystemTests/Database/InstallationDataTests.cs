@@ -1,7 +1,7 @@
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 using ProductPlatform.TestEnvironment.Servers;
 

@@ -1,6 +1,7 @@
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Operations;
 using ProductPlatform.TestEnvironment;
 

@@ -3,7 +3,7 @@ using Admin.Data.Shop;
 using Main.Data.Likes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Deployment;

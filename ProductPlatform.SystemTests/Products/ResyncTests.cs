@@ -5,6 +5,7 @@ using Admin.Worker.Resync;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Products;

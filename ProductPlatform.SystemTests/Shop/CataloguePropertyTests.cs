@@ -4,6 +4,7 @@ using Main.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Messaging.Contracts;

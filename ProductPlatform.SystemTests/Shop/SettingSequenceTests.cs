@@ -1,5 +1,6 @@
 using CsCheck;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Web.Pages;
 

@@ -1,6 +1,6 @@
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Shop;

@@ -25,6 +25,8 @@ public sealed class ArchitectureTests
             { "ProductPlatform.Catalogue", "Main." },
             { "ProductPlatform.Catalogue", "ProductPlatform." },
             { "ProductPlatform.Catalogue", "Microsoft.AspNetCore" },
+            { "ProductPlatform.Catalogue", "Microsoft.EntityFrameworkCore" },
+            { "ProductPlatform.Catalogue", "System.Data" },
             { "ProductPlatform.Messaging", "Admin." },
             { "ProductPlatform.Messaging", "Main." },
             { "ProductPlatform.Messaging", "ProductPlatform.Web" },

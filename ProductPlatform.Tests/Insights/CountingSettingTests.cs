@@ -1,6 +1,6 @@
 using Admin.Data.Shop;
 using Microsoft.Extensions.DependencyInjection;
-using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Insights;

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Main.Data.Shop;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;

@@ -19,7 +19,7 @@ public sealed class Category
     );
 
     /// <summary>Phones type these marks where a computer's keyboard has the straight ones.</summary>
-    internal static readonly (string Curly, string Straight)[] QuotationMarks =
+    public static readonly IReadOnlyList<(string Curly, string Straight)> QuotationMarks =
     [
         ("’", "'"),
         ("‘", "'"),
@@ -31,7 +31,7 @@ public sealed class Category
     ];
 
     /// <param name="name">The name if no product has the category.</param>
-    internal Category(string name, IEnumerable<CategorySpelling> spellings)
+    public Category(string name, IEnumerable<CategorySpelling> spellings)
     {
         Spellings =
         [
@@ -46,7 +46,7 @@ public sealed class Category
 
     public int Products { get; }
 
-    internal IReadOnlyList<CategorySpelling> Spellings { get; }
+    public IReadOnlyList<CategorySpelling> Spellings { get; }
 
     /// <summary>Returns a category without products.</summary>
     public static Category Empty(string name) => new(name, []);
@@ -73,7 +73,7 @@ public sealed class Category
         return new Category(Name, count == 0 ? others : others.Append(new CategorySpelling(text, count, IndexKey: text)));
     }
 
-    internal static string Straighten(string name)
+    public static string Straighten(string name)
     {
         foreach (var (curly, straight) in QuotationMarks)
             name = name.Replace(curly, straight, StringComparison.Ordinal);
@@ -84,7 +84,7 @@ public sealed class Category
     /// Returns the forms of a name that a server may take for different texts. MySQL separates й from и with a combining accent, and
     /// doesn't know the case of recent letters.
     /// </summary>
-    internal static IEnumerable<string> GetForms(string name) =>
+    public static IEnumerable<string> GetForms(string name) =>
         new[] { name, name.ToUpperInvariant(), name.ToLowerInvariant() }
             .SelectMany(text => new[] { text, Normalize(text, NormalizationForm.FormC), Normalize(text, NormalizationForm.FormD) })
             .Distinct();
@@ -92,4 +92,4 @@ public sealed class Category
 
 /// <summary>A text that products have as their category.</summary>
 /// <param name="IndexKey">One text for all spellings that are equal in the collation of the database.</param>
-internal sealed record CategorySpelling(string Text, int Products, string IndexKey);
+public sealed record CategorySpelling(string Text, int Products, string IndexKey);

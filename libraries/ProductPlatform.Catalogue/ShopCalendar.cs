@@ -12,9 +12,6 @@ public sealed class ShopCalendar(DateTimeZone zone)
     /// <summary>An unknown zone counts as UTC.</summary>
     public static ShopCalendar For(ShopIdentity shop) => shop.TimeZone is { } name && ZoneTime.Find(name) is { } found ? new(found) : Utc;
 
-    public static async Task<ShopCalendar> ReadAsync(DbContext db, CancellationToken cancellationToken) =>
-        For((await StoredShop.ReadAsync(db, cancellationToken)).Identity);
-
     /// <summary>Returns what the shop's clocks show.</summary>
     public DateTime GetNow(TimeProvider time) => ZoneTime.ToLocal(time.GetUtcNow().UtcDateTime, zone);
 

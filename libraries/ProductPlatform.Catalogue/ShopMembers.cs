@@ -33,13 +33,13 @@ public static class ShopMembers
     public static bool IsBasic(string name) => InIdentityColumn.Contains(name) || InOwnColumns.Contains(name);
 
     /// <summary>Returns an identity with only the members of the column <c>identity</c>.</summary>
-    internal static ShopIdentity SelectForIdentityColumn(ShopIdentity shop) =>
+    public static ShopIdentity SelectForIdentityColumn(ShopIdentity shop) =>
         ShopIdentity.Default.With(
             JsonSerializer.SerializeToElement(ToJson(shop).IntersectBy(InIdentityColumn, member => member.Key).ToDictionary())
         );
 
     /// <summary>Returns the column <c>settings</c>: the other members that have a value, also those that a later version has stored.</summary>
-    internal static string? UpdateSettingsColumn(string? stored, ShopIdentity shop)
+    public static string? UpdateSettingsColumn(string? stored, ShopIdentity shop)
     {
         var settings = JsonNode.Parse(stored ?? "{}")!.AsObject();
         var defaults = ToJson(ShopIdentity.Default);

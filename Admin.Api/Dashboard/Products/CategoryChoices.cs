@@ -1,4 +1,3 @@
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 
 namespace Admin.Api.Dashboard.Products;

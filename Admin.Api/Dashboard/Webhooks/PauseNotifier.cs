@@ -1,7 +1,6 @@
 using Admin.Api.Mail;
 using Admin.Data.Sending;
 using Admin.Data.Webhooks;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;
 
 namespace Admin.Api.Dashboard.Webhooks;

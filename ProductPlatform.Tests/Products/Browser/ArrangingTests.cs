@@ -2,6 +2,7 @@ using Admin.Data;
 using Admin.Data.Products;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.Tests.Products.Browser;

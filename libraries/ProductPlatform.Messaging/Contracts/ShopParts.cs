@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 
 namespace ProductPlatform.Messaging.Contracts;
 

@@ -1,4 +1,5 @@
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Fixtures.Hosts;
 
 namespace ProductPlatform.Fixtures.Browser;

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Fixtures.Hosts;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;

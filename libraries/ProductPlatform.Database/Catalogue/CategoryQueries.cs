@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
+using ProductPlatform.Catalogue;
 
-namespace ProductPlatform.Catalogue;
+namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>
 /// Reads and filters by <see cref="Category"/>. The indexes find the candidates with the collation of the column, and an exact comparison

@@ -1,4 +1,6 @@
-namespace ProductPlatform.Catalogue;
+using ProductPlatform.Catalogue;
+
+namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>The versions of the shop's settings, renamed categories and text pages in one of the two databases.</summary>
 /// <param name="SettingsHash">The event of a page has the version of the settings but only some of them, so a version proves too little.</param>

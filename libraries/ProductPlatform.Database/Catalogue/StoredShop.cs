@@ -1,7 +1,8 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
+using ProductPlatform.Catalogue;
 
-namespace ProductPlatform.Catalogue;
+namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>The only row of the table <c>shop</c>, in both databases. It is missing until an identity is saved.</summary>
 public sealed class StoredShop
@@ -98,4 +99,14 @@ public sealed class StoredShopModel : IEntityTypeConfiguration<StoredShop>
     internal static string Serialize(ShopIdentity identity) => JsonSerializer.Serialize(identity, JsonSerializerOptions.Web);
 
     internal static ShopIdentity Parse(string json) => JsonSerializer.Deserialize<ShopIdentity>(json, JsonSerializerOptions.Web)!;
+}
+
+public static class ShopCalendarQueries
+{
+    extension(ShopCalendar)
+    {
+        /// <summary>Returns the calendar of the stored time zone.</summary>
+        public static async Task<ShopCalendar> ReadAsync(DbContext db, CancellationToken cancellationToken) =>
+            ShopCalendar.For((await StoredShop.ReadAsync(db, cancellationToken)).Identity);
+    }
 }

@@ -1,6 +1,6 @@
-using System.Data.Common;
+using ProductPlatform.Catalogue;
 
-namespace ProductPlatform.Catalogue;
+namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>
 /// Defines a new installation: it has only what <c>migrate</c> writes, and its first administrator. This uses SQL instead of the model,

@@ -1,8 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using System.ComponentModel.DataAnnotations.Schema;
 using System.Text.Json;
+using ProductPlatform.Catalogue;
 
-namespace ProductPlatform.Catalogue;
+namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>
 /// Stores a <see cref="ProductContent"/> with one column per field. Queries use the columns, and changes replace the content.
