@@ -6,6 +6,7 @@ using Admin.Data.Webhooks;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Data;
 
@@ -36,7 +37,8 @@ public static class AdminDataExtensions
     /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>
     public static void AddProductSearch(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddCopySource<AdminDbContext>(TimeSpan.FromSeconds(2), typeof(Product));
+        builder.AddSettings<CacheOptions>(CacheOptions.SectionName);
+        builder.Services.AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token));
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();

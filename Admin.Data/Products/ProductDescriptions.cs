@@ -42,15 +42,6 @@ public sealed class ProductDescriptions(CopySource<AdminDbContext> source) : Liv
         return ids.Count <= MaxChanges ? await ReadAgainAsync(db, old, ids) : await LoadAsync(db);
     }
 
-    /// <summary>Likes change the checksum too, but no description.</summary>
-    protected override Task FollowAsync(Differences differences) =>
-        differences.Changed.Count switch
-        {
-            0 => Task.CompletedTask,
-            <= MaxChanges => CorrectAsync((db, old) => ReadAgainAsync(db, old, differences.Changed)),
-            _ => base.FollowAsync(differences),
-        };
-
     private static async Task<DescriptionList> ReadAgainAsync(AdminDbContext db, DescriptionList list, IEnumerable<int> changed)
     {
         foreach (var ids in changed.Chunk(RowsPerQuery))

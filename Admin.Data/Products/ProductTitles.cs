@@ -21,28 +21,6 @@ public abstract class ExistingProductIndex(CopySource<AdminDbContext> source, bo
             .Select(id => new TitleRow(id, texts.Where(product => product.Id == id).Select(product => product.Text).FirstOrDefault()));
     }
 
-    protected override async Task FollowAsync(Differences differences)
-    {
-        var hasRoom = Last?.HasRoomFor(differences.Changed.Count) == true;
-        if (hasRoom)
-            await CorrectAsync((db, old) => ReadAgainAsync(db, old, [.. differences.Changed.Union(old.Unconfirmed)]));
-
-        // The update also applies the recent history, which can contain a whole import.
-        if (!hasRoom || !Last!.HasRoomFor(changes: 0))
-            await RenewAsync();
-    }
-
-    private async Task<TitleList> ReadAgainAsync(AdminDbContext db, TitleList old, List<int> ids)
-    {
-        if (ids.Count == 0 || !old.HasRoomFor(changes: 0))
-            return old;
-
-        var texts = await Texts(db)
-            .Where(product => ids.Contains(product.Id))
-            .ToDictionaryAsync(product => product.Id, product => product.Text);
-        return old.Correct(ids.ConvertAll(id => new TitleRow(id, texts.GetValueOrDefault(id))));
-    }
-
     private IQueryable<ProductText> Texts(AdminDbContext db) =>
         hasDetails
             ? db.Products.Select(product => new ProductText
@@ -83,10 +61,6 @@ public sealed class DeletedTitles(CopySource<AdminDbContext> source) : TitleInde
                 entry.ProductId,
                 entry.Kind == RevisionKind.Deleted ? entry.Title + " " + entry.Sku + " " + entry.Category : null
             ));
-
-    /// <summary>Likes are counted changes in Admin, but concern no deleted product.</summary>
-    protected override Task FollowAsync(Differences differences) =>
-        differences is { Changed: [], Liked: [_, ..] } ? Task.CompletedTask : base.FollowAsync(differences);
 
     private static IQueryable<ProductRevision> LastEntries(AdminDbContext db) =>
         db.ProductHistory.Where(entry =>

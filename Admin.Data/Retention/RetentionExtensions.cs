@@ -114,7 +114,7 @@ public static class RetentionExtensions
         await new ChangeFeed(db).ExpireAsync(ids, cancellationToken);
         var deleted = await db.ProductHistory.Where(entry => ids.Contains(entry.Id)).ExecuteDeleteAsync(cancellationToken);
 
-        // The titles of deleted products are read from the history, which has no checksum.
+        // The titles of deleted products are read from the history.
         if (deleted > 0)
             await db.RenewCopiesAsync(cancellationToken);
         return deleted;

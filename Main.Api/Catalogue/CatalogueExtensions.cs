@@ -1,5 +1,4 @@
 using Main.Api.Catalogue.Memory;
-using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;
@@ -9,7 +8,8 @@ internal static class CatalogueExtensions
     /// <summary>Registers what the process keeps of the catalogue in memory, for the pages and the APIs.</summary>
     internal static void AddCatalogue(this WebApplicationBuilder builder)
     {
-        builder.Services.AddCopySource<MainDbContext>(TimeSpan.FromSeconds(1), typeof(Product), typeof(StoredShop), typeof(StoredPage));
+        builder.AddSettings<CacheOptions>(CacheOptions.SectionName);
+        builder.Services.AddCopySource<MainDbContext>((db, token) => db.Products.CountAsync(token));
         builder.Services.AddSingleton<CurrentShop>();
         builder.Services.AddScoped<RenamedCategories>();
         builder.AddSettings<CatalogueOptions>(CatalogueOptions.SectionName);

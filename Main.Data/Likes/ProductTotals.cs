@@ -24,16 +24,6 @@ public static class ProductTotals
             )
             .SingleAsync(cancellationToken);
 
-    /// <summary>Returns the stored totals of those of some products that exist.</summary>
-    public static async Task<List<(int Id, int Likes)>> ReadAsync(
-        MainDbContext db,
-        IReadOnlyList<int> ids,
-        CancellationToken cancellationToken
-    ) =>
-        ids.Count == 0
-            ? []
-            : [.. (await SelectAsync(db, ids, locking: "", cancellationToken)).Select(total => (total.Key, total.Value.Likes))];
-
     /// <summary>Counts the likes of a page of products. One statement reads both numbers, so traffic causes no difference.</summary>
     public static Task<List<ProductTotal>> CompareAsync(MainDbContext db, int after, int limit, CancellationToken cancellationToken) =>
         db

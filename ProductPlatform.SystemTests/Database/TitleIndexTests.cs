@@ -28,7 +28,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton(TimeProvider.System)
             .AddLogging()
-            .AddCopySource<AdminDbContext>(TimeSpan.FromHours(1), typeof(Product))
+            .AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
             .AddSingleton<ProductTitles>()
             .BuildServiceProvider();
         _index = _services.GetRequiredService<ProductTitles>();

@@ -53,18 +53,20 @@ public sealed class QuietShopTests(MainApiFixture main) : IClassFixture<MainApiF
     {
         var id = await main.AddProductAsync("Kettle");
         await main.SetIdentityAsync(ShopIdentity.Default);
+        await using var app = main.Start(main.Admin, ("Cache:ReloadInterval", "00:00:01"));
+        using var http = app.NewClient();
         string[] paths = [$"/products/{id}", "/?q=samovar", "/flask/api/products"];
-        await Task.WhenAll(paths.Select(main.Http.GetStringAsync));
+        await Task.WhenAll(paths.Select(http.GetStringAsync));
         await using var db = Scenario.OpenMain(main.Database);
 
         await db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Brass samovar' WHERE id = {id}");
         foreach (var path in paths)
-            await WaitForTextAsync(path, "Brass samovar");
+            await WaitForTextAsync(http, path, "Brass samovar");
 
         await db.Database.ExecuteSqlAsync($"UPDATE shop SET identity = JSON_SET(identity, '$.name', 'Corner shop')");
-        await WaitForTextAsync("/", "Corner shop");
+        await WaitForTextAsync(http, "/", "Corner shop");
     }
 
-    private Task<string> WaitForTextAsync(string path, string text) =>
-        Eventually.GetAsync(() => main.Http.GetStringAsync(path), page => page.Contains(text, StringComparison.Ordinal));
+    private static Task<string> WaitForTextAsync(HttpClient http, string path, string text) =>
+        Eventually.GetAsync(() => http.GetStringAsync(path), page => page.Contains(text, StringComparison.Ordinal));
 }

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Products;
@@ -26,19 +25,6 @@ public sealed class DescriptionSearchTests(CatalogueFixture catalogue) : IClassF
 
         Assert.Empty(await ExportAsync("beaulieu"));
         Assert.Equal([work.Id], await ExportAsync("tremblay"));
-    }
-
-    [Fact]
-    public async Task A_description_that_SQL_has_changed_is_found()
-    {
-        var work = await catalogue.AddAsync(("title", "Thaw"), ("description", "Gouache"));
-        Assert.Equal([work.Id], await ExportAsync("gouache"));
-
-        await catalogue.Dashboard.QueryAsync(db =>
-            db.Database.ExecuteSqlAsync($"UPDATE product SET description = 'Encaustic' WHERE id = {work.Id}")
-        );
-
-        await Eventually.IsTrueAsync(async () => await ExportAsync("encaustic") is [_], "the search finds the new description");
     }
 
     private async Task<List<int>> ExportAsync(string search)

@@ -53,50 +53,20 @@ internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<C
     protected override async Task<CatalogueState> ApplyChangesAsync(MainDbContext db, CatalogueState old, DateTime? since) =>
         await ApplyLikesAsync(db, since is null ? old : await ApplyProductsAsync(db, old));
 
-    protected override async Task FollowAsync(Differences differences)
-    {
-        var hasRoom = Last?.Titles.HasRoomFor(differences.Changed.Count) == true;
-        if (hasRoom)
-            await CorrectAsync((db, old) => ReadAgainAsync(db, old, differences));
-        if (!hasRoom || LacksNewestTexts(Last!.Snapshot, differences))
-            await RenewAsync();
-    }
-
-    /// <summary>If the memory for texts is full, only a complete read gives some of it to a new product.</summary>
-    private static bool LacksNewestTexts(CatalogueSnapshot snapshot, Differences differences) =>
-        snapshot.ContentBytes > 0
-        && snapshot
-            .Find(snapshot.Select(Sorting.Newest).From(0).Take(1))
-            .Any(newest => newest.Content is null && differences.Changed.Contains(newest.Id));
-
-    private async Task<CatalogueState> ReadAgainAsync(MainDbContext db, CatalogueState old, Differences differences)
-    {
-        var builder = ContinueWith(old);
-        var titles = await builder.ReplaceAsync(db, differences.Changed.Union(old.Titles.Unconfirmed));
-        var state = old with { Snapshot = builder.Snapshot, Titles = old.Titles.Correct(titles), Descriptions = builder.Descriptions };
-        return WithLikes(state, await ProductTotals.ReadAsync(db, differences.Liked, CancellationToken.None));
-    }
+    protected override bool IsFragmented(CatalogueState value) => value.Titles.IsFragmented;
 
     private async Task<CatalogueState> ApplyProductsAsync(MainDbContext db, CatalogueState old)
     {
         var (changes, next) = await old.Changes.ReadAsync(db, Now, CancellationToken.None);
         var missing = changes.Where(change => old.Snapshot.Find(change.Id)?.ChangedAt != (change.IsInShop ? change.At : null));
-        var builder = ContinueWith(old);
+        var builder = new CatalogueBuilder(MaxContentBytes, old.Snapshot) { Snapshot = old.Snapshot, Descriptions = old.Descriptions };
         var titles = await builder.ReplaceAsync(db, missing.Select(change => change.Id));
         return new CatalogueState(builder.Snapshot, old.Titles.Apply(titles), builder.Descriptions, next, old.Likes);
     }
 
-    private CatalogueBuilder ContinueWith(CatalogueState old) =>
-        new(MaxContentBytes, old.Snapshot) { Snapshot = old.Snapshot, Descriptions = old.Descriptions };
-
     private async Task<CatalogueState> ApplyLikesAsync(MainDbContext db, CatalogueState old)
     {
         var (totals, next) = await old.Likes.ReadAsync(db, Now, CancellationToken.None);
-        return WithLikes(old with { Likes = next }, totals);
-    }
-
-    private static CatalogueState WithLikes(CatalogueState old, List<(int Id, int Likes)> totals)
-    {
         List<Listing> liked = [];
         foreach (var total in totals)
         {
@@ -107,6 +77,7 @@ internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<C
         return old with
         {
             Snapshot = old.Snapshot.With(liked, gone: []),
+            Likes = next,
         };
     }
 }

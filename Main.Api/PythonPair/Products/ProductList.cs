@@ -9,8 +9,5 @@ internal sealed class ProductList(CopySource<MainDbContext> source, VersionReade
     /// <summary>Returns an entity tag for the products. Rows that are read afterwards have this state or a newer one.</summary>
     internal async Task<string> ReadTagAsync() => $"W/\"v{await versions.ReadAsync()}\"";
 
-    protected override Task FollowAsync(Differences differences) =>
-        differences.AreOnlyLikes ? Task.CompletedTask : base.FollowAsync(differences);
-
     protected override Task<ListCopy?> LoadAsync(MainDbContext db) => ListCopy.ReadAsync(ProductBody.After(db, 0));
 }

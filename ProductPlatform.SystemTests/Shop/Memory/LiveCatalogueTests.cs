@@ -135,7 +135,7 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
         async Task ChangeAsync(string statement, Func<Listing?, bool> isShown)
         {
             await _shop.Db.Database.ExecuteSqlRawAsync(statement);
-            await _shop.WatchUntilAsync(() => isShown(_shop.Catalogue.Last!.Snapshot.Find(1)), statement);
+            await _shop.ReloadUntilAsync(() => isShown(_shop.Catalogue.Last!.Snapshot.Find(1)), statement);
         }
     }
 

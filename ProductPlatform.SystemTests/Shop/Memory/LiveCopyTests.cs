@@ -21,11 +21,11 @@ public sealed class LiveCopyTests : IAsyncLifetime
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 
     [Fact]
-    public async Task Callers_share_one_read_however_old_it_is()
+    public async Task Callers_share_one_read_until_the_next_reload()
     {
         Assert.All(await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => GetAsync())), value => Assert.Equal((1, 0), value));
 
-        _shop.Time.Advance(FollowedShop.ChecksumInterval / 2);
+        _shop.Time.Advance(FollowedShop.ReloadInterval / 2);
 
         Assert.Equal((1, 0), await GetAsync());
     }
@@ -77,26 +77,6 @@ public sealed class LiveCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_failed_correction_fails_no_caller()
-    {
-        await GetAsync();
-        TaskCompletionSource started = new();
-        TaskCompletionSource<(int, int)> result = new();
-        var correcting = _copy.CorrectWithAsync(() =>
-        {
-            started.TrySetResult();
-            return result.Task;
-        });
-        await started.Task;
-        var caller = _copy.UpdateAsync(default);
-
-        result.SetException(new FormatException());
-
-        Assert.Equal((1, 0), (await caller).Value);
-        await Assert.ThrowsAsync<FormatException>(() => correcting);
-    }
-
-    [Fact]
     public async Task A_caller_whose_version_was_lost_in_a_failover_gets_the_current_value()
     {
         await GetAsync();
@@ -107,31 +87,35 @@ public sealed class LiveCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task After_a_change_with_SQL_a_simple_copy_is_read_by_its_next_caller()
+    public async Task Callers_do_not_wait_for_a_reload_and_an_unused_value_is_not_read()
     {
+        var unused = _copy;
+        _copy = new CountedReads(_shop.Source);
         await GetAsync();
+        var slow = _copy.DelayLoads();
 
-        await _shop.Db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Jug' WHERE id = 2");
-        await _shop.WatchUntilAsync(() => _copy.IsTold, "the change is found");
+        await _shop.ReloadUntilAsync(() => _copy.Loads == 2, "the reload has started");
 
-        Assert.Equal(1, _copy.Loads);
-        Assert.Equal((2, 0), await GetAsync());
-        Assert.Equal((2, 0), await GetAsync());
+        Assert.Equal((1, 0), await GetAsync());
+        await _shop.Db.CountChangeAsync(default);
+        Assert.Equal((1, 1), await GetAsync());
+        slow.SetResult();
+        await Eventually.GetAsync(GetAsync, value => value == (2, 1));
+        Assert.Equal(0, unused.Loads);
     }
 
     [Fact]
     public async Task A_failed_read_in_the_background_is_repeated()
     {
-        _copy.RenewsAtOnce = true;
         await GetAsync();
         _copy.DelayLoads().SetException(new TimeoutException());
         await _shop.Db.CountChangeAsync(default);
-        await _shop.WatchUntilAsync(() => _copy.Loads > 2, "the read is repeated");
+        await _shop.ReloadUntilAsync(() => _copy.Loads > 2, "the read is repeated");
         Assert.Equal((1, 1), await GetAsync());
 
         _copy.DelayLoads().SetResult();
 
-        await _shop.WatchUntilAsync(() => _copy.Last.Loads > 2, "the value is replaced");
+        await _shop.ReloadUntilAsync(() => _copy.Last.Loads > 2, "the value is replaced");
     }
 
     [Fact]
@@ -147,7 +131,7 @@ public sealed class LiveCopyTests : IAsyncLifetime
         );
         await _shop.Db.CountChangeAsync(default);
 
-        await _shop.WatchUntilAsync(() => _shop.Catalogue.Last!.Snapshot.Find([5050]).Any(), "the catalogue is read again");
+        await _shop.ReloadUntilAsync(() => _shop.Catalogue.Last!.Snapshot.Find([5050]).Any(), "the catalogue is read again");
     }
 
     private Task<(int Loads, int Updates)> GetAsync() => _copy.GetAsync(default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));
@@ -162,23 +146,11 @@ public sealed class LiveCopyTests : IAsyncLifetime
 
         internal int Loads { get; private set; }
 
-        internal bool RenewsAtOnce { get; set; }
-
-        internal bool IsTold { get; private set; }
-
-        internal Task CorrectWithAsync(Func<Task<(int, int)>> correct) => CorrectAsync((_, _) => correct());
-
         internal TaskCompletionSource DelayLoads()
         {
             var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _delay = delay.Task;
             return delay;
-        }
-
-        protected override async Task FollowAsync(Differences differences)
-        {
-            await (RenewsAtOnce ? RenewAsync() : base.FollowAsync(differences));
-            IsTold = true;
         }
 
         protected override async Task<(int Loads, int Updates)> LoadAsync(MainDbContext db)

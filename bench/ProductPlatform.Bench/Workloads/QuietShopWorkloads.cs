@@ -107,7 +107,7 @@ internal static class QuietShopWorkloads
             $"{name}: page {medians[(address, "page")]:0.0} ms, search {medians[(address, "search")]:0.0} ms";
     }
 
-    /// <summary>Counts for all processes. The median leaves out the requests during which an API has calculated a checksum.</summary>
+    /// <summary>Counts for all processes. The median leaves out the requests during which an API has reloaded its caches.</summary>
     private static async Task<Measurement> CountRowsAsync(PlatformHost host)
     {
         var shops = await StartAsync(host);

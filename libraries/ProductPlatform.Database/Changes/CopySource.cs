@@ -1,17 +1,20 @@
 namespace ProductPlatform.Database.Changes;
 
 /// <summary>What all copies of a database share.</summary>
-public sealed record CopySource<TContext>(VersionReader<TContext> Versions, ChecksumWatch<TContext> Watch, TimeProvider Time)
+public sealed record CopySource<TContext>(VersionReader<TContext> Versions, CacheReloader<TContext> Reloader, TimeProvider Time)
     where TContext : DbContext;
 
 public static class CopySourceExtensions
 {
-    /// <param name="interval">The time between two checksums of empty tables.</param>
-    /// <param name="entities">The products, followed by the other tables from which the copies are made.</param>
-    public static IServiceCollection AddCopySource<TContext>(this IServiceCollection services, TimeSpan interval, params Type[] entities)
+    /// <param name="countProducts">Returns the size of the catalogue, with which the pause between two complete reads grows.</param>
+    public static IServiceCollection AddCopySource<TContext>(
+        this IServiceCollection services,
+        Func<TContext, CancellationToken, Task<int>> countProducts
+    )
         where TContext : DbContext =>
         services
             .AddSingleton<VersionReader<TContext>>()
-            .AddSingleton(provider => ActivatorUtilities.CreateInstance<ChecksumWatch<TContext>>(provider, interval, entities))
+            .AddSingleton(provider => ActivatorUtilities.CreateInstance<CacheReloader<TContext>>(provider, countProducts))
+            .AddHostedService(provider => provider.GetRequiredService<CacheReloader<TContext>>())
             .AddSingleton<CopySource<TContext>>();
 }

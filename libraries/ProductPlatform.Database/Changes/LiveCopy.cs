@@ -1,183 +1,127 @@
-using System.Runtime.ExceptionServices;
-
 namespace ProductPlatform.Database.Changes;
 
 /// <summary>
-/// Keeps an immutable value in memory that is made from the products. Callers share the reads, and each gets all counted changes that were
-/// committed before its call. A checksum finds the other changes (docs/contribute/decisions.md#copies-that-follow-the-database).
+/// Caches an immutable value that is made from the products. Each caller gets all counted changes that were committed before its call.
+/// <see cref="CacheReloader{TContext}"/> finds the other changes.
 /// </summary>
-public abstract class LiveCopy<TContext, T>(CopySource<TContext> source)
+/// <remarks>
+/// Two operations replace the value, and callers share both. A load reads everything. An update applies the changes since the last read,
+/// or waits for a load if there is no value yet or the database was restored.
+/// </remarks>
+public abstract class LiveCopy<TContext, T>
     where TContext : DbContext
 {
-    private readonly Lock _lock = new();
-    private volatile Copy? _copy;
-    private Task<Copy>? _updating;
-    private Task<Copy>? _loading;
+    private readonly CopySource<TContext> _source;
+    private readonly SharedTask<Entry> _load;
+    private readonly SharedTask<Entry> _update;
+    private volatile Entry? _entry;
 
-    /// <summary>How often the value was found to be outdated.</summary>
-    private volatile int _expirations;
-
-    /// <summary>A step that each update adds while <see cref="CorrectAsync"/> waits.</summary>
-    private volatile Func<TContext, T, Task<T>>? _correction;
+    protected LiveCopy(CopySource<TContext> source)
+    {
+        _source = source;
+        _load = new SharedTask<Entry>(LoadEntryAsync);
+        _update = new SharedTask<Entry>(UpdateEntryAsync);
+        source.Reloader.Add(
+            reload: () => _entry is null ? Task.CompletedTask : _load.JoinAsync(),
+            isFragmented: () => _entry is { } entry && IsFragmented(entry.Value)
+        );
+    }
 
     /// <summary>The value that was read last, without asking the database; the default before the first read.</summary>
-    public T? Last => _copy is { } copy ? copy.Value : default;
+    public T? Last => _entry is { } entry ? entry.Value : default;
 
-    protected TimeProvider Time => source.Time;
+    protected TimeProvider Time => _source.Time;
 
     /// <summary>Returns the value at the time of the call or later.</summary>
-    public ValueTask<T> GetAsync(CancellationToken cancellationToken) => GetAsync(source.Versions.ReadAsync, cancellationToken);
+    public ValueTask<T> GetAsync(CancellationToken cancellationToken) => GetAsync(_source.Versions.ReadAsync, cancellationToken);
 
     /// <param name="readVersion">Reads the version that the result must have.</param>
     public async ValueTask<T> GetAsync(Func<Task<long>> readVersion, CancellationToken cancellationToken)
     {
-        var known = _copy?.Version.Total;
+        var known = _entry?.Version.Total;
         var version = await readVersion();
 
         // The version falls after a restore or a failover.
         if (version < known)
             return (await UpdateAsync(cancellationToken)).Value;
 
-        if (_copy is not { } copy || copy.Version.Total < version || copy.Expirations != _expirations)
-            copy = await Share(ref _updating, UpdateCopyAsync).WaitAsync(cancellationToken);
-        return copy.Version.Total >= version ? copy.Value : (await UpdateAsync(cancellationToken)).Value;
+        if (_entry is not { } entry || entry.Version.Total < version)
+            entry = await _update.JoinAsync().WaitAsync(cancellationToken);
+
+        // An update that was already running can be too old.
+        return entry.Version.Total >= version ? entry.Value : (await UpdateAsync(cancellationToken)).Value;
     }
 
     /// <summary>Returns the result of a read that starts after this call, even if the version is unchanged.</summary>
     public async Task<(long Version, T Value)> UpdateAsync(CancellationToken cancellationToken)
     {
-        var copy = await ShareNextAsync(() => Share(ref _updating, UpdateCopyAsync).WaitAsync(cancellationToken));
-        return (copy.Version.Total, copy.Value);
+        var asked = Time.GetTimestamp();
+        while (true)
+        {
+            var entry = await _update.JoinAsync().WaitAsync(cancellationToken);
+            if (entry.Timestamp >= asked)
+                return (entry.Version.Total, entry.Value);
+        }
     }
 
     /// <summary>Whether there is a value whose last read started at least this long ago.</summary>
-    public bool IsOlderThan(TimeSpan age) => _copy is { } copy && Time.GetElapsedTime(copy.Timestamp) >= age;
+    public bool IsOlderThan(TimeSpan age) => _entry is { } entry && Time.GetElapsedTime(entry.Timestamp) >= age;
 
     /// <summary>Starts a complete read, unless one is running. The current value stays in use meanwhile, and if the read fails.</summary>
-    protected void LoadInBackground() => _ = Share(ref _loading, LoadCopyAsync);
+    protected void LoadInBackground() => _ = _load.JoinAsync();
 
     protected abstract Task<T> LoadAsync(TContext db);
 
     /// <summary>
-    /// Adds the changes to a value. By default, it is read again. Null means that it is too large, and is only renewed in the background.
+    /// Adds the changes to a value. By default, it is read again. Null means that it is too large, and is only read in the background.
     /// </summary>
     /// <param name="since">The UTC time of the previous read; null if no change was counted after it.</param>
     protected virtual Task<T> ApplyChangesAsync(TContext db, T old, DateTime? since) =>
         since is null || old is null ? Task.FromResult(old) : LoadAsync(db);
 
-    /// <summary>Reacts to a changed checksum. By default, the next caller waits for a complete read, so an unused copy costs nothing.</summary>
-    protected virtual Task FollowAsync(Differences differences)
-    {
-        _expirations++;
-        return Task.CompletedTask;
-    }
+    /// <summary>Whether the applied changes have made a value so slow that it should be reloaded early.</summary>
+    protected virtual bool IsFragmented(T value) => false;
 
-    /// <summary>Reads the value completely. The current one stays in use meanwhile.</summary>
-    protected Task RenewAsync() => ShareNextAsync(() => Share(ref _loading, LoadCopyAsync));
-
-    /// <summary>Changes the value as a part of the next update. The step can run more than once.</summary>
-    protected async Task CorrectAsync(Func<TContext, T, Task<T>> correct)
-    {
-        // A complete read that has already started would replace the corrected value.
-        await (_loading ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        ExceptionDispatchInfo? failure = null;
-        _correction = TryCorrectAsync;
-        try
-        {
-            await UpdateAsync(CancellationToken.None);
-        }
-        finally
-        {
-            _correction = null;
-        }
-
-        failure?.Throw();
-
-        async Task<T> TryCorrectAsync(TContext db, T value)
-        {
-            try
-            {
-                return await correct(db, value);
-            }
-            catch (Exception exception)
-            {
-                // Catch everything: a row that can't be read must not fail the requests that share the update.
-                failure = ExceptionDispatchInfo.Capture(exception);
-                return value;
-            }
-        }
-    }
-
-    /// <summary>Returns the running task, or starts it. It continues for the other requests if this one is cancelled.</summary>
-    private Task<Copy> Share(ref Task<Copy>? task, Func<Task<Copy>> run)
-    {
-        lock (_lock)
-        {
-            if (task is not { IsCompleted: false })
-            {
-                // Runs outside the request's execution context, so it doesn't inherit its trace.
-                using (ExecutionContext.SuppressFlow())
-                    task = Task.Run(run);
-            }
-
-            return task;
-        }
-    }
-
-    /// <summary>Skips a shared read that has started before this call.</summary>
-    private async Task<Copy> ShareNextAsync(Func<Task<Copy>> share)
-    {
-        var asked = Time.GetTimestamp();
-        var copy = await share();
-        while (copy.Timestamp < asked)
-            copy = await share();
-        return copy;
-    }
-
-    private Task FollowOrRenewAsync(Differences? differences) => differences is null ? RenewAsync() : FollowAsync(differences);
-
-    private async Task<Copy> UpdateCopyAsync()
+    private async Task<Entry> LoadEntryAsync()
     {
         var (timestamp, now) = (Time.GetTimestamp(), Time.GetUtcNow().UtcDateTime);
-        var old = _copy;
-        var expirations = _expirations;
-        var hasExpired = old?.Expirations != expirations;
-        var mustLoad = hasExpired && old is { Value: not null };
-        if (old is null || mustLoad || await source.Versions.ReadWithVersionAsync(TryApplyAsync) is not { } updated)
-            return await Share(ref _loading, LoadCopyAsync);
+        var loaded = await _source.Versions.ReadWithVersionAsync(
+            async (db, version) => new Entry(version, await LoadAsync(db), now, timestamp, version.Migrations)
+        );
+        _entry = loaded;
+        return loaded;
+    }
 
-        // Keep a value that was read completely in the meantime.
-        Interlocked.CompareExchange(ref _copy, updated, old);
-        if (hasExpired || updated.Version.Migrations != _copy!.LoadedMigrations)
+    private async Task<Entry> UpdateEntryAsync()
+    {
+        if (_entry is not { } old || await TryUpdateAsync(old) is not { } updated)
+            return await _load.JoinAsync();
+
+        // Keep a value that was loaded in the meantime.
+        Interlocked.CompareExchange(ref _entry, updated, old);
+        if (updated.Version.Migrations != _entry!.LoadedMigrations)
             LoadInBackground();
         return updated;
-
-        async Task<Copy?> TryApplyAsync(TContext db, DataVersion version)
-        {
-            if (!version.Continues(old.Version))
-                return null;
-
-            var value = await ApplyChangesAsync(db, old.Value, version == old.Version ? null : old.ReadAt);
-            if (_correction is { } correct)
-                value = await correct(db, value);
-            return new Copy(version, value, now, timestamp, expirations, old.LoadedMigrations);
-        }
     }
 
-    private async Task<Copy> LoadCopyAsync()
+    /// <returns>Null if the database was restored.</returns>
+    private Task<Entry?> TryUpdateAsync(Entry old)
     {
-        await source.Watch.SubscribeAsync(FollowOrRenewAsync);
         var (timestamp, now) = (Time.GetTimestamp(), Time.GetUtcNow().UtcDateTime);
-        var expirations = _expirations;
-        var copy = await source.Versions.ReadWithVersionAsync(
-            async (db, version) => new Copy(version, await LoadAsync(db), now, timestamp, expirations, version.Migrations)
+        return _source.Versions.ReadWithVersionAsync<Entry?>(
+            async (db, version) =>
+            {
+                if (!version.Continues(old.Version))
+                    return null;
+
+                var value = await ApplyChangesAsync(db, old.Value, since: version == old.Version ? null : old.ReadAt);
+                return new Entry(version, value, now, timestamp, old.LoadedMigrations);
+            }
         );
-        _copy = copy;
-        return copy;
     }
 
     /// <param name="ReadAt">The start of the read, for comparisons with stored rows.</param>
     /// <param name="Timestamp">The same time for ages, which must not depend on corrections of the clock.</param>
     /// <param name="LoadedMigrations">That part of the version at the last complete read. Updates repeat a read until it succeeds.</param>
-    private sealed record Copy(DataVersion Version, T Value, DateTime ReadAt, long Timestamp, int Expirations, long LoadedMigrations);
+    private sealed record Entry(DataVersion Version, T Value, DateTime ReadAt, long Timestamp, long LoadedMigrations);
 }

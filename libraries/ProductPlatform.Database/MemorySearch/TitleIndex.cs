@@ -47,6 +47,8 @@ public abstract class TitleIndex<TContext>(CopySource<TContext> source) : LiveCo
         return changes.Count <= MaxChanges ? old.Apply(changes) : await LoadAsync(db);
     }
 
+    protected override bool IsFragmented(TitleList value) => value.IsFragmented;
+
     private async IAsyncEnumerable<TitleRow> ReadAllAsync(TContext db)
     {
         var last = 0;

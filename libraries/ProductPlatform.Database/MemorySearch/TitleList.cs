@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace ProductPlatform.Database.MemorySearch;
 
 /// <param name="Title">Null if the product doesn't belong to the list any more.</param>
@@ -34,15 +32,8 @@ public sealed class TitleList
 
     internal int Count { get; }
 
-    /// <summary>
-    /// The products that were applied since the last <see cref="Correct"/>. If SQL or a failover undoes such a change before the next
-    /// checksum, no checksum differs.
-    /// </summary>
-    public ImmutableHashSet<int> Unconfirmed { get; private init; } = [];
-
-    /// <summary>Whether further changes should be applied, instead of reading all titles again. Each one slows down every search.</summary>
-    public bool HasRoomFor(int changes) =>
-        Math.Max(Math.Max(_changed.Count, Unconfirmed.Count), _ids.Count - _unchanged.Count) + changes <= MaxChanged;
+    /// <summary>Whether so many titles have changed that all should be read again. Each change slows down every search.</summary>
+    public bool IsFragmented => Math.Max(_changed.Count, _ids.Count - _unchanged.Count) > MaxChanged;
 
     /// <param name="titles">Titles that are sorted by ID, in either direction.</param>
     public static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
@@ -101,17 +92,7 @@ public sealed class TitleList
                 unchanged.Remove(row);
         }
 
-        return new TitleList(_ids, _words, _similar, unchanged, changed)
-        {
-            Unconfirmed = Unconfirmed.Union(titles.Select(title => title.Id)),
-        };
-    }
-
-    /// <summary>Applies titles that were read after a checksum. They must include the <see cref="Unconfirmed"/> ones.</summary>
-    public TitleList Correct(IReadOnlyCollection<TitleRow> titles)
-    {
-        var applied = Apply(titles);
-        return new TitleList(_ids, _words, _similar, applied._unchanged, applied._changed);
+        return new TitleList(_ids, _words, _similar, unchanged, changed);
     }
 
     public TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, FindRows), query.Matches);

@@ -57,9 +57,6 @@ public abstract class PictureIndex<TContext>(CopySource<TContext> source) : Live
     protected override async Task<PictureSet> ApplyChangesAsync(TContext db, PictureSet old, DateTime? since) =>
         since is { } last ? await ReadAgainAsync(db, old, await ChangedSince(db, last - ChangeCounter.MaxDelay).ToListAsync()) : old;
 
-    protected override Task FollowAsync(Differences differences) =>
-        differences.AreOnlyLikes ? Task.CompletedTask : CorrectAsync((db, old) => ReadAgainAsync(db, old, differences.Changed));
-
     private async Task<PictureSet> ReadAgainAsync(TContext db, PictureSet pictures, IEnumerable<int> changed)
     {
         foreach (var ids in changed.Chunk(RowsPerQuery))

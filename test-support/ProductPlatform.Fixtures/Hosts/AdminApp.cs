@@ -92,6 +92,8 @@ public sealed class AdminApp : WebApplicationFactory<AdminApiMarker>
         // Browsers keep scripts and styles, as in production.
         builder.UseSetting("EnableStaticAssetsDevelopmentCaching", "true");
         builder.UseSetting(Scenario.DisableTelemetry.Key, Scenario.DisableTelemetry.Value);
+        // A reload would hide a missed change, and add queries to those that a test records.
+        builder.UseSetting("Cache:ReloadInterval", "01:00:00");
         // Most tests start no worker.
         builder.UseSetting("Messaging:NoConsumerLimit", "1.00:00:00");
         foreach (var (key, value) in _settings)

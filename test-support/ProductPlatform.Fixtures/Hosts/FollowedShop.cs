@@ -14,10 +14,10 @@ using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.Fixtures.Hosts;
 
-/// <summary>A database and its catalogue in memory. Checksums are rare, so no complete read hides a missed change.</summary>
+/// <summary>A database and its catalogue in memory. Reloads are rare, so none hides a missed change.</summary>
 internal sealed class FollowedShop : IAsyncDisposable
 {
-    internal static readonly TimeSpan ChecksumInterval = TimeSpan.FromDays(2);
+    internal static readonly TimeSpan ReloadInterval = TimeSpan.FromDays(2);
 
     private readonly string _database;
     private readonly ServiceProvider _services;
@@ -30,7 +30,8 @@ internal sealed class FollowedShop : IAsyncDisposable
             .AddMetrics()
             .AddLogging()
             .AddSingleton<TimeProvider>(Time)
-            .AddCopySource<MainDbContext>(ChecksumInterval, typeof(Product))
+            .Configure<CacheOptions>(cache => cache.ReloadInterval = ReloadInterval)
+            .AddCopySource<MainDbContext>((db, token) => db.Products.CountAsync(token))
             .AddSingleton(services => ActivatorUtilities.CreateInstance<LikeStore>(services, TimeProvider.System))
             .BuildServiceProvider();
         Catalogue = new LiveCatalogue(Source, Options.Create(new CatalogueOptions { Megabytes = megabytes }));
@@ -59,6 +60,7 @@ internal sealed class FollowedShop : IAsyncDisposable
             FROM (SELECT a.n * 100 + b.n + 1 AS id FROM hundred a, hundred b) ids WHERE id <= {products}
             """
         );
+        await shop.Source.Reloader.StartAsync(CancellationToken.None);
         return shop;
     }
 
@@ -69,12 +71,12 @@ internal sealed class FollowedShop : IAsyncDisposable
 
     internal async Task<CatalogueSnapshot> GetByVersionAsync() => (await Catalogue.GetAsync(CancellationToken.None)).Snapshot;
 
-    /// <summary>Lets checksums follow each other until the condition is true.</summary>
-    internal Task WatchUntilAsync(Func<bool> condition, string description) =>
+    /// <summary>Lets reloads follow each other until the condition is true.</summary>
+    internal Task ReloadUntilAsync(Func<bool> condition, string description) =>
         Eventually.IsTrueAsync(
             () =>
             {
-                Time.Advance(2 * ChecksumInterval);
+                Time.Advance(ReloadInterval);
                 return Task.FromResult(condition());
             },
             description

@@ -57,6 +57,8 @@ public sealed class MainApp : WebApplicationFactory<MainApiMarker>
         builder.UseSetting("PageCache:Megabytes", "0");
         // Most tests use few kinds of pages.
         builder.UseSetting("Catalogue:WarmUpLimit", "00:00:00");
+        // A reload would hide a missed change, and add queries to those that a test records.
+        builder.UseSetting("Cache:ReloadInterval", "01:00:00");
         // Most tests start no worker.
         builder.UseSetting("Messaging:NoConsumerLimit", "1.00:00:00");
         foreach (var (key, value) in _settings)

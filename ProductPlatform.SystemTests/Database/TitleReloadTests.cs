@@ -10,12 +10,10 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Database;
 
-/// <summary>Tests what Admin's searches read again after a checksum. The test decides when a checksum runs.</summary>
+/// <summary>Tests that a reload corrects Admin's searches. The test decides when time passes.</summary>
 [Trait("Category", "BothServers")]
-public sealed class TitleChecksumTests : IAsyncLifetime
+public sealed class TitleReloadTests : IAsyncLifetime
 {
-    private static readonly TimeSpan ChecksumInterval = TimeSpan.FromHours(1);
-
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
     private Scenario _scenario = null!;
     private ServiceProvider _services = null!;
@@ -33,8 +31,9 @@ public sealed class TitleChecksumTests : IAsyncLifetime
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton<TimeProvider>(_time)
             .AddLogging()
-            .AddCopySource<AdminDbContext>(ChecksumInterval, typeof(Product))
+            .AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
             .BuildServiceProvider();
+        await Source.Reloader.StartAsync(CancellationToken.None);
     }
 
     public async Task DisposeAsync()
@@ -45,7 +44,7 @@ public sealed class TitleChecksumTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_product_that_comes_and_goes_between_two_checksums_is_no_longer_found()
+    public async Task A_product_that_SQL_has_deleted_is_no_longer_found()
     {
         var titles = new ProductTitles(Source);
         Assert.Empty(await FindAsync(titles, "lamp"));
@@ -74,18 +73,37 @@ public sealed class TitleChecksumTests : IAsyncLifetime
         await WaitUntilMissingAsync(titles, "lamp");
     }
 
+    [Fact]
+    public async Task A_description_that_SQL_has_changed_is_found()
+    {
+        var thaw = await CreateAsync("Thaw");
+        var descriptions = new ProductDescriptions(Source);
+        var query = new TitleQuery("encaustic");
+        Assert.Empty(await descriptions.FindAsync(query, CancellationToken.None));
+
+        await _db.Database.ExecuteSqlAsync($"UPDATE product SET description = 'Encaustic' WHERE id = {thaw}");
+
+        await ReloadUntilAsync(
+            async () => (await descriptions.FindAsync(query, CancellationToken.None)).Contains(thaw),
+            "the search finds the new description"
+        );
+    }
+
     private static async Task<List<int>> FindAsync(TitleIndex<AdminDbContext> titles, string search) =>
         [.. (await titles.FindAsync(new TitleQuery(search), CancellationToken.None)).Ascending()];
 
     private async Task<int> CreateAsync(string title) => (await _store.CreateAsync(new(title, ""), 0, "test", CancellationToken.None)).Id;
 
     private Task WaitUntilMissingAsync(TitleIndex<AdminDbContext> titles, string search) =>
+        ReloadUntilAsync(async () => await FindAsync(titles, search) is [], $"'{search}' finds nothing");
+
+    private Task ReloadUntilAsync(Func<Task<bool>> condition, string description) =>
         Eventually.IsTrueAsync(
-            async () =>
+            () =>
             {
-                _time.Advance(2 * ChecksumInterval);
-                return await FindAsync(titles, search) is [];
+                _time.Advance(TimeSpan.FromMinutes(1));
+                return condition();
             },
-            $"'{search}' finds nothing"
+            description
         );
 }
