@@ -6,6 +6,10 @@ namespace Main.Api.PythonPair.Users;
 /// The unanswered attempts of one request to Admin. An attempt continues after its timeout, while the next one starts, and the first answer
 /// is used. A busy Admin would otherwise begin each attempt and finish none.
 /// </summary>
+/// <remarks>
+/// Hedging can't replace this class while <c>AdminUsers:Resilience</c> configures the standard pipeline. It has no delay after a failure and
+/// at most ten further attempts, and a circuit breaker counts a slow attempt only if its timeout cancels it.
+/// </remarks>
 internal sealed class SlowAttempts(CancellationToken end)
 {
     private static readonly HttpRequestOptionsKey<SlowAttempts> Key = new(nameof(SlowAttempts));
