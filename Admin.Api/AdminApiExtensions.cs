@@ -45,7 +45,7 @@ internal static class AdminApiExtensions
     internal static void UseCachedResponses(this WebApplication app)
     {
         app.UseRouting();
-        app.UseListCopies();
+        app.UseCachedLists();
     }
 
     /// <summary>Identifies the user, negotiates the format and serves pictures. Call it after the error handlers.</summary>

@@ -34,11 +34,11 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ConsistencyStore>();
     }
 
-    /// <summary>Registers the indexes of titles, and the version by which they and other copies of the products notice a change.</summary>
+    /// <summary>Registers the indexes of titles, and the version by which they and other caches of the products notice a change.</summary>
     public static void AddProductSearch(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<CacheOptions>(CacheOptions.SectionName);
-        builder.Services.AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token));
+        builder.Services.AddCacheSource<AdminDbContext>((db, token) => db.Products.CountAsync(token));
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();

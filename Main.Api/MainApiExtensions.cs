@@ -50,7 +50,7 @@ internal static class MainApiExtensions
     internal static void UseCachedResponses(this WebApplication app)
     {
         app.UseRouting();
-        app.UseListCopies();
+        app.UseCachedLists();
         app.UsePageCache();
     }
 

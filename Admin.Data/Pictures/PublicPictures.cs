@@ -25,7 +25,7 @@ public sealed class PublicPictures(AdminDbContext db, ProductPictures products, 
 }
 
 /// <summary>The pictures of the existing products, including hidden ones. Clients with a token show these by their addresses.</summary>
-public sealed class ProductPictures(CopySource<AdminDbContext> source) : PictureIndex<AdminDbContext>(source)
+public sealed class ProductPictures(CacheSource<AdminDbContext> source) : PictureIndex<AdminDbContext>(source)
 {
     protected override IQueryable<PictureRow> After(AdminDbContext db, int id) =>
         Select(db.Products.Where(product => product.Id > id).OrderBy(product => product.Id));

@@ -3,7 +3,7 @@ using ProductPlatform.Database.MemorySearch;
 namespace Admin.Data.Products;
 
 /// <summary>Searches the descriptions of the existing products, with the shop's rule and limits. It uses no memory before its first search.</summary>
-public sealed class ProductDescriptions(CopySource<AdminDbContext> source) : LiveCopy<AdminDbContext, DescriptionList>(source)
+public sealed class ProductDescriptions(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, DescriptionList>(source)
 {
     private const int RowsPerQuery = 250;
 

@@ -3,7 +3,7 @@ using ProductPlatform.Database.MemorySearch;
 namespace Admin.Data.Products;
 
 /// <summary>Searches a text of the existing products, including hidden ones.</summary>
-public abstract class ExistingProductIndex(CopySource<AdminDbContext> source, bool hasDetails) : TitleIndex<AdminDbContext>(source)
+public abstract class ExistingProductIndex(CacheSource<AdminDbContext> source, bool hasDetails) : TitleIndex<AdminDbContext>(source)
 {
     protected override IQueryable<TitleRow> After(AdminDbContext db, int id) =>
         Texts(db)
@@ -40,13 +40,13 @@ public abstract class ExistingProductIndex(CopySource<AdminDbContext> source, bo
 }
 
 /// <summary>Searches by title, SKU and category.</summary>
-public sealed class ProductTitles(CopySource<AdminDbContext> source) : ExistingProductIndex(source, hasDetails: true);
+public sealed class ProductTitles(CacheSource<AdminDbContext> source) : ExistingProductIndex(source, hasDetails: true);
 
 /// <summary>Searches by title only, for the routes that don't show details. It uses no memory before its first search.</summary>
-public sealed class TitlesWithoutDetails(CopySource<AdminDbContext> source) : ExistingProductIndex(source, hasDetails: false);
+public sealed class TitlesWithoutDetails(CacheSource<AdminDbContext> source) : ExistingProductIndex(source, hasDetails: false);
 
 /// <summary>Searches the products whose history ends with their deletion.</summary>
-public sealed class DeletedTitles(CopySource<AdminDbContext> source) : TitleIndex<AdminDbContext>(source)
+public sealed class DeletedTitles(CacheSource<AdminDbContext> source) : TitleIndex<AdminDbContext>(source)
 {
     protected override IQueryable<TitleRow> After(AdminDbContext db, int id) =>
         LastEntries(db)

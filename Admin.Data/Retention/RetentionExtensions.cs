@@ -116,7 +116,7 @@ public static class RetentionExtensions
 
         // The titles of deleted products are read from the history.
         if (deleted > 0)
-            await db.RenewCopiesAsync(cancellationToken);
+            await db.RenewCachesAsync(cancellationToken);
         return deleted;
     }
 

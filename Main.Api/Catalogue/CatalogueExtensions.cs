@@ -9,7 +9,7 @@ internal static class CatalogueExtensions
     internal static void AddCatalogue(this WebApplicationBuilder builder)
     {
         builder.AddSettings<CacheOptions>(CacheOptions.SectionName);
-        builder.Services.AddCopySource<MainDbContext>((db, token) => db.Products.CountAsync(token));
+        builder.Services.AddCacheSource<MainDbContext>((db, token) => db.Products.CountAsync(token));
         builder.Services.AddSingleton<CurrentShop>();
         builder.Services.AddScoped<RenamedCategories>();
         builder.AddSettings<CatalogueOptions>(CatalogueOptions.SectionName);

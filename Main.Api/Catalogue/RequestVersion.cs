@@ -2,7 +2,7 @@ using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Catalogue;
 
-/// <summary>Reads the version of the products once for a request, however many copies in memory the request uses.</summary>
+/// <summary>Reads the version of the products once for a request, however many caches the request uses.</summary>
 internal sealed class RequestVersion(VersionReader<MainDbContext> versions)
 {
     private Task<long>? _version;

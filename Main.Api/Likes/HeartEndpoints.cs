@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Main.Api.Likes;
 
-/// <param name="Stamp">The value of the cookie that confirms this copy; null if the browser is no visitor.</param>
+/// <param name="Stamp">The value of the cookie that confirms the cached hearts; null if the browser is no visitor.</param>
 /// <param name="Count">The number of those products that are in the shop.</param>
 internal sealed record HeartCopy(string? Stamp, IReadOnlyCollection<int> Products, int Count);
 

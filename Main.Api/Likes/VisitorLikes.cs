@@ -61,7 +61,7 @@ internal sealed class VisitorLikes(LikeStore likes, VisitorCookie cookie, NewVis
             : await ReadResultAsync(product, isUnsigned ? LikeOutcome.NotLiked : LikeOutcome.CookieMissing);
     }
 
-    /// <summary>The copy in memory can have a product that has just left the shop. The transaction of the like checks it again.</summary>
+    /// <summary>The cache can have a product that has just left the shop. The transaction of the like checks it again.</summary>
     private async ValueTask<bool> IsInShopAsync(int product) =>
         catalogue.Last?.Snapshot.Find(product) is not null || await Item.ReadAsync(db, [product], CancellationToken.None) is [_];
 

@@ -7,7 +7,7 @@ using ProductPlatform.Pictures;
 namespace Main.Api.Pictures;
 
 /// <summary>The pictures of the visible products, the settings and the text pages.</summary>
-internal sealed class ShownPictures(CopySource<MainDbContext> source) : PictureIndex<MainDbContext>(source)
+internal sealed class ShownPictures(CacheSource<MainDbContext> source) : PictureIndex<MainDbContext>(source)
 {
     protected override IQueryable<PictureRow> After(MainDbContext db, int id) => Select(db.ProductsAfter(id));
 

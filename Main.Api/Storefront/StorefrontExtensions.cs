@@ -38,7 +38,7 @@ internal static class StorefrontExtensions
                 .UseOwnCookies(
                     HeartCookies.Service,
                     "/",
-                    HeartCookies.Copy,
+                    HeartCookies.Cache,
                     HeartCookies.Message,
                     VisitorCookie.Name,
                     UnsignedHearts.Cookie

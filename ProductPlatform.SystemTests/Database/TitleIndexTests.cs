@@ -28,7 +28,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton(TimeProvider.System)
             .AddLogging()
-            .AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
+            .AddCacheSource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
             .AddSingleton<ProductTitles>()
             .BuildServiceProvider();
         _index = _services.GetRequiredService<ProductTitles>();
@@ -72,7 +72,7 @@ public sealed class TitleIndexTests : IAsyncLifetime
     {
         await FindAsync("chair");
         await _db.Database.ExecuteSqlAsync($"UPDATE product SET title = 'Old lamp' WHERE title = 'Chair 0000'");
-        await _db.InvalidateCopiesAsync(CancellationToken.None);
+        await _db.InvalidateCachesAsync(CancellationToken.None);
 
         Assert.Single(await FindAsync("lamp"));
     }

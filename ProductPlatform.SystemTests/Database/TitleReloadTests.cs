@@ -20,7 +20,7 @@ public sealed class TitleReloadTests : IAsyncLifetime
     private AdminDbContext _db = null!;
     private ProductStore _store = null!;
 
-    private CopySource<AdminDbContext> Source => _services.GetRequiredService<CopySource<AdminDbContext>>();
+    private CacheSource<AdminDbContext> Source => _services.GetRequiredService<CacheSource<AdminDbContext>>();
 
     public async Task InitializeAsync()
     {
@@ -31,7 +31,7 @@ public sealed class TitleReloadTests : IAsyncLifetime
             .AddScoped(_ => _scenario.OpenAdmin())
             .AddSingleton<TimeProvider>(_time)
             .AddLogging()
-            .AddCopySource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
+            .AddCacheSource<AdminDbContext>((db, token) => db.Products.CountAsync(token))
             .BuildServiceProvider();
         await Source.Reloader.StartAsync(CancellationToken.None);
     }

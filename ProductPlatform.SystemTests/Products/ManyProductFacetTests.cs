@@ -15,7 +15,7 @@ public sealed partial class ManyProductFacetTests(DashboardFixture dashboard) : 
     public async Task Filter_counts_are_omitted_for_very_many_products_and_shown_for_a_search()
     {
         await AddManyAsync(100_001);
-        await dashboard.WithAsync(services => services.GetRequiredService<AdminDbContext>().InvalidateCopiesAsync(CancellationToken.None));
+        await dashboard.WithAsync(services => services.GetRequiredService<AdminDbContext>().InvalidateCachesAsync(CancellationToken.None));
         try
         {
             using var visitor = await dashboard.VisitAsync("products.view");
@@ -29,7 +29,7 @@ public sealed partial class ManyProductFacetTests(DashboardFixture dashboard) : 
             await dashboard.QueryAsync(async db =>
             {
                 var deleted = await db.Products.Where(product => product.Title.StartsWith(_word)).ExecuteDeleteAsync();
-                await db.InvalidateCopiesAsync(CancellationToken.None);
+                await db.InvalidateCachesAsync(CancellationToken.None);
                 return deleted;
             });
         }

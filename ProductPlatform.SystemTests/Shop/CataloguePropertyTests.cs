@@ -92,7 +92,7 @@ public sealed class CataloguePropertyTests
                 $"DELETE FROM product_changes; UPDATE product SET title = {random.Next(1000)}, changed_at = '2020-01-01'"
             );
             if (round > 6)
-                await shop.Db.RenewCopiesAsync(default);
+                await shop.Db.RenewCachesAsync(default);
         }
 
         Task ApplyAsync(IEnumerable<ProductEvent> events, int secondsAhead) =>

@@ -121,7 +121,7 @@ public sealed class ListFilterTests(DashboardFixture dashboard) : IClassFixture<
                     }
                 );
                 await db.SaveChangesAsync();
-                await db.InvalidateCopiesAsync(CancellationToken.None);
+                await db.InvalidateCachesAsync(CancellationToken.None);
                 return true;
             });
         }

@@ -97,6 +97,7 @@ public sealed class FeedTests(VersionedApiFixture apis) : IClassFixture<Versione
         await apis.WaitForShopAsync();
         await using var db = apis.Scenario.OpenMain();
         await db.Database.ExecuteSqlAsync($"UPDATE product SET published_at = NULL, feed_id = NULL");
+        await db.InvalidateCachesAsync(CancellationToken.None);
 
         await SetVisibleAsync(id, false);
         await SetVisibleAsync(id, true);

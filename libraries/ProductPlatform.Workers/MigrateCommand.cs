@@ -36,7 +36,7 @@ public static class MigrateCommand
                 await using var scope = app.Services.CreateAsyncScope();
                 if (seedAsync is not null)
                     await seedAsync(scope.ServiceProvider, cancellationToken);
-                await scope.ServiceProvider.GetRequiredService<TContext>().RenewCopiesAsync(cancellationToken);
+                await scope.ServiceProvider.GetRequiredService<TContext>().RenewCachesAsync(cancellationToken);
             }
         );
         return command;

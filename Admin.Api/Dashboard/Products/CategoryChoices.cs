@@ -3,7 +3,7 @@ using ProductPlatform.Database.Changes;
 namespace Admin.Api.Dashboard.Products;
 
 /// <summary>Keeps the names of the categories in memory, for menus and suggestions.</summary>
-internal sealed class CategoryChoices(CopySource<AdminDbContext> source) : LiveCopy<AdminDbContext, CategoryChoices.Choices>(source)
+internal sealed class CategoryChoices(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, CategoryChoices.Choices>(source)
 {
     /// <summary>Counting the categories of more products would delay the page, so it is done in the background.</summary>
     private const int MaxAwaitedProducts = 10_000;

@@ -3,7 +3,7 @@ using ProductPlatform.Database.Changes;
 namespace Admin.Api.Dashboard.Products;
 
 /// <summary>Counts all products. The database does it only until the titles are in memory.</summary>
-internal sealed class ProductCounter(CopySource<AdminDbContext> source, ProductTitles titles) : LiveCopy<AdminDbContext, int>(source)
+internal sealed class ProductCounter(CacheSource<AdminDbContext> source, ProductTitles titles) : LiveCache<AdminDbContext, int>(source)
 {
     internal async Task<int> CountAsync(CancellationToken cancellationToken) =>
         await titles.TryCountAsync(cancellationToken) ?? await GetAsync(cancellationToken);

@@ -22,7 +22,7 @@ internal static class ProductEndpoints
             .WithSummary("List products")
             .Produces<IEnumerable<ProductBody>>()
             .Produces<Dictionary<string, string[]>>(400)
-            .WithMetadata(new ListCopySource(GetCopyAsync, "Accept, Authorization, Origin"))
+            .WithMetadata(new CachedListSource(GetListAsync, "Accept, Authorization, Origin"))
             .DescribePage()
             .DescribeParameter("search", "Only titles with all of these words, or with a phrase in quotation marks.")
             .DescribeParameter(
@@ -69,7 +69,7 @@ internal static class ProductEndpoints
         products.MapVisibility();
     }
 
-    private static ValueTask<ListCopy?> GetCopyAsync(HttpContext context)
+    private static ValueTask<CachedList?> GetListAsync(HttpContext context)
     {
         var list = context.RequestServices.GetRequiredService<ProductList>();
         return HiddenProductAccess.IsGranted(context) ? list.GetAsync() : list.GetVisibleAsync();
@@ -77,9 +77,9 @@ internal static class ProductEndpoints
 
     private static async Task<IResult> ListAsync(HttpContext context, AdminDbContext db, TitlesWithoutDetails titles)
     {
-        if (!context.Request.QueryString.HasValue && await context.GetListCopyAsync() is { } copy)
+        if (!context.Request.QueryString.HasValue && await context.GetCachedListAsync() is { } cached)
         {
-            await context.SendCopyAsync(copy);
+            await context.SendCachedListAsync(cached);
             return TypedResults.Empty;
         }
 

@@ -34,8 +34,8 @@ internal sealed record CatalogueState(
 );
 
 /// <summary>Keeps the catalogue in memory current (docs/contribute/decisions.md#the-shop-is-read-from-memory).</summary>
-internal sealed class LiveCatalogue(CopySource<MainDbContext> source, IOptions<CatalogueOptions> options)
-    : LiveCopy<MainDbContext, CatalogueState>(source)
+internal sealed class LiveCatalogue(CacheSource<MainDbContext> source, IOptions<CatalogueOptions> options)
+    : LiveCache<MainDbContext, CatalogueState>(source)
 {
     private long MaxContentBytes => options.Value.Megabytes * 1024L * 1024;
 

@@ -14,7 +14,7 @@ internal static class ProductEndpoints
             .Produces<IEnumerable<ProductBody>>()
             .Produces<ApiError>(400, CompactJson.ProblemMediaType)
             .WithMetadata(
-                new ListCopySource(
+                new CachedListSource(
                     static context => context.RequestServices.GetRequiredService<ProductList>().GetAsync(CancellationToken.None),
                     "Origin"
                 )
@@ -25,9 +25,9 @@ internal static class ProductEndpoints
 
     private static async Task ListAsync(HttpContext context, MainDbContext db, ProductList list)
     {
-        if (!context.Request.QueryString.HasValue && await context.GetListCopyAsync() is { } copy)
+        if (!context.Request.QueryString.HasValue && await context.GetCachedListAsync() is { } cached)
         {
-            await context.SendCopyAsync(copy);
+            await context.SendCachedListAsync(cached);
             return;
         }
 

@@ -111,7 +111,7 @@ public sealed class LiveCatalogueTests : IAsyncLifetime
 
         await _shop.Db.Database.ExecuteSqlAsync($"DELETE FROM product WHERE id = 2; DELETE FROM product_changes");
         if (isMigrated)
-            await _shop.Db.RenewCopiesAsync(default);
+            await _shop.Db.RenewCachesAsync(default);
 
         Assert.Null((await _shop.GetByVersionAsync()).Find(2));
     }

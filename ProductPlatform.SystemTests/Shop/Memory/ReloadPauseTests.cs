@@ -25,7 +25,7 @@ public sealed class ReloadPauseTests
             .AddScoped(_ => Scenario.OpenMain("Server=unused.invalid"))
             .AddSingleton<TimeProvider>(time)
             .AddLogging()
-            .AddCopySource<MainDbContext>((_, _) => Task.FromResult(products))
+            .AddCacheSource<MainDbContext>((_, _) => Task.FromResult(products))
             .BuildServiceProvider();
         var reloader = services.GetRequiredService<CacheReloader<MainDbContext>>();
         var reloaded = new TaskCompletionSource<TimeSpan>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -14,7 +14,7 @@ public sealed class ChangeCount
 
 /// <summary>
 /// Maintains the version of the products in a database. Every transaction that changes products increments it, so that a reader can check
-/// whether a cached copy is current without reading the products (docs/contribute/decisions.md#lists-from-memory-checked-by-version).
+/// whether a cache is current without reading the products (docs/contribute/decisions.md#lists-from-memory-checked-by-version).
 /// </summary>
 public static class ChangeCounter
 {
@@ -37,10 +37,10 @@ public static class ChangeCounter
         );
 
     /// <summary>
-    /// Makes the copies read their data again in the background. The step is random, because after a restore an old entity tag could
-    /// refer to different data. It is small enough for the copies to stay in use meanwhile.
+    /// Makes the caches read their data again in the background. The step is random, because after a restore an old entity tag could
+    /// refer to different data. It is small enough for the caches to stay in use meanwhile.
     /// </summary>
-    public static Task RenewCopiesAsync(this DbContext db, CancellationToken cancellationToken) =>
+    public static Task RenewCachesAsync(this DbContext db, CancellationToken cancellationToken) =>
         db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO product_changes (slot, changes) VALUES ({MigrationSlot}, {Random.Shared.Next(1_000_000, 2_000_000)})

@@ -6,7 +6,7 @@ namespace ProductPlatform.Database.MemorySearch;
 /// Searches titles in memory, at every size of the catalogue, so that no database decides what matches. Every search first reads the
 /// changes that were committed before it (docs/contribute/decisions.md#search-in-memory).
 /// </summary>
-public abstract class TitleIndex<TContext>(CopySource<TContext> source) : LiveCopy<TContext, TitleList>(source)
+public abstract class TitleIndex<TContext>(CacheSource<TContext> source) : LiveCache<TContext, TitleList>(source)
     where TContext : DbContext
 {
     /// <summary>For its retries, EF Core keeps the whole result of a query in memory.</summary>

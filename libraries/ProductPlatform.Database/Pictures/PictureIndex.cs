@@ -7,7 +7,7 @@ public sealed record PictureRow(int Id, string Image, string? Gallery);
 
 /// <summary>Knows which uploaded pictures the products have. It uses no memory before the first request for a picture.</summary>
 /// <remarks>Updates change the set instead of copying it. They only read rows again, so they can run more than once.</remarks>
-public abstract class PictureIndex<TContext>(CopySource<TContext> source) : LiveCopy<TContext, PictureSet>(source)
+public abstract class PictureIndex<TContext>(CacheSource<TContext> source) : LiveCache<TContext, PictureSet>(source)
     where TContext : DbContext
 {
     private const int RowsPerQuery = 1000;

@@ -82,7 +82,7 @@ public static partial class Pictures
     private static async Task<bool> TryServeAsync(HttpContext context, string file, string caching)
     {
         var tag = new EntityTagHeaderValue($"\"{file}\"");
-        // A picture never changes, so the client's copy is valid also while the storage is unavailable.
+        // A picture never changes, so the client's cache is valid also while the storage is unavailable.
         if (context.Request.GetTypedHeaders().IfNoneMatch.Any(known => known.Compare(tag, useStrongComparison: false)))
         {
             SetHeaders(context.Response, tag, caching);

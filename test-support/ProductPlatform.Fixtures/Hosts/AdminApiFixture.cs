@@ -62,7 +62,7 @@ public sealed class AdminApiFixture : IAsyncLifetime
         await using var scope = App.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<AdminDbContext>();
         var result = await use(db);
-        await db.InvalidateCopiesAsync(CancellationToken.None);
+        await db.InvalidateCachesAsync(CancellationToken.None);
         return result;
     }
 

@@ -55,7 +55,7 @@ internal static class AppPool
             return false;
 
         await using (var db = open(pooled.Database))
-            await db.InvalidateCopiesAsync(CancellationToken.None);
+            await db.InvalidateCachesAsync(CancellationToken.None);
         (pooled.App as AdminApp)?.ClearMemoryCache();
         var pictures = PictureFolder.For(pooled.Broker);
         Directory.Delete(pictures, recursive: true);

@@ -31,7 +31,7 @@ internal sealed class FollowedShop : IAsyncDisposable
             .AddLogging()
             .AddSingleton<TimeProvider>(Time)
             .Configure<CacheOptions>(cache => cache.ReloadInterval = ReloadInterval)
-            .AddCopySource<MainDbContext>((db, token) => db.Products.CountAsync(token))
+            .AddCacheSource<MainDbContext>((db, token) => db.Products.CountAsync(token))
             .AddSingleton(services => ActivatorUtilities.CreateInstance<LikeStore>(services, TimeProvider.System))
             .BuildServiceProvider();
         Catalogue = new LiveCatalogue(Source, Options.Create(new CatalogueOptions { Megabytes = megabytes }));
@@ -44,7 +44,7 @@ internal sealed class FollowedShop : IAsyncDisposable
 
     internal LiveCatalogue Catalogue { get; }
 
-    internal CopySource<MainDbContext> Source => _services.GetRequiredService<CopySource<MainDbContext>>();
+    internal CacheSource<MainDbContext> Source => _services.GetRequiredService<CacheSource<MainDbContext>>();
 
     internal LikeStore Likes => _services.GetRequiredService<LikeStore>();
 

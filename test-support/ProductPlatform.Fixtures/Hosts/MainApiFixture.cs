@@ -94,7 +94,7 @@ public sealed class MainApiFixture : IAsyncLifetime
         await using var scope = _lease.App.Main.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<MainDbContext>();
         var result = await use(db);
-        await db.InvalidateCopiesAsync(CancellationToken.None);
+        await db.InvalidateCachesAsync(CancellationToken.None);
         return result;
     }
 

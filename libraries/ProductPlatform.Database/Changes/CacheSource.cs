@@ -1,13 +1,13 @@
 namespace ProductPlatform.Database.Changes;
 
-/// <summary>What all copies of a database share.</summary>
-public sealed record CopySource<TContext>(VersionReader<TContext> Versions, CacheReloader<TContext> Reloader, TimeProvider Time)
+/// <summary>What all caches of a database share.</summary>
+public sealed record CacheSource<TContext>(VersionReader<TContext> Versions, CacheReloader<TContext> Reloader, TimeProvider Time)
     where TContext : DbContext;
 
-public static class CopySourceExtensions
+public static class CacheSourceExtensions
 {
     /// <param name="countProducts">Returns the size of the catalogue, with which the pause between two complete reads grows.</param>
-    public static IServiceCollection AddCopySource<TContext>(
+    public static IServiceCollection AddCacheSource<TContext>(
         this IServiceCollection services,
         Func<TContext, CancellationToken, Task<int>> countProducts
     )
@@ -16,5 +16,5 @@ public static class CopySourceExtensions
             .AddSingleton<VersionReader<TContext>>()
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<CacheReloader<TContext>>(provider, countProducts))
             .AddHostedService(provider => provider.GetRequiredService<CacheReloader<TContext>>())
-            .AddSingleton<CopySource<TContext>>();
+            .AddSingleton<CacheSource<TContext>>();
 }

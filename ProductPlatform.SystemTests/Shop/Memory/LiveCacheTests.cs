@@ -5,17 +5,17 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Shop.Memory;
 
-/// <summary>Tests when a copy is read, and which callers wait for that.</summary>
+/// <summary>Tests when a cache is read, and which callers wait for that.</summary>
 [Trait("Category", "BothServers")]
-public sealed class LiveCopyTests : IAsyncLifetime
+public sealed class LiveCacheTests : IAsyncLifetime
 {
     private FollowedShop _shop = null!;
-    private CountedReads _copy = null!;
+    private CountedReads _cache = null!;
 
     public async Task InitializeAsync()
     {
         _shop = await FollowedShop.CreateAsync(products: 3);
-        _copy = new CountedReads(_shop.Source);
+        _cache = new CountedReads(_shop.Source);
     }
 
     public async Task DisposeAsync() => await _shop.DisposeAsync();
@@ -33,13 +33,13 @@ public sealed class LiveCopyTests : IAsyncLifetime
     [Fact]
     public async Task A_caller_gets_no_value_from_before_its_call()
     {
-        var slow = _copy.DelayLoads();
+        var slow = _cache.DelayLoads();
         var before = GetAsync();
         await WaitForLoadAsync(1);
         await _shop.Db.CountChangeAsync(default);
         var version = await _shop.Source.Versions.ReadAsync();
 
-        var after = _copy.GetAsync(() => Task.FromResult(version), default);
+        var after = _cache.GetAsync(() => Task.FromResult(version), default);
         slow.SetResult();
 
         Assert.Equal((1, 0), await before);
@@ -50,9 +50,9 @@ public sealed class LiveCopyTests : IAsyncLifetime
     public async Task Callers_do_not_wait_for_the_read_that_follows_a_migration()
     {
         await GetAsync();
-        var slow = _copy.DelayLoads();
+        var slow = _cache.DelayLoads();
 
-        await _shop.Db.RenewCopiesAsync(default);
+        await _shop.Db.RenewCachesAsync(default);
 
         Assert.Equal((1, 1), await GetAsync());
         await WaitForLoadAsync(2);
@@ -66,14 +66,14 @@ public sealed class LiveCopyTests : IAsyncLifetime
     public async Task A_failed_read_after_a_migration_is_repeated()
     {
         await GetAsync();
-        _copy.DelayLoads().SetException(new TimeoutException());
-        await _shop.Db.RenewCopiesAsync(default);
+        _cache.DelayLoads().SetException(new TimeoutException());
+        await _shop.Db.RenewCachesAsync(default);
         await GetAsync();
         await WaitForLoadAsync(2);
 
-        _copy.DelayLoads().SetResult();
+        _cache.DelayLoads().SetResult();
 
-        await Eventually.GetAsync(() => _copy.UpdateAsync(default), updated => updated.Value.Loads > 2);
+        await Eventually.GetAsync(() => _cache.UpdateAsync(default), updated => updated.Value.Loads > 2);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class LiveCopyTests : IAsyncLifetime
     {
         await GetAsync();
 
-        var (loads, _) = await _copy.GetAsync(() => Task.FromResult(1000L), default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+        var (loads, _) = await _cache.GetAsync(() => Task.FromResult(1000L), default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(1, loads);
     }
@@ -89,12 +89,12 @@ public sealed class LiveCopyTests : IAsyncLifetime
     [Fact]
     public async Task Callers_do_not_wait_for_a_reload_and_an_unused_value_is_not_read()
     {
-        var unused = _copy;
-        _copy = new CountedReads(_shop.Source);
+        var unused = _cache;
+        _cache = new CountedReads(_shop.Source);
         await GetAsync();
-        var slow = _copy.DelayLoads();
+        var slow = _cache.DelayLoads();
 
-        await _shop.ReloadUntilAsync(() => _copy.Loads == 2, "the reload has started");
+        await _shop.ReloadUntilAsync(() => _cache.Loads == 2, "the reload has started");
 
         Assert.Equal((1, 0), await GetAsync());
         await _shop.Db.CountChangeAsync(default);
@@ -108,14 +108,14 @@ public sealed class LiveCopyTests : IAsyncLifetime
     public async Task A_failed_read_in_the_background_is_repeated()
     {
         await GetAsync();
-        _copy.DelayLoads().SetException(new TimeoutException());
+        _cache.DelayLoads().SetException(new TimeoutException());
         await _shop.Db.CountChangeAsync(default);
-        await _shop.ReloadUntilAsync(() => _copy.Loads > 2, "the read is repeated");
+        await _shop.ReloadUntilAsync(() => _cache.Loads > 2, "the read is repeated");
         Assert.Equal((1, 1), await GetAsync());
 
-        _copy.DelayLoads().SetResult();
+        _cache.DelayLoads().SetResult();
 
-        await _shop.ReloadUntilAsync(() => _copy.Last.Loads > 2, "the value is replaced");
+        await _shop.ReloadUntilAsync(() => _cache.Last.Loads > 2, "the value is replaced");
     }
 
     [Fact]
@@ -134,13 +134,13 @@ public sealed class LiveCopyTests : IAsyncLifetime
         await _shop.ReloadUntilAsync(() => _shop.Catalogue.Last!.Snapshot.Find([5050]).Any(), "the catalogue is read again");
     }
 
-    private Task<(int Loads, int Updates)> GetAsync() => _copy.GetAsync(default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));
+    private Task<(int Loads, int Updates)> GetAsync() => _cache.GetAsync(default).AsTask().WaitAsync(TimeSpan.FromMinutes(1));
 
     private Task WaitForLoadAsync(int number) =>
-        Eventually.IsTrueAsync(() => Task.FromResult(_copy.Loads == number), "the read has started");
+        Eventually.IsTrueAsync(() => Task.FromResult(_cache.Loads == number), "the read has started");
 
     /// <summary>Its value is the number of its complete read, and the number of updates since then.</summary>
-    private sealed class CountedReads(CopySource<MainDbContext> source) : LiveCopy<MainDbContext, (int Loads, int Updates)>(source)
+    private sealed class CountedReads(CacheSource<MainDbContext> source) : LiveCache<MainDbContext, (int Loads, int Updates)>(source)
     {
         private volatile Task _delay = Task.CompletedTask;
 

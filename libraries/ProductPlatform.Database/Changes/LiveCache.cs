@@ -8,15 +8,15 @@ namespace ProductPlatform.Database.Changes;
 /// Two operations replace the value, and callers share both. A load reads everything. An update applies the changes since the last read,
 /// or waits for a load if there is no value yet or the database was restored.
 /// </remarks>
-public abstract class LiveCopy<TContext, T>
+public abstract class LiveCache<TContext, T>
     where TContext : DbContext
 {
-    private readonly CopySource<TContext> _source;
+    private readonly CacheSource<TContext> _source;
     private readonly SharedTask<Entry> _load;
     private readonly SharedTask<Entry> _update;
     private volatile Entry? _entry;
 
-    protected LiveCopy(CopySource<TContext> source)
+    protected LiveCache(CacheSource<TContext> source)
     {
         _source = source;
         _load = new SharedTask<Entry>(LoadEntryAsync);
