@@ -1,6 +1,6 @@
 using Admin.Api.OpenApi;
-using Admin.Api.Pictures.Copying;
 using Admin.Api.V2;
+using Admin.Application.Pictures.Copying;
 using Admin.Data.Consistency;
 
 namespace Admin.Api;

@@ -104,7 +104,7 @@ internal sealed class AccountModel(
         if (changes.Count > 0)
             await audit.WriteAsync(HttpContext, AuditKind.SettingsChanged, AuditText.FromUser(User.Name()), AuditText.FromList(changes));
         // The message and the weekly mail are in the chosen language.
-        CultureInfo.CurrentUICulture = (Language.Find(language) ?? Language.From(Request)).Culture;
+        CultureInfo.CurrentUICulture = (Language.Find(language) ?? AcceptLanguage.Choose(Request)).Culture;
         await subscriptions.SetLanguageAsync(User.Id(), Language.Current.Code, HttpContext.RequestAborted);
         TempData.Add(Flash.Done(T("Your settings were saved.")));
         return RedirectToPage();

@@ -6,8 +6,8 @@ using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.SignIn;
-using Admin.Api.Importing;
-using Admin.Api.Mail;
+using Admin.Application.Imports;
+using Admin.Application.Mail;
 using Admin.Data.DeadLetters;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;
 using ProductPlatform.Messaging;
@@ -33,6 +33,7 @@ internal static class DashboardExtensions
             {
                 mvc.Filters.Add<OutdatedFormFilter>();
                 mvc.Filters.Add<InvalidFilterHandler>();
+                mvc.Filters.Add<ForbiddenFilter>();
             });
         builder.AddDeadLetters();
         builder.Services.AddSingleton<DeadLetterLists>();
@@ -80,7 +81,7 @@ internal static class DashboardExtensions
                     async (context, next) =>
                     {
                         CultureInfo.CurrentUICulture = (
-                            Preference.ChosenLanguage(context.Request) ?? Language.From(context.Request)
+                            Preference.ChosenLanguage(context.Request) ?? AcceptLanguage.Choose(context.Request)
                         ).Culture;
                         PageCulture.Current = ViewerCulture.From(context.Request);
                         await next(context);

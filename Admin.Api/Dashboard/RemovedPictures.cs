@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.SignIn;
 using Microsoft.AspNetCore.Authentication;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 using PictureFiles = ProductPlatform.Web.Images.Pictures;
 
 namespace Admin.Api.Dashboard;

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Users;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard;
 

@@ -13,6 +13,12 @@ internal static class PictureEndpoints
     private const string Formats = "Send a JPEG, HEIC, PNG, WebP, GIF or AVIF file";
     private const string FileField = "file";
 
+    internal static void AddPictures(this WebApplicationBuilder builder)
+    {
+        builder.AddPictureUploads();
+        builder.Services.AddScoped<IPictureAccess, PictureAccess>();
+    }
+
     internal static void MapPictures(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/pictures", CreateAsync)
             .WithTags("Pictures")

@@ -3,6 +3,7 @@ using Admin.Api.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.OpenApi;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Searching;
 using ProductPlatform.Web.Versioned;
 
 namespace Admin.Api.V2;
@@ -160,7 +161,7 @@ internal static class ProductEndpoints
     {
         if (TextRule.Clean(sku) is not { } wanted)
             return RequestProblems.FromField(nameof(sku), "End the path with the SKU.");
-        if (body.Sku is not null && Skus.GetKey(body.Sku) != Skus.GetKey(wanted))
+        if (body.Sku is not null && SkuKeys.From(body.Sku) != SkuKeys.From(wanted))
             return RequestProblems.FromField(nameof(sku), "The SKU differs from the one in the path. To change a SKU, use PATCH.");
 
         ProductPatch replace = current => body.Replace(current, wanted);

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using Admin.Data.Audit;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Data.Auth;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Data.Auth;
 

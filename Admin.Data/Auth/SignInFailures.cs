@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Data.Auth;
 

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Import;
 
 /// <summary>Imports products with their IDs. Existing and deleted products are not changed.</summary>

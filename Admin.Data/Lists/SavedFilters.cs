@@ -1,3 +1,5 @@
+using ProductPlatform.Database.Searching;
+
 namespace Admin.Data.Lists;
 
 public enum SavedFilterOutcome

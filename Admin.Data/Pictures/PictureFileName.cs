@@ -1,6 +1,5 @@
 using System.Text;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.MemorySearch;
 
 namespace Admin.Data.Pictures;
 

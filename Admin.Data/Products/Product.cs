@@ -27,10 +27,12 @@ public sealed class Product : RecordedColumns
     /// <summary>The UTC time of the last change of the content or the visibility.</summary>
     public DateTime UpdatedAt { get; set; }
 
-    /// <summary>The unique form of the SKU. See <see cref="Skus.GetKey"/>.</summary>
+    /// <summary>The unique form of the SKU. See <see cref="SkuKeys.From"/>.</summary>
     public string? SkuKey { get; private set; }
 
     public bool IsHidden => HiddenAt is not null;
+
+    public ProductSnapshot ToSnapshot() => new(Id, Content, IsHidden, Likes);
 
     internal static Product Create(ProductContent content, ulong initialLikes, DateTime now, bool isHidden = false)
     {
@@ -71,7 +73,7 @@ public sealed class Product : RecordedColumns
     {
         Content = content;
         AddMembers(MemberSet.FindFilled(content));
-        SkuKey = Sku is null ? null : Skus.GetKey(Sku);
+        SkuKey = Sku is null ? null : SkuKeys.From(Sku);
     }
 
     internal void AddMembers(MemberSet members) => Members = Members.Union(members).WithRequired();

@@ -2,12 +2,6 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Products;
 
-/// <summary>
-/// Returns the content with the fields that a client has supplied. It runs while the product is locked, so a client never erases or
-/// overwrites a field that it doesn't know.
-/// </summary>
-public delegate ProductContent ProductPatch(ProductContent current);
-
 public sealed record ProductUpdate(ProductPatch Patch, string Actor)
 {
     /// <summary>Whether the shop hides the product; null keeps the visibility.</summary>

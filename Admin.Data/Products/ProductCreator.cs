@@ -30,7 +30,7 @@ public sealed class ProductCreator(IServiceScopeFactory scopes, TimeProvider tim
     )
     {
         // A SKU that is in use or locked fails only the products that have it.
-        GetKey = draft => draft.Content.Details.Sku is { } sku ? Skus.GetKey(sku).GetHashCode(StringComparison.Ordinal) : 0,
+        GetKey = draft => draft.Content.Details.Sku is { } sku ? SkuKeys.From(sku).GetHashCode(StringComparison.Ordinal) : 0,
     };
 
     /// <exception cref="SkuInUseException">Another product has the SKU.</exception>

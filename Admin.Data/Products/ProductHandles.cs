@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Retention;
 
 namespace Admin.Data.Products;
@@ -8,9 +9,6 @@ namespace Admin.Data.Products;
 /// </summary>
 public static class ProductHandles
 {
-    /// <summary>Returns the stored form of a handle. Like a SKU, a handle is compared without regard to case.</summary>
-    public static string GetKey(string handle) => Skus.GetKey(handle);
-
     /// <summary>Gives each handle to its product. A product has one handle, and a handle one product.</summary>
     internal static async Task SaveHandlesAsync(
         this AdminDbContext db,
@@ -20,7 +18,7 @@ public static class ProductHandles
     {
         var values = handles
             .Where(row => row.Handle is not null)
-            .SelectMany(row => new object[] { row.ProductId, GetKey(row.Handle!) })
+            .SelectMany(row => new object[] { row.ProductId, SkuKeys.From(row.Handle!) })
             .ToList();
         if (values.Count == 0)
             return;
@@ -47,6 +45,6 @@ public sealed class ProductHandle
 {
     public int ProductId { get; init; }
 
-    /// <summary>See <see cref="ProductHandles.GetKey"/>.</summary>
+    /// <summary>See <see cref="SkuKeys.From"/>.</summary>
     public required string HandleKey { get; init; }
 }

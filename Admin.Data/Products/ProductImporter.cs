@@ -1,9 +1,11 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Products;
 
 /// <param name="Plan">
 /// Returns what to save; null to save nothing. It runs while no other import saves, and again if the transaction is repeated.
 /// </param>
-public sealed record ImportJob(string Actor, Func<CancellationToken, Task<IReadOnlyList<ProductDraft>?>> Plan)
+public sealed record ImportJob(string Actor, Func<CancellationToken, Task<IReadOnlyList<ImportedProduct>?>> Plan)
 {
     /// <summary>The uploaded file, by which a page asks for the progress.</summary>
     public Guid? Upload { get; init; }
@@ -38,7 +40,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     /// <summary>Adds products that need no comparison with the catalogue, such as those of photos. It waits for no import.</summary>
     /// <param name="record">See <see cref="ImportJob.Record"/>.</param>
     public Task<ImportResult> AddAsync(
-        IReadOnlyList<ProductDraft> drafts,
+        IReadOnlyList<ImportedProduct> drafts,
         string actor,
         Action<ImportResult> record,
         CancellationToken cancellationToken
@@ -68,7 +70,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         return result;
     }
 
-    private async Task<ImportResult?> SaveAsync(IReadOnlyList<ProductDraft> drafts, string actor, CancellationToken cancellationToken)
+    private async Task<ImportResult?> SaveAsync(IReadOnlyList<ImportedProduct> drafts, string actor, CancellationToken cancellationToken)
     {
         var now = ProductJournal.GetNow(time);
         var journal = new ProductJournal(db, actor, now);
@@ -98,14 +100,14 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     }
 
     /// <summary>Returns the number of changed products; null if a draft no longer fits.</summary>
-    private async Task<int?> ChangeAsync(ProductDraft[] drafts, ProductJournal journal, CancellationToken cancellationToken)
+    private async Task<int?> ChangeAsync(ImportedProduct[] drafts, ProductJournal journal, CancellationToken cancellationToken)
     {
         var products = await db.LockProductsAsync(Array.ConvertAll(drafts, draft => draft.Id!.Value), cancellationToken);
         var pairs = products.Zip(drafts, (product, draft) => (Product: product, Draft: draft)).ToList();
-        if (products.Count < drafts.Length || pairs.Exists(pair => pair.Draft.Condition?.Invoke(pair.Product) == false))
+        if (products.Count < drafts.Length || pairs.Exists(pair => pair.Draft.Condition?.Invoke(pair.Product.ToSnapshot()) == false))
             return null;
 
-        var changed = pairs.FindAll(pair => pair.Draft.Changes(pair.Product));
+        var changed = pairs.FindAll(pair => pair.Draft.Changes(pair.Product.ToSnapshot()));
         foreach (var (product, draft) in changed)
             journal.Update(product, draft.ApplyTo(product.Content), draft.IsHidden);
 
@@ -115,7 +117,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         return changed.Count;
     }
 
-    private async Task InsertAsync(ProductDraft[] drafts, ProductJournal journal, DateTime now, CancellationToken cancellationToken)
+    private async Task InsertAsync(ImportedProduct[] drafts, ProductJournal journal, DateTime now, CancellationToken cancellationToken)
     {
         var products = Array.ConvertAll(drafts, draft => Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false));
         await db.InsertAsync(products, cancellationToken);

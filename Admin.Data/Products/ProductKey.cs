@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Products;
 
 /// <summary>Identifies a product by its ID or by its SKU.</summary>
@@ -11,7 +13,7 @@ public sealed class ProductKey
 
     public static implicit operator ProductKey(int id) => new() { Id = id };
 
-    public static ProductKey FromSku(string sku) => new() { SkuKey = Skus.GetKey(sku) };
+    public static ProductKey FromSku(string sku) => new() { SkuKey = SkuKeys.From(sku) };
 
     public IQueryable<Product> Find(IQueryable<Product> products)
     {

@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace Admin.Data.Products;
 
 internal sealed class ProductModel
@@ -12,7 +14,7 @@ internal sealed class ProductModel
         product.ToTable("product");
         product.HasIndex(p => p.HiddenAt).HasDatabaseName("ix_product_hidden_at");
 
-        product.Property(p => p.SkuKey).HasMaxLength(Skus.KeyLength).UseCollation("ascii_bin").HasCharSet("ascii");
+        product.Property(p => p.SkuKey).HasMaxLength(SkuKeys.Length).UseCollation("ascii_bin").HasCharSet("ascii");
         product.HasIndex(p => p.SkuKey).IsUnique().HasDatabaseName(Skus.Index);
 
         // The columns by which the dashboard filters and sorts.
@@ -49,7 +51,7 @@ internal sealed class ProductModel
         handle.ToTable("product_handles");
         handle.HasKey(h => h.ProductId);
         handle.Property(h => h.ProductId).ValueGeneratedNever();
-        handle.Property(h => h.HandleKey).HasMaxLength(Skus.KeyLength).UseCollation("ascii_bin").HasCharSet("ascii");
+        handle.Property(h => h.HandleKey).HasMaxLength(SkuKeys.Length).UseCollation("ascii_bin").HasCharSet("ascii");
         handle.HasIndex(h => h.HandleKey).IsUnique().HasDatabaseName("ux_product_handles_handle_key");
     }
 

@@ -1,4 +1,5 @@
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Database.Searching;
+using ProductPlatform.Search;
 
 namespace Admin.Data.Products;
 

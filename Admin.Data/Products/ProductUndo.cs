@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Products;
 
@@ -114,7 +115,7 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
             else
             {
                 var wanted = await renames.FollowPreviousAsync(previous.Content, change.Revision, cancellationToken);
-                var isSkuTaken = previous.Sku is { } sku && owners.GetValueOrDefault(Skus.GetKey(sku), product.Id) != product.Id;
+                var isSkuTaken = previous.Sku is { } sku && owners.GetValueOrDefault(SkuKeys.From(sku), product.Id) != product.Id;
                 steps.Add(UndoStep.ForChanged(change, product, wanted, isSkuTaken));
             }
         }

@@ -1,5 +1,5 @@
-using System.Text;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Search;
 
 namespace Admin.Data.Products;
 
@@ -10,15 +10,10 @@ public sealed class SkuInUseException(Exception cause) : Exception("Another prod
 public static class Skus
 {
     internal const string Index = "ux_product_sku_key";
-    internal const int KeyLength = 2 * SHA256.HashSizeInBytes;
-
-    /// <summary>Returns a value that is equal for equal SKUs. The collation of the database would also ignore accents.</summary>
-    public static string GetKey(string sku) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(CanonicalForm.Compose(sku).ToUpperInvariant())));
 
     public static IQueryable<Product> WithSkus(this IQueryable<Product> products, params IEnumerable<string> skus)
     {
-        var keys = skus.Select(GetKey).ToList();
+        var keys = skus.Select(SkuKeys.From).ToList();
         return products.Where(product => keys.Contains(product.SkuKey!));
     }
 

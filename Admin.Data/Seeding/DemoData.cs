@@ -78,7 +78,7 @@ public sealed class DemoData(AdminDbContext db, ProductCreator products, Product
             .Select(product => product.SkuKey)
             .ToHashSetAsync(cancellationToken);
         var missing = Samples
-            .Products.Where(sample => !present.Contains(sample.Title) && !taken.Contains(Skus.GetKey(sample.Sku)))
+            .Products.Where(sample => !present.Contains(sample.Title) && !taken.Contains(SkuKeys.From(sample.Sku)))
             .ToList();
         Dictionary<int, SampleProduct> added = [];
         foreach (var sample in missing)

@@ -1,5 +1,5 @@
 using System.Threading.RateLimiting;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Users;
 

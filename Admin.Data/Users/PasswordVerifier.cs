@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Caching.Memory;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Users;
 

@@ -1,3 +1,5 @@
+using ProductPlatform.Database.Searching;
+
 namespace Admin.Data.Webhooks;
 
 /// <summary>The events that an endpoint has yet to receive.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Admin.Data.Pictures;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace Admin.Worker.Pictures;

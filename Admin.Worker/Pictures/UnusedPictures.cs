@@ -1,6 +1,7 @@
 using Admin.Data.Pictures;
 using Admin.Data.Retention;
 using Microsoft.Extensions.Options;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;
 using ProductPlatform.Pictures;
 

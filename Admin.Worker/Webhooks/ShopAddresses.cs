@@ -1,6 +1,6 @@
 using Admin.Data.Webhooks;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Webhooks;

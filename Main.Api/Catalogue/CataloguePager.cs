@@ -1,5 +1,5 @@
 using Main.Api.Catalogue.Memory;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 using static Main.Api.Catalogue.CataloguePage;
 
 namespace Main.Api.Catalogue;

@@ -1,6 +1,6 @@
 using Main.Api.Catalogue.Memory;
 using Microsoft.AspNetCore.Http.Extensions;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue;
 

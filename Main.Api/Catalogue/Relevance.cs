@@ -1,5 +1,5 @@
 using Main.Api.Catalogue.Memory;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue;
 

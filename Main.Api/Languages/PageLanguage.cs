@@ -14,13 +14,13 @@ internal static class PageLanguage
         .ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns a text that is equal for all requests that get the same language and number format.</summary>
-    internal static string GetVariant(HttpRequest request) => $"{FindPreferred(request)} {FindCulture(Language.Accepted(request))?.Name}";
+    internal static string GetVariant(HttpRequest request) => $"{FindPreferred(request)} {FindCulture(AcceptLanguage.Read(request))?.Name}";
 
     /// <summary>The language applies until the calling asynchronous method returns.</summary>
     internal static void Apply(HttpContext context, ShopIdentity shop)
     {
         // The culture of prices and counts includes the region, and the pages don't have to be translated to it.
-        Apply(FindPreferred(context.Request), FindCulture(Language.Accepted(context.Request)), shop);
+        Apply(FindPreferred(context.Request), FindCulture(AcceptLanguage.Read(context.Request)), shop);
         context.Response.AddVary(HeaderNames.AcceptLanguage);
     }
 
@@ -36,7 +36,7 @@ internal static class PageLanguage
         PageCulture.Current = numbers ?? FindCulture([$"{preferred ?? own}-{shop.Country}", preferred ?? own]) ?? language;
     }
 
-    private static string? FindPreferred(HttpRequest request) => Language.AcceptedCodes(request).FirstOrDefault(IsTranslatedTo);
+    private static string? FindPreferred(HttpRequest request) => AcceptLanguage.ReadCodes(request).FirstOrDefault(IsTranslatedTo);
 
     private static CultureInfo? FindCulture(IEnumerable<string> names) =>
         names.FirstOrDefault(KnownCultures.Contains) is { } name ? CultureInfo.GetCultureInfo(name) : null;

@@ -18,6 +18,6 @@ internal static class Texts
     /// <inheritdoc cref="Translations.Count"/>
     internal static string Counted(int count, string one, string many) => Translations.Count(count, one, many);
 
-    /// <inheritdoc cref="Translations.ForScripts"/>
-    internal static IHtmlContent? ForScripts() => Translations.ForScripts();
+    /// <inheritdoc cref="Translations.ScriptsJson"/>
+    internal static IHtmlContent? ForScripts() => Translations.ScriptsJson is { } json ? new HtmlString(json) : null;
 }

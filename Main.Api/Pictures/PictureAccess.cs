@@ -1,4 +1,5 @@
 using System.Net;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Pictures;
 

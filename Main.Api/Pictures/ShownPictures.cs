@@ -2,7 +2,6 @@ using Main.Data.Browsing;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Pictures;
-using ProductPlatform.Pictures;
 
 namespace Main.Api.Pictures;
 

@@ -1,6 +1,6 @@
 using Main.Api.Catalogue;
 using Main.Api.Storefront.Caching;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Storefront;
 

@@ -1,5 +1,6 @@
 using Main.Api.Catalogue;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Text.Links;
 
 namespace Main.Api.Storefront;
 

@@ -1,7 +1,7 @@
 using Main.Api.Catalogue;
 using Main.Api.Likes;
 using Main.Api.Storefront.Caching;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Storefront;
 

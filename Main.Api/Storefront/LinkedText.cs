@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Html;
+using ProductPlatform.Text.Links;
 
 namespace Main.Api.Storefront;
 

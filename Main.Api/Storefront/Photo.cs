@@ -1,4 +1,4 @@
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 
 namespace Main.Api.Storefront;
 

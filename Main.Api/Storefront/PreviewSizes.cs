@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Main.Api.Storefront.Branding;
 using Microsoft.Extensions.Caching.Memory;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace Main.Api.Storefront;

@@ -5,7 +5,7 @@ using Main.Api.Catalogue.Memory;
 using Main.Api.Storefront.Caching;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 using ProductPlatform.Web.Versioned;
 
 namespace Main.Api.StorefrontApi;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.Searching;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Data.Likes;

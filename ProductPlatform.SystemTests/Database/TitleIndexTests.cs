@@ -4,7 +4,8 @@ using CsCheck;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Database.Searching;
+using ProductPlatform.Search;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Database;

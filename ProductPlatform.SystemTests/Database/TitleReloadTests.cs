@@ -4,8 +4,9 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Database.Retention;
+using ProductPlatform.Database.Searching;
+using ProductPlatform.Search;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Database;

@@ -59,7 +59,7 @@ public sealed class SilentShutdownTests : IAsyncLifetime
             {
                 await using var scope = api.Services.CreateAsyncScope();
                 var products = scope.ServiceProvider.GetRequiredService<ProductImporter>();
-                await products.ImportAsync([new ProductDraft(null, new("Mug", "/i"), 0)], "seed", CancellationToken.None);
+                await products.ImportAsync([new ImportedProduct(null, new("Mug", "/i"), 0)], "seed", CancellationToken.None);
                 hasEvent = true;
             }
 

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using NetVips;
 
 namespace ProductPlatform.SystemTests.Pictures;

@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Api.Pictures.Copying;
+using Admin.Application.Pictures.Copying;
 using Admin.Data;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
@@ -9,7 +9,6 @@ using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.Pictures;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Pictures;

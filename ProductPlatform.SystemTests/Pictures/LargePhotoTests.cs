@@ -1,4 +1,4 @@
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using NetVips;
 
 namespace ProductPlatform.SystemTests.Pictures;

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using NetVips;
 
 namespace ProductPlatform.SystemTests.Pictures;

@@ -1,4 +1,4 @@
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data.Products;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

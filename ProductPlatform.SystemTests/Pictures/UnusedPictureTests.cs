@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace ProductPlatform.SystemTests.Pictures;
@@ -139,7 +140,7 @@ public sealed class UnusedPictureTests : IAsyncLifetime, IClassFixture<AdminApiF
         Task<bool> deletion = null!;
 
         // The deletion starts before the commit of the product.
-        await importer.ImportAsync([new ProductDraft(null, new("Stool", image), 0)], "test", CancellationToken.None, _ =>
+        await importer.ImportAsync([new ImportedProduct(null, new("Stool", image), 0)], "test", CancellationToken.None, _ =>
             deletion = pictures.DeleteUnusedAsync(name, oldest, _ => Task.CompletedTask, CancellationToken.None)
         );
 

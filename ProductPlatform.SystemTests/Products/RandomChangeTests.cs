@@ -89,7 +89,7 @@ public sealed class RandomChangeTests : IAsyncLifetime
                 );
                 break;
             case < 9:
-                await ImportAsync(new ProductDraft(id, new(title, "imported"), 0));
+                await ImportAsync(new ImportedProduct(id, new(title, "imported"), 0));
                 break;
             case < 10:
                 await WithBatchesAsync(async batches =>
@@ -119,7 +119,7 @@ public sealed class RandomChangeTests : IAsyncLifetime
         }
     }
 
-    private async Task ImportAsync(ProductDraft draft)
+    private async Task ImportAsync(ImportedProduct draft)
     {
         await using var scope = _platform.AdminApi.Services.CreateAsyncScope();
         await scope.ServiceProvider.GetRequiredService<ProductImporter>().ImportAsync([draft], "test", CancellationToken.None);

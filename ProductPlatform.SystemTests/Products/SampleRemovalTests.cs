@@ -1,4 +1,5 @@
 using Admin.Api.Access;
+using Admin.Application.Access;
 using Admin.Data;
 using Admin.Data.Audit;
 using Admin.Data.Likes;

@@ -31,7 +31,7 @@ public sealed class UndoAfterMaintenanceTests
             await db.ProductHistory.ExecuteDeleteAsync();
         var undo = new ProductUndo(db, TimeProvider.System);
         var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(
-            [new ProductDraft(product.Id, new("Mistake", "i"), 0)],
+            [new ImportedProduct(product.Id, new("Mistake", "i"), 0)],
             "ann",
             CancellationToken.None
         );
@@ -71,7 +71,7 @@ public sealed class UndoAfterMaintenanceTests
         await using var db = scenario.OpenAdmin();
         var product = await new ProductStore(db, TimeProvider.System).CreateAsync(new("Mug", "i"), 0, "ann", CancellationToken.None);
         var undo = new ProductUndo(db, TimeProvider.System);
-        ProductDraft[] drafts = [new(product.Id, new("Mug", "i"), 0) { IsHidden = true }, new(null, new("Added", "i"), 0)];
+        ImportedProduct[] drafts = [new(product.Id, new("Mug", "i"), 0) { IsHidden = true }, new(null, new("Added", "i"), 0)];
         var import = await new ProductImporter(db, TimeProvider.System).ImportAsync(drafts, "ann", CancellationToken.None);
 
         await new ProductResync(db, TimeProvider.System).RunAsync(new Dictionary<int, MainProduct>(), CancellationToken.None);

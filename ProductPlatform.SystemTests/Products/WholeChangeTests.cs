@@ -4,6 +4,7 @@ using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.Searching;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.TestEnvironment;
 
@@ -91,7 +92,7 @@ public sealed class WholeChangeTests
 
     private static async Task<List<int>> AddAsync(AdminDbContext db)
     {
-        var drafts = Enumerable.Repeat(new ProductDraft(null, new ProductContent("Mug", "i"), 0), Count).ToList();
+        var drafts = Enumerable.Repeat(new ImportedProduct(null, new ProductContent("Mug", "i"), 0), Count).ToList();
         await new ProductImporter(db, TimeProvider.System).AddAsync(drafts, Actor, _ => { }, default);
         return await db.Products.Select(product => product.Id).Order().ToListAsync();
     }

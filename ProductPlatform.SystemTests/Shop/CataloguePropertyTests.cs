@@ -6,8 +6,8 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Search;
 
 namespace ProductPlatform.SystemTests.Shop;
 

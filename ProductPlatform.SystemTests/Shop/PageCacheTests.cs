@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Shop;

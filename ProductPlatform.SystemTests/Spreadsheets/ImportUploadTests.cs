@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.IO.Compression;
 using System.Net;
 using System.Text;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data.Uploads;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

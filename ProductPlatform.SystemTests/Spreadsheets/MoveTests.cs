@@ -1,10 +1,10 @@
-using Admin.Api.Pictures;
-using Admin.Api.Pictures.Copying;
+using Admin.Application.Pictures;
+using Admin.Application.Pictures.Copying;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 

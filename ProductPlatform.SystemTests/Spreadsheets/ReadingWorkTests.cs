@@ -1,5 +1,5 @@
 using System.Text;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Spreadsheets;
 using ProductPlatform.UnitTests.Spreadsheets;
 
 namespace ProductPlatform.SystemTests.Spreadsheets;

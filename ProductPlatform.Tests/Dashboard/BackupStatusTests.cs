@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Admin.Api.Access;
+using Admin.Application.Access;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Dashboard;

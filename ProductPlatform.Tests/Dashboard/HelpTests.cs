@@ -81,7 +81,7 @@ public sealed partial class HelpTests(DashboardFixture dashboard) : IClassFixtur
     public async Task Bold_words_are_labels_of_the_dashboard()
     {
         // Another test ensures that a language has exactly the texts that are in use.
-        var texts = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "Admin.Api", "Languages", "de.json")))!;
+        var texts = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "Admin.Languages", "de.json")))!;
         var labels = texts.AsObject().SelectMany(section => section.Value!.AsObject()).Select(text => Value.Replace(text.Key, "*"));
         var bold = (await SelectAsync("article strong", Pages)).Select(word => Value.Replace(word.TextContent, "*")).ToList();
 

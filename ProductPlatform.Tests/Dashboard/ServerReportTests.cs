@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Admin.Api.Access;
+using Admin.Application.Access;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using ProductPlatform.TestEnvironment;

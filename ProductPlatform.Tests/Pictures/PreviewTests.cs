@@ -1,11 +1,11 @@
 using System.Net.Http.Headers;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using NetVips;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Tests.Pictures;
 

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data.Pictures;
 using Microsoft.Extensions.DependencyInjection;
 using NetVips;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Pictures;

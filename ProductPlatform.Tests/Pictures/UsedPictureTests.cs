@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Admin.Api.Pictures;
+using Admin.Application.Pictures;
 using Admin.Data.Products;
 using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Hosting;
-using ProductPlatform.Pictures;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Pictures;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
-using Admin.Api.Fields;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
 
 namespace ProductPlatform.Tests.Products;
 

@@ -1,4 +1,4 @@
-using Admin.Api.Access;
+using Admin.Application.Access;
 using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;
 

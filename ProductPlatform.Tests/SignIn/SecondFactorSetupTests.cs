@@ -1,4 +1,5 @@
 using Admin.Api.Access;
+using Admin.Application.Access;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.TestEnvironment;
 using static ProductPlatform.Fixtures.Accounts.SecondFactorSteps;

@@ -27,7 +27,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
         var pieces = "'~\"~,~;~|~\t~\r~\n~ ~=~-~+~@~<~&~\\~\u0001~\u001F~\u00A0~\uFEFF~\uFFFF~😀~é~007~1e5~#N/A~_x0041_~_x0041~Total~title";
         var texts = Gen.OneOf<string>(pieces.Split('~')).Array[0, 5].Select(parts => string.Concat(parts));
         var drafts = Gen.Select(texts, texts, texts, Gen.ULong[0, 5_000_000_000], Gen.Bool, (start, end, image, likes, isHidden) =>
-            new ProductDraft(
+            new ImportedProduct(
                 null,
                 new($"{start} {_word} {end}", image)
                 {
@@ -69,7 +69,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     [Fact]
     public async Task A_workbook_is_valid_and_contains_emoji_as_characters()
     {
-        await AddAsync(new ProductDraft(null, new($"Mug 😀 {_word}", "/i"), 0));
+        await AddAsync(new ImportedProduct(null, new($"Mug 😀 {_word}", "/i"), 0));
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
         using var book = SpreadsheetDocument.Open(new MemoryStream(await ExportAsync(visitor, "xlsx")), isEditable: false);
@@ -81,7 +81,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     [Fact]
     public async Task A_CSV_file_marks_hidden_products_and_the_preview_says_when_they_become_visible()
     {
-        await AddAsync(new ProductDraft(null, new(_word, "/i"), 0) { IsHidden = true });
+        await AddAsync(new ImportedProduct(null, new(_word, "/i"), 0) { IsHidden = true });
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
         var text = Encoding.UTF8.GetString(await ExportAsync(visitor, "csv"));
@@ -98,10 +98,10 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     public async Task An_export_has_all_columns_unless_the_basic_ones_are_chosen(string format)
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        await AddAsync(new ProductDraft(null, new(_word, "/i"), 0));
+        await AddAsync(new ImportedProduct(null, new(_word, "/i"), 0));
         Assert.Equal([All, All, Basic], await ReadColumnsAsync());
 
-        await AddAsync(new ProductDraft(null, new($"{_word} 2", "/i") { Details = new() { Price = 5 } }, 0) { IsHidden = true });
+        await AddAsync(new ImportedProduct(null, new($"{_word} 2", "/i") { Details = new() { Price = 5 } }, 0) { IsHidden = true });
         Assert.Equal([All, All, Basic], await ReadColumnsAsync());
 
         async Task<List<string>> ReadColumnsAsync()
@@ -127,7 +127,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     [Fact]
     public async Task The_buttons_of_the_list_export_all_columns()
     {
-        await AddAsync(new ProductDraft(null, new(_word, "/i"), 0));
+        await AddAsync(new ImportedProduct(null, new(_word, "/i"), 0));
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
         var page = new HtmlParser().ParseDocument(await visitor.ReadAsync($"/admin/products?q={_word}"));
@@ -153,6 +153,6 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     private Task<byte[]> ExportAsync(Visitor visitor, string format, string arguments = "") =>
         visitor.Http.GetByteArrayAsync($"/admin/products/export?format={format}&q={_word}{arguments}");
 
-    private Task AddAsync(params ProductDraft[] drafts) =>
+    private Task AddAsync(params ImportedProduct[] drafts) =>
         dashboard.WithAsync(services => services.GetRequiredService<ProductImporter>().ImportAsync(drafts, "seed", CancellationToken.None));
 }

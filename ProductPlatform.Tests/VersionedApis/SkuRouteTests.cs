@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.TestEnvironment;
 
@@ -116,7 +117,7 @@ public sealed class SkuRouteTests(VersionedApiFixture apis) : IClassFixture<Vers
         await using var db = apis.Scenario.OpenAdmin();
         await using var moving = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = NULL, sku_key = NULL WHERE id = {first}");
-        await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {second}");
+        await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {SkuKeys.From(_sku)} WHERE id = {second}");
 
         var patch = Http.ExpectAsync(200, "PATCH", BySku, """{"price":3}""");
         await WaitForStatementAsync("FROM product WHERE id = .* FOR UPDATE", seconds: 0);
@@ -132,7 +133,7 @@ public sealed class SkuRouteTests(VersionedApiFixture apis) : IClassFixture<Vers
         var id = await apis.CreateAsync(new { title = "Imported" });
         await using var db = apis.Scenario.OpenAdmin();
         await using var import = await db.Database.BeginTransactionAsync();
-        await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {Skus.GetKey(_sku)} WHERE id = {id}");
+        await db.Database.ExecuteSqlAsync($"UPDATE product SET sku = {_sku}, sku_key = {SkuKeys.From(_sku)} WHERE id = {id}");
 
         var put = Http.ExpectAsync(200, "PUT", BySku, Mug);
         await WaitForStatementAsync("INSERT INTO.*product", (int)TransactionOptions.Group.LockTimeout.TotalSeconds + 2);

@@ -2,7 +2,7 @@ using System.Globalization;
 using Admin.Api.Dashboard.Audit;
 using Admin.Data.Audit;
 using Admin.Data.Products;
-using ProductPlatform.Web.Languages;
+using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
 

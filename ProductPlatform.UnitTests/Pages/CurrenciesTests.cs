@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Admin.Api.Languages;
-using ProductPlatform.Web.Languages;
+using Admin.Languages;
+using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
 

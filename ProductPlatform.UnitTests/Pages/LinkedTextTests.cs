@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using Main.Api.Storefront;
+using ProductPlatform.Text.Links;
 using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;

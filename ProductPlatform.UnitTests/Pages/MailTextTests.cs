@@ -1,10 +1,10 @@
 using System.Text;
 using Admin.Api.Dashboard.WeeklyMail;
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using CsCheck;
 using MailKit.Net.Smtp;
 using ProductPlatform.Fixtures.Typing;
-using ProductPlatform.Web.Texts;
+using ProductPlatform.Text.Links;
 
 namespace ProductPlatform.UnitTests.Pages;
 

@@ -2,6 +2,7 @@ using Admin.Api.Dashboard.TextPages;
 using AngleSharp.Html.Parser;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.Text.Links;
 using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;

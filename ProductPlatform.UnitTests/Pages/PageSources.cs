@@ -10,7 +10,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.UnitTests.Pages;
 
 /// <summary>Reads the source files of a service's pages and their translations.</summary>
-/// <param name="languages">The folder of the translations.</param>
+/// <param name="languages">The folder of the translations in the repository.</param>
 /// <param name="scripts">The folder of the scripts below <c>wwwroot</c>.</param>
 internal sealed partial class PageSources(string project, string languages, string scripts)
 {
@@ -28,7 +28,7 @@ internal sealed partial class PageSources(string project, string languages, stri
 
     internal IEnumerable<string> Languages =>
         Directory
-            .EnumerateFiles(Path.Combine(_root, languages), "*.json")
+            .EnumerateFiles(Path.Combine(Repository.Root, languages), "*.json")
             .Select(file => Path.GetFileNameWithoutExtension(file))
             .Order(StringComparer.Ordinal);
 
@@ -44,7 +44,7 @@ internal sealed partial class PageSources(string project, string languages, stri
 
     internal (Dictionary<string, string> Pages, Dictionary<string, string> Scripts) ReadTranslations(string language)
     {
-        var file = JsonNode.Parse(File.ReadAllText(Path.Combine(_root, languages, $"{language}.json")))!;
+        var file = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, languages, $"{language}.json")))!;
         return (file["pages"].Deserialize<Dictionary<string, string>>()!, file["scripts"].Deserialize<Dictionary<string, string>>()!);
     }
 
@@ -75,8 +75,9 @@ internal sealed partial class PageSources(string project, string languages, stri
         ];
     }
 
+    /// <summary>Returns the files of all projects of the service.</summary>
     private IEnumerable<string> FilesOf(string pattern) =>
-        Repository.Files(pattern).Where(file => file.StartsWith(_root + Path.DirectorySeparatorChar, StringComparison.Ordinal));
+        Repository.Files(pattern).Where(file => file.StartsWith(Path.ChangeExtension(_root, ""), StringComparison.Ordinal));
 
     [GeneratedRegex(
         """

@@ -1,8 +1,9 @@
 using System.Globalization;
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
-using ProductPlatform.Web.Languages;
+using ProductPlatform.Text.Languages;
+using ProductPlatform.Text.Links;
 using ProductPlatform.Web.Texts;
 using ProductPlatform.Web.Visits;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Admin.Data.Users;
-using ProductPlatform.Web.Languages;
+using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
 
@@ -10,8 +10,8 @@ public sealed partial class TranslationTests
 {
     private static readonly Dictionary<string, PageSources> Services = new()
     {
-        ["Admin.Api"] = new("Admin.Api", "Languages", "admin"),
-        ["Main.Api"] = new("Main.Api", "Languages", "shop"),
+        ["Admin.Api"] = new("Admin.Api", "Admin.Languages", "admin"),
+        ["Main.Api"] = new("Main.Api", "Main.Api/Languages", "shop"),
     };
 
     public static TheoryData<string> ServiceNames => [.. Services.Keys];

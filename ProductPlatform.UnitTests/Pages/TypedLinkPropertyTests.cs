@@ -3,6 +3,7 @@ using AngleSharp.Html.Parser;
 using CsCheck;
 using Main.Api.Storefront;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.Text.Links;
 using ProductPlatform.Web.Texts;
 
 namespace ProductPlatform.UnitTests.Pages;

@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Api.Pictures.Copying;
+using Admin.Application.Pictures.Copying;
 using ProductPlatform.ServiceDefaults.Outbound;
 
 namespace ProductPlatform.UnitTests.Pictures;

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Bulk;
-using Admin.Api.Fields;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using ProductPlatform.Catalogue;

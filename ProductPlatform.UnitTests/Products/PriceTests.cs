@@ -1,11 +1,11 @@
 using System.Globalization;
-using Admin.Api.Fields;
-using Admin.Api.Languages;
+using Admin.Importing.Fields;
+using Admin.Languages;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.Text.Languages;
 using ProductPlatform.UnitTests.Spreadsheets;
-using ProductPlatform.Web.Languages;
 
 namespace ProductPlatform.UnitTests.Products;
 

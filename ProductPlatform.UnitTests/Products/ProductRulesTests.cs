@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using System.Text.Json;
-using Admin.Api.Fields;
 using Admin.Api.V2;
+using Admin.Importing.Fields;
 using CsCheck;
 using ProductPlatform.Catalogue;
 

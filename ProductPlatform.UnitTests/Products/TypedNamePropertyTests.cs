@@ -49,6 +49,6 @@ public sealed class TypedNamePropertyTests
             {
                 Assert.True(Category.Empty(name.Meant).HasName(name.Entered));
                 Assert.False(Category.Empty(name.Meant).HasName(name.Entered + "\u0301"));
-                Assert.Equal(Skus.GetKey(name.Meant), Skus.GetKey(name.Entered));
+                Assert.Equal(SkuKeys.From(name.Meant), SkuKeys.From(name.Entered));
             });
 }

@@ -1,4 +1,4 @@
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.Searching;
 

@@ -1,5 +1,5 @@
 using CsCheck;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace ProductPlatform.UnitTests.Searching;
 

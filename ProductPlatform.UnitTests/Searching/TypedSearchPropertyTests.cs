@@ -1,6 +1,6 @@
 using CsCheck;
-using ProductPlatform.Database.MemorySearch;
 using ProductPlatform.Fixtures.Typing;
+using ProductPlatform.Search;
 
 namespace ProductPlatform.UnitTests.Searching;
 

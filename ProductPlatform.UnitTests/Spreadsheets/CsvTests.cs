@@ -1,6 +1,6 @@
 using System.Text;
 using Admin.Api.Dashboard.Shared;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

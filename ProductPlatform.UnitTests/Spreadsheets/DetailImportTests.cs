@@ -1,6 +1,6 @@
-using Admin.Api.Importing;
-using Admin.Api.Importing.Descriptions;
 using Admin.Data.Products;
+using Admin.Importing.Descriptions;
+using Admin.Importing.Planning;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Admin.Api.Fields;
-using Admin.Api.Importing;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
 using ProductPlatform.Catalogue;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Admin.Api.Fields;
-using Admin.Api.Importing;
-using Admin.Api.Spreadsheets;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 using CsCheck;
 using ProductPlatform.Catalogue;
 

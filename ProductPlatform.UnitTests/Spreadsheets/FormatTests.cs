@@ -1,5 +1,5 @@
-using Admin.Api.Importing;
-using Admin.Api.Importing.Formats;
+using Admin.Importing.Formats;
+using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

@@ -1,5 +1,5 @@
-using Admin.Api.Importing;
 using Admin.Data.Products;
+using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

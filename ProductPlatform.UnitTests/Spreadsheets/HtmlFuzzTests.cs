@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Admin.Api.Importing.Descriptions;
+using Admin.Importing.Descriptions;
 using AngleSharp.Html.Parser;
 using Xunit.Abstractions;
 

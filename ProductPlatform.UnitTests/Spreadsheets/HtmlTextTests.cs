@@ -1,4 +1,4 @@
-using Admin.Api.Importing.Descriptions;
+using Admin.Importing.Descriptions;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Admin.Api.Importing;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

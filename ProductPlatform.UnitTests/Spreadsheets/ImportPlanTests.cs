@@ -1,5 +1,5 @@
-using Admin.Api.Importing;
 using Admin.Data.Products;
+using Admin.Importing.Planning;
 using CsCheck;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
-using Admin.Api.Importing;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;

@@ -1,6 +1,6 @@
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
 using Admin.Data.Products;
+using Admin.Importing.Columns;
+using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;

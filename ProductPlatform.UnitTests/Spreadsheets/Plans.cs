@@ -1,8 +1,8 @@
 using System.Text;
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
-using Admin.Api.Spreadsheets;
 using Admin.Data.Products;
+using Admin.Importing.Columns;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

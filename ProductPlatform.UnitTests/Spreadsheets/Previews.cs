@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Importing;
-using Admin.Api.Fields;
-using Admin.Api.Importing;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using Xunit.Abstractions;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

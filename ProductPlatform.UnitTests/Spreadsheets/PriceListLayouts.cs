@@ -1,6 +1,6 @@
 using System.Globalization;
-using Admin.Api.Importing.Columns;
-using static Admin.Api.Importing.Columns.ColumnMeaning;
+using Admin.Importing.Columns;
+using static Admin.Importing.Columns.ColumnMeaning;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

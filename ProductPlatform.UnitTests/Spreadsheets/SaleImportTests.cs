@@ -1,6 +1,6 @@
 using System.Globalization;
-using Admin.Api.Importing;
 using Admin.Data.Products;
+using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 

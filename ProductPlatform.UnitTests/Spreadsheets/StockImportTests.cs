@@ -1,6 +1,6 @@
-using Admin.Api.Fields;
-using Admin.Api.Importing;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

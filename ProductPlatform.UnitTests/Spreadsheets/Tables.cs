@@ -1,7 +1,7 @@
 using System.Text;
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
 using Admin.Data.Products;
+using Admin.Importing.Columns;
+using Admin.Importing.Planning;
 using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
@@ -38,7 +38,7 @@ internal static class Tables
         {
             Handles = drafts
                 .Where(draft => draft.Item.Handle is not null)
-                .ToDictionary(draft => draft.Index + 1, draft => ProductHandles.GetKey(draft.Item.Handle!)),
+                .ToDictionary(draft => draft.Index + 1, draft => SkuKeys.From(draft.Item.Handle!)),
             Categories = [.. drafts.Select(draft => draft.Item.Content.Details.Category).OfType<string>()],
         };
     }

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Encodings.Web;
-using Admin.Api.Fields;
-using Admin.Api.Importing.Descriptions;
-using Admin.Api.Importing.Formats;
-using Admin.Api.Importing.Values;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Descriptions;
+using Admin.Importing.Fields;
+using Admin.Importing.Formats;
+using Admin.Importing.Spreadsheets;
+using Admin.Importing.Values;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 

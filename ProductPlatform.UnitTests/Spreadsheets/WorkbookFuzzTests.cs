@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Security;
 using System.Text;
 using System.Text.RegularExpressions;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Spreadsheets;
 using Xunit.Abstractions;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

@@ -1,6 +1,6 @@
 using System.IO.Compression;
-using Admin.Api.Importing;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 using static ProductPlatform.UnitTests.Spreadsheets.TestWorkbook;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Admin.Api.Fields;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Publishing;

@@ -34,3 +34,9 @@ public sealed record ProductContent(string Title, string Image)
             Display = Display.With(Availability.Available) with { Featured = null },
         };
 }
+
+/// <summary>
+/// Returns the content with the fields that a client has supplied. It runs while the product is locked, so a client never erases or
+/// overwrites a field that it doesn't know.
+/// </summary>
+public delegate ProductContent ProductPatch(ProductContent current);

@@ -1,4 +1,3 @@
-using ProductPlatform.ServiceDefaults;
 using ProductPlatform.ServiceDefaults.Management;
 
 namespace ProductPlatform.Web;

@@ -1,4 +1,4 @@
-using Admin.Api.Languages;
+using Admin.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Audit;

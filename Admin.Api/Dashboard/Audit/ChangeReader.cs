@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Audit;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Admin.Api.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Audit;
 
@@ -16,7 +15,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         CultureInfo.CurrentUICulture = Language.English.Culture;
         await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Changes, $"csv{Request.QueryString}");
         Response.StartDownload("changes", "csv");
-        await Csv.SendAsync(Response, ["time", "who", "what", "subject", "details", "address"], ReadAsync(filter, cancellationToken));
+        await Response.SendCsvAsync(["time", "who", "what", "subject", "details", "address"], ReadAsync(filter, cancellationToken));
         return new EmptyResult();
     }
 

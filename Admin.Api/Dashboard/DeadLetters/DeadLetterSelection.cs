@@ -1,4 +1,4 @@
-using Admin.Api.Languages;
+using Admin.Languages;
 using ProductPlatform.Messaging.DeadLetters;
 
 namespace Admin.Api.Dashboard.DeadLetters;

@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 
 namespace Admin.Api.Dashboard.Groups;
@@ -37,7 +37,7 @@ internal sealed class GroupForm
                 : state.CheckText("name", T("Name"), Name, Group.NameLength);
         if (await db.Groups.AnyAsync(group => group.Name == Name && group.Id != id, cancellationToken))
             state.AddModelError("name", T("A role with that name already exists."));
-        if (Permissions.Except(Access.Permissions.All.Select(permission => permission.Name)).Any())
+        if (Permissions.Except(Application.Access.Permissions.All.Select(permission => permission.Name)).Any())
             state.AddModelError("", T("One of the permissions does not exist."));
         return state.IsValid;
     }

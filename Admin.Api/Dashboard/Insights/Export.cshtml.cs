@@ -1,6 +1,5 @@
-using Admin.Api.Languages;
-using Admin.Api.Spreadsheets;
 using Admin.Data.Insights;
+using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Insights;
 
@@ -34,9 +33,9 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
         };
         Response.StartDownload($"insights-{table}", format);
         if (format == "xlsx")
-            await WorkbookWriter.SendAsync(Response, table, columns, rows);
+            await Response.SendWorkbookAsync(table, columns, rows);
         else
-            await Csv.SendAsync(Response, columns, rows.Select(row => Array.ConvertAll(row, ToText)));
+            await Response.SendCsvAsync(columns, rows.Select(row => Array.ConvertAll(row, ToText)));
         return new EmptyResult();
     }
 

@@ -1,5 +1,5 @@
-using Admin.Api.Languages;
 using Admin.Data.Insights;
+using Admin.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Insights;

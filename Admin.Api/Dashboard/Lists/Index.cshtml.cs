@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
 using Admin.Data.Lists;
+using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Lists;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
-using Admin.Api.Fields;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;
@@ -35,17 +34,19 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         }
         else if (format == "xlsx")
         {
-            var rows = products.Select(product => fields.Select(field => field.Export(product)).ToArray());
-            await WorkbookWriter.SendAsync(Response, "products", [.. fields.Select(field => field.Name)], rows);
+            var rows = products.Select(product => ToCells(product.ToSnapshot(), fields));
+            await Response.SendWorkbookAsync("products", [.. fields.Select(field => field.Name)], rows);
         }
         else
         {
-            var rows = products.Select(product => Array.ConvertAll(fields, field => ToText(field.Export(product))));
-            await Csv.SendAsync(Response, Array.ConvertAll(fields, field => field.Name), rows);
+            var rows = products.Select(product => Array.ConvertAll(ToCells(product.ToSnapshot(), fields), ToText));
+            await Response.SendCsvAsync(Array.ConvertAll(fields, field => field.Name), rows);
         }
 
         return new EmptyResult();
     }
+
+    private static object[] ToCells(ProductSnapshot product, ProductField[] fields) => Array.ConvertAll(fields, field => field.Export(product));
 
     private static string ToText(object value) =>
         value is decimal price ? PriceText.Format(price) : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";

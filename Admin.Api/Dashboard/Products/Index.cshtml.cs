@@ -1,7 +1,7 @@
 using Admin.Api.Dashboard.Lists;
-using Admin.Api.Languages;
 using Admin.Data.Lists;
 using Admin.Data.Shop;
+using Admin.Languages;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Caching.Memory;
 using ProductPlatform.Catalogue;

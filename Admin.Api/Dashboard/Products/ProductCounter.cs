@@ -1,4 +1,5 @@
 using ProductPlatform.Database.Changes;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Api.Dashboard.Products;
 

@@ -1,7 +1,8 @@
 using System.Linq.Expressions;
 using Admin.Api.Dashboard.Lists;
-using Admin.Api.Languages;
+using Admin.Languages;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Api.Dashboard.Products;
 

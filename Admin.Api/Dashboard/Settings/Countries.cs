@@ -23,7 +23,7 @@ internal static class Countries
     /// <summary>Returns the region of the browser's first language, or else the usual country of that language.</summary>
     internal static string? Propose(HttpRequest request)
     {
-        var tags = Language.Accepted(request).Select(tag => tag.ToUpperInvariant().Split('-')).ToList();
+        var tags = AcceptLanguage.Read(request).Select(tag => tag.ToUpperInvariant().Split('-')).ToList();
         if (tags is not [[var language, ..], ..])
             return null;
 

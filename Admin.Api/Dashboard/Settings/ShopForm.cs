@@ -1,6 +1,7 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Text.Links;
 
 namespace Admin.Api.Dashboard.Settings;
 

@@ -1,3 +1,5 @@
+using Admin.Importing.Spreadsheets;
+
 namespace Admin.Api.Dashboard.Shared;
 
 internal static class Downloads
@@ -7,5 +9,23 @@ internal static class Downloads
     {
         var time = response.HttpContext.UtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
         response.Headers.ContentDisposition = $"attachment; filename=\"{name}-{time}.{format}\"";
+    }
+
+    internal static Task SendCsvAsync(this HttpResponse response, string[] columns, IAsyncEnumerable<string[]> rows)
+    {
+        response.ContentType = "text/csv; charset=utf-8";
+        return Csv.WriteAsync(response.Body, columns, rows, response.HttpContext.RequestAborted);
+    }
+
+    internal static async Task SendWorkbookAsync(this HttpResponse response, string sheet, string[] columns, IAsyncEnumerable<object[]> rows)
+    {
+        var cancellationToken = response.HttpContext.RequestAborted;
+        // The XML is written synchronously, which a response doesn't support.
+        using var file = new MemoryStream();
+        await WorkbookWriter.WriteAsync(file, sheet, rows.Prepend([.. columns]), cancellationToken);
+        response.ContentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+        response.ContentLength = file.Length;
+        file.Position = 0;
+        await file.CopyToAsync(response.Body, cancellationToken);
     }
 }

@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 
 namespace Admin.Api.Dashboard.Shared;

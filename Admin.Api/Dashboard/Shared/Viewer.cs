@@ -17,4 +17,15 @@ internal static class Viewer
     /// <summary>Returns the rights of a signed-in user, which can be compared with those of other users.</summary>
     internal static UserRights Rights(this ClaimsPrincipal user) =>
         new(user.IsSuperuser(), Permissions.All.Select(permission => permission.Name).Where(user.Can).ToHashSet(StringComparer.Ordinal));
+
+    extension(HttpContext context)
+    {
+        /// <summary>The signed-in user as the caller of an operation.</summary>
+        internal Actor Actor => new(context.User.Id(), context.User.Name(), ClientAddress.From(context), context.User.Rights());
+    }
+
+    extension(PageModel page)
+    {
+        internal Actor Actor => page.HttpContext.Actor;
+    }
 }

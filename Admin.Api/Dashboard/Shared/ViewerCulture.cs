@@ -20,7 +20,7 @@ internal static class ViewerCulture
     /// <summary>The culture of the language that the user chose, or else of the first known language that the browser accepts.</summary>
     internal static CultureInfo From(HttpRequest request)
     {
-        var languages = Language.Accepted(request);
+        var languages = AcceptLanguage.Read(request);
         // The browser adds the region: with de-CH, German has the numbers of Switzerland.
         if (Preference.ChosenLanguage(request) is { Code: var chosen })
         {

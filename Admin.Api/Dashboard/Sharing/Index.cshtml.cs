@@ -1,7 +1,7 @@
 using System.Net;
 using Admin.Api.Dashboard.Products;
-using Admin.Api.Fields;
 using Admin.Data.Shop;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.WebUtilities;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Web.Visits;

@@ -1,8 +1,9 @@
 using Admin.Api.Dashboard.Settings;
-using Admin.Api.Fields;
 using Admin.Data.Seeding;
 using Admin.Data.Shop;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Text.Links;
 
 namespace Admin.Api.Dashboard.Shop;
 

@@ -32,7 +32,7 @@ internal sealed record RegionQuestion(ShopIdentity Shop, bool IsCurrencyOpen)
         if (IsAnswered(Shop))
             return this;
 
-        var spoken = Language.AcceptedCodes(request).FirstOrDefault("");
+        var spoken = AcceptLanguage.ReadCodes(request).FirstOrDefault("");
         var language = Preference.ChosenLanguage(request)?.Code ?? (TextLanguages.Contains(spoken) ? spoken : null);
         var country = Countries.Propose(request);
         var currency = IsCurrencyOpen ? Countries.FindCurrency(country) : null;

@@ -1,4 +1,4 @@
-using Admin.Api.Languages;
+using Admin.Languages;
 
 namespace Admin.Api.Dashboard.SignIn;
 

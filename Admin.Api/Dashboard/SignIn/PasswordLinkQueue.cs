@@ -1,6 +1,6 @@
 using System.Net;
 using System.Threading.Channels;
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using ProductPlatform.Mail;
 
 namespace Admin.Api.Dashboard.SignIn;

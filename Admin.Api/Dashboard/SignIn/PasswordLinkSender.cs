@@ -1,4 +1,4 @@
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.SignIn;

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Lists;
-using Admin.Api.Languages;
 using Admin.Data.Lists;
+using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Users;
 

@@ -1,4 +1,4 @@
-using Admin.Api.Languages;
+using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Users;
 
@@ -49,7 +49,7 @@ internal sealed class RightsForm
     internal static SavedField[] ListSaved(User user)
     {
         var roles = user.Groups.ToDictionary(group => $"{group.Id}", group => Roles.GetLabel(group));
-        var permissions = Access.Permissions.All.ToDictionary(permission => permission.Name, permission => T(permission.Label));
+        var permissions = Application.Access.Permissions.All.ToDictionary(permission => permission.Name, permission => T(permission.Label));
         return
         [
             SavedField.Line("role", T("Role"), Roles.Find(user)) with

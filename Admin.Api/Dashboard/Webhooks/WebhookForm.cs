@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
 using Admin.Data.Webhooks;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 

@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Insights;
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using Admin.Data.Insights;
 using Admin.Data.Sending;
 using Microsoft.AspNetCore.RateLimiting;

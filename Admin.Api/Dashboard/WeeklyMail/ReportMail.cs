@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using Admin.Data.Insights;
 using Microsoft.AspNetCore.Html;
 using MimeKit;

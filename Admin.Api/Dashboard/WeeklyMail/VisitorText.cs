@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ProductPlatform.Web.Visits;
+using ProductPlatform.Text.Links;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
 

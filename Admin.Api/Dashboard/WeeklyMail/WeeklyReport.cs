@@ -1,8 +1,7 @@
 using Admin.Api.Dashboard.Insights;
-using Admin.Api.Languages;
 using Admin.Data.Insights;
+using Admin.Languages;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Pictures;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
 

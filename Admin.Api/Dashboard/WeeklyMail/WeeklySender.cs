@@ -1,4 +1,4 @@
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using Admin.Data.Sending;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;

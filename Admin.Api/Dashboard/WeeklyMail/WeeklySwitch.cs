@@ -1,4 +1,4 @@
-using Admin.Api.Mail;
+using Admin.Application.Mail;
 using Admin.Data.Sending;
 
 namespace Admin.Api.Dashboard.WeeklyMail;

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.PythonPair.Input;
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ProductPlatform.Database.Searching;
 
 namespace Admin.Api.PythonPair.Products;
 

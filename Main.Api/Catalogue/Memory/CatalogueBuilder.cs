@@ -1,5 +1,5 @@
 using Main.Data.Browsing;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue.Memory;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue.Memory;
 

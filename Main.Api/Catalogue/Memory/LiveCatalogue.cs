@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue.Memory;
 

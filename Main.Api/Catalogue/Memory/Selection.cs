@@ -1,4 +1,4 @@
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue.Memory;
 

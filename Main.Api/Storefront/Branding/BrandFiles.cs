@@ -1,5 +1,4 @@
 using ProductPlatform.Catalogue;
-using ProductPlatform.Pictures;
 
 namespace Main.Api.Storefront.Branding;
 

@@ -1,7 +1,7 @@
 using Main.Api.Catalogue;
 using Main.Api.Catalogue.Memory;
 using Microsoft.Extensions.Primitives;
-using ProductPlatform.Database.MemorySearch;
+using ProductPlatform.Search;
 
 namespace Main.Api.Storefront.Caching;
 

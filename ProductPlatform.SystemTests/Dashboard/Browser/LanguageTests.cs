@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using ProductPlatform.Text.Languages;
 using ProductPlatform.UnitTests.Pages;
-using ProductPlatform.Web.Languages;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Dashboard.Browser;
@@ -89,7 +89,7 @@ public sealed partial class LanguageTests(BrowserFixture dashboard) : IClassFixt
     /// <summary>Returns patterns of the English texts whose translation differs.</summary>
     private static List<Regex> English(string language)
     {
-        var (pages, scripts) = new PageSources("Admin.Api", "Languages", "admin").ReadTranslations(language);
+        var (pages, scripts) = new PageSources("Admin.Api", "Admin.Languages", "admin").ReadTranslations(language);
         return
         [
             .. pages

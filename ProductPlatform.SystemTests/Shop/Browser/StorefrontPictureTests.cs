@@ -1,5 +1,5 @@
 using NetVips;
-using ProductPlatform.Pictures;
+using ProductPlatform.Catalogue;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Shop.Browser;

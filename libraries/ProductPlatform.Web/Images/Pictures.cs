@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Microsoft.Extensions.FileProviders;
 using Microsoft.Net.Http.Headers;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
 namespace ProductPlatform.Web.Images;

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Text.Links;
 
 namespace ProductPlatform.Web.Texts;
 

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Markdig.Renderers.Html;
 using Markdig.Syntax.Inlines;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Pictures;
 using ProductPlatform.Web.Images;
 
 namespace ProductPlatform.Web.Texts;

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Markdig.Helpers;
 using Markdig.Parsers;
 using Markdig.Syntax.Inlines;
+using ProductPlatform.Text.Links;
 
 namespace ProductPlatform.Web.Texts;
 

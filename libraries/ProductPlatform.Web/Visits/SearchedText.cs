@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using ProductPlatform.Text.Links;
 
 namespace ProductPlatform.Web.Visits;
 
@@ -15,7 +16,7 @@ public static partial class SearchedText
         // Normalization refuses U+FFFE. It turns full-width signs and digits into those that the patterns know.
         var text = Invisible.Replace(typed, "").Normalize(NormalizationForm.FormKC).ToLowerInvariant();
         text = Spaces.Replace(text, " ").Trim();
-        if (text.Length == 0 || EmailAddress.IsMatch(text) || PhoneNumbers.OccursIn(text))
+        if (text.Length == 0 || EmailAddress.IsMatch(text) || TypedPhoneNumbers.OccursIn(text))
             return null;
 
         return string.Concat(text.EnumerateRunes().Take(MaxLength)).TrimEnd();

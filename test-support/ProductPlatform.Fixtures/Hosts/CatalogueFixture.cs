@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;

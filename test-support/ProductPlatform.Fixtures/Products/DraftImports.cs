@@ -7,13 +7,13 @@ internal static class DraftImports
     /// <summary>Imports products without a file.</summary>
     internal static Task<ImportResult?> ImportAsync(
         this ProductImporter importer,
-        IReadOnlyList<ProductDraft> drafts,
+        IReadOnlyList<ImportedProduct> drafts,
         string actor,
         CancellationToken cancellationToken,
         Action<ImportResult>? record = null
     ) =>
         importer.ImportAsync(
-            new ImportJob(actor, _ => Task.FromResult<IReadOnlyList<ProductDraft>?>(drafts)) { Record = record },
+            new ImportJob(actor, _ => Task.FromResult<IReadOnlyList<ImportedProduct>?>(drafts)) { Record = record },
             cancellationToken
         );
 }

@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Products.Bulk;
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
 

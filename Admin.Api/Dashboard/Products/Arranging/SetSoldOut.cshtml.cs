@@ -1,7 +1,7 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Spreadsheets;
 using Admin.Data.Shop;
+using Admin.Importing.Spreadsheets;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Arranging;

@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;

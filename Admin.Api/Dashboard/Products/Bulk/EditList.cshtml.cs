@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Fields;
 using Admin.Data.Shop;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;

@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
-using Admin.Api.Languages;
+using Admin.Importing.Fields;
+using Admin.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;

@@ -1,5 +1,5 @@
-using Admin.Api.Fields;
-using Admin.Api.Languages;
+using Admin.Importing.Fields;
+using Admin.Languages;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Editing;
-using Admin.Api.Pictures.Copying;
+using Admin.Application.Pictures.Copying;
 using Admin.Data.Pictures;
 
 namespace Admin.Api.Dashboard.Products.Copying;

@@ -1,8 +1,8 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Fields;
 using Admin.Data.Insights;
 using Admin.Data.Shop;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Editing;

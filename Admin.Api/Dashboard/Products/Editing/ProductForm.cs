@@ -1,4 +1,4 @@
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
@@ -150,7 +150,7 @@ internal sealed class ProductForm
                 .Products.AsNoTracking()
                 .WithSkus(Texts[ProductField.Sku].Trim())
                 .SingleOrDefaultAsync(page.HttpContext.RequestAborted);
-            page.ModelState.AddModelError(ProductField.Sku.Name, owner is null ? SkuInUseAttribute.Message : SkuField.DescribeUse(owner));
+            page.ModelState.AddModelError(ProductField.Sku.Name, owner is null ? SkuInUseAttribute.Message : SkuField.DescribeUse(owner.ToSnapshot()));
             return null;
         }
     }

@@ -1,6 +1,6 @@
-using Admin.Api.Fields;
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
+using Admin.Importing.Columns;
+using Admin.Importing.Fields;
+using Admin.Importing.Planning;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

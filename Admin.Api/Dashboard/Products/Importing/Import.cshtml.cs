@@ -1,8 +1,9 @@
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
-using Admin.Api.Pictures.Copying;
-using Admin.Api.Spreadsheets;
+using Admin.Application.Imports;
+using Admin.Application.Pictures.Copying;
 using Admin.Data.Shop;
+using Admin.Importing.Columns;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Importing;
@@ -121,7 +122,7 @@ internal sealed class ImportModel(
         };
         return importer.ImportAsync(job, cancellationToken);
 
-        async Task<IReadOnlyList<ProductDraft>?> PlanDraftsAsync(CancellationToken token)
+        async Task<IReadOnlyList<ImportedProduct>?> PlanDraftsAsync(CancellationToken token)
         {
             await PlanAsync(table, token);
             var isConfirmed = !table.Settings.HasPreview || Form.Confirms(Plan!, Request.Form);

@@ -1,5 +1,5 @@
-using Admin.Api.Spreadsheets;
 using Admin.Data.Uploads;
+using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

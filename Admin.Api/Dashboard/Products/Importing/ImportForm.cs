@@ -1,7 +1,7 @@
-using Admin.Api.Fields;
-using Admin.Api.Importing;
-using Admin.Api.Importing.Columns;
-using Admin.Api.Importing.Formats;
+using Admin.Importing.Columns;
+using Admin.Importing.Fields;
+using Admin.Importing.Formats;
+using Admin.Importing.Planning;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Importing;
-using Admin.Api.Languages;
+using Admin.Importing.Planning;
+using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.IO.Compression;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

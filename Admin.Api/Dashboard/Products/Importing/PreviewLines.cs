@@ -1,5 +1,5 @@
-using Admin.Api.Importing;
-using Admin.Api.Spreadsheets;
+using Admin.Importing.Planning;
+using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

@@ -1,4 +1,4 @@
-using Admin.Api.Importing;
+using Admin.Importing.Planning;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 

@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Audit;
-using Admin.Api.Fields;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Revisions;

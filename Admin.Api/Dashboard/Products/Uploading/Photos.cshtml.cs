@@ -1,9 +1,8 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Api.Fields;
 using Admin.Data.Shop;
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Pictures;
 
 namespace Admin.Api.Dashboard.Products.Uploading;
 
@@ -108,7 +107,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         }
 
         var currency = (await shop.ReadAsync(cancellationToken)).Currency;
-        List<ProductDraft> drafts = [];
+        List<ImportedProduct> drafts = [];
         List<FieldError> errors = [];
         foreach (var (index, names) in galleries.Index())
         {
@@ -124,7 +123,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             };
             var input = CheckedContent.Parse(texts, stored: null);
             errors.AddRange(input.Errors.Select(field => new FieldError(index, field.Key, string.Join(' ', field.Value))));
-            drafts.Add(new ProductDraft(null, input.Content, 0));
+            drafts.Add(new ImportedProduct(null, input.Content, 0));
         }
 
         // A page that was opened before an upgrade reads only the members of the first error.
@@ -200,7 +199,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             TempData.Add(Flash.WarnAboutCurrency(this, first));
     }
 
-    private async Task AddAsync(List<ProductDraft> drafts, bool hidden, CancellationToken cancellationToken)
+    private async Task AddAsync(List<ImportedProduct> drafts, bool hidden, CancellationToken cancellationToken)
     {
         var result = await importer.AddAsync(
             drafts.ConvertAll(draft => draft with { IsHidden = hidden }),
@@ -218,7 +217,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         this.MarkAsAdded(Counted(drafts.Count, "{0} product", "{0} products"), flash.Url!);
     }
 
-    private ProductDraft Draft(string picture, string file) =>
+    private ImportedProduct Draft(string picture, string file) =>
         new(null, new ProductContent(PhotoTitle.From(file), pictures.GetAddress(picture)), 0);
 
     private void Record(ImportResult result) =>

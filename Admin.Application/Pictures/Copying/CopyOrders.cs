@@ -1,0 +1,39 @@
+using Admin.Data.Pictures;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Application.Pictures.Copying;
+
+/// <summary>Orders copies of the pictures that products link from other sites.</summary>
+public sealed class CopyOrders(AdminDbContext db, PictureCopies copies, CopyService service, IOptions<StorefrontOptions> storefront)
+{
+    /// <summary>Whether another site serves a picture. If the shop's address is unknown, each address of an uploaded picture counts as its own.</summary>
+    public bool IsElsewhere(string picture) =>
+        ProductDetails.IsWebLink(picture)
+        && (
+            storefront.Value.Address is { } shop
+                ? !picture.StartsWith(shop.TrimEnd('/') + PictureName.Path + "/", StringComparison.OrdinalIgnoreCase)
+                : PictureName.FromAddress(picture) is null
+        );
+
+    /// <summary>Returns the number of pictures that now wait.</summary>
+    public async Task<int> AddAsync(IEnumerable<int> products, string actor, CancellationToken cancellationToken)
+    {
+        var count = await copies.AddAsync(products, IsElsewhere, actor, cancellationToken);
+        db.AfterCommit(service.Wake);
+        return count;
+    }
+}
+
+public static class CopyingExtensions
+{
+    public static void AddPictureCopying(this IHostApplicationBuilder builder)
+    {
+        builder.AddSettings<CopyOptions>(CopyOptions.SectionName);
+        builder.Services.AddScoped<PictureCopies>();
+        builder.Services.AddScoped<CopyOrders>();
+        builder.Services.AddScoped<PictureCopier>();
+        builder.Services.AddSingleton<PictureDownloader>();
+        builder.Services.AddSingleton<CopyService>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<CopyService>());
+    }
+}

@@ -1,0 +1,103 @@
+using System.Security.Cryptography;
+using Admin.Data.Pictures;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Pictures;
+
+namespace Admin.Application.Pictures;
+
+/// <summary>Stores uploaded pictures. A picture that is uploaded again keeps its name and gets new files, which repairs damaged ones.</summary>
+public sealed class PictureUploads(
+    StoredPictures pictures,
+    IPictureStorage storage,
+    PictureConverter converter,
+    IOptions<StorefrontOptions> storefront
+)
+{
+    /// <param name="file">A stream that supports seeking.</param>
+    /// <exception cref="PictureException">The file was not stored.</exception>
+    public async Task<StoredPicture> SaveAsync(Stream file, string? fileName, string actor, CancellationToken cancellationToken)
+    {
+        await PictureLimits.CheckLengthAsync(file, cancellationToken);
+        file.Position = 0;
+        var name = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellationToken))[..PictureName.Length];
+        try
+        {
+            var picture = await converter.ConvertAsync(file, cancellationToken);
+            var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length + picture.Preview.Length;
+            var stored = await pictures.AddAsync(
+                name,
+                picture.Width,
+                picture.Height,
+                size,
+                actor,
+                isNew => SaveFilesAsync(name, picture, isNew),
+                cancellationToken
+            );
+            if (!string.IsNullOrWhiteSpace(fileName))
+            {
+                await pictures.AddFileNameAsync(name, fileName, cancellationToken);
+            }
+
+            return stored;
+        }
+        catch (PictureStorageException exception)
+        {
+            throw new PictureException(exception.IsFull ? PictureFault.StorageFull : PictureFault.Unavailable, exception);
+        }
+    }
+
+    /// <summary>Treats a chosen picture as uploaded again, so that it isn't deleted as unused before a product has it.</summary>
+    public Task KeepAsync(string image, string actor, CancellationToken cancellationToken) =>
+        PictureName.FromAddress(image) is { } name ? pictures.RenewAsync(name, actor, cancellationToken) : Task.CompletedTask;
+
+    /// <summary>Returns the image of products with this picture.</summary>
+    public string GetAddress(string name) => GetFileAddress(PictureName.LargeFile(name));
+
+    public string GetSmallAddress(string name) => GetFileAddress(PictureName.SmallFile(name));
+
+    /// <summary>If a file can't be stored, it deletes those of a new picture, because the clean-up finds only pictures with a row.</summary>
+    private async Task SaveFilesAsync(string name, ConvertedPicture picture, bool isNew)
+    {
+        (string Name, byte[] Content)[] files =
+        [
+            (PictureName.SmallFile(name), picture.Small),
+            (PictureName.MediumFile(name), picture.Medium),
+            (PictureName.PreviewFile(name), picture.Preview),
+            (PictureName.LargeFile(name), picture.Large),
+        ];
+        Stack<string> added = [];
+        try
+        {
+            foreach (var file in files)
+            {
+                // The storage has a deadline of its own. A client that leaves must not stop the work between two files.
+                await storage.SaveAsync(file.Name, file.Content, CancellationToken.None);
+                added.Push(file.Name);
+            }
+        }
+        catch (PictureStorageException) when (isNew)
+        {
+            foreach (var file in added)
+                await storage.DeleteAsync(file, CancellationToken.None);
+            throw;
+        }
+    }
+
+    private string GetFileAddress(string file) => PictureAddresses.Create(storefront.Value.Address, file);
+}
+
+public static class PictureUploadExtensions
+{
+    public static void AddPictureUploads(this IHostApplicationBuilder builder)
+    {
+        builder.AddPictureStorage();
+        builder.Services.AddScoped<StoredPictures>();
+        builder.Services.AddScoped<PictureUploads>();
+        builder.Services.AddSingleton<PictureConverter>();
+        builder.Services.AddSingleton<ProductPictures>();
+        builder.Services.AddScoped<PublicPictures>();
+        builder.Services.AddScoped<PictureAddresses>();
+        builder.Services.AddHostedService<MovedPictures>();
+        builder.Services.AddHostedService<MissingPreviews>();
+    }
+}

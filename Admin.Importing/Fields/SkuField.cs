@@ -1,0 +1,17 @@
+using ProductPlatform.Catalogue;
+
+namespace Admin.Importing.Fields;
+
+public sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SKU"))
+{
+    public override Vocabulary Headings { get; } =
+        new(
+            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference",
+            "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
+        );
+
+    public override Vocabulary LikelyHeadings { get; } = new("public reference, COD");
+
+    public static string DescribeUse(ProductSnapshot owner) =>
+        T("The SKU “{0}” belongs to {1} (#{2}). Choose another one.", owner.Content.Details.Sku, owner.Content.Title, owner.Id);
+}

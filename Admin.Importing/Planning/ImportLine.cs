@@ -1,0 +1,68 @@
+using Admin.Importing.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Importing.Planning;
+
+public enum RowOutcome
+{
+    Added,
+    Changed,
+    Unchanged,
+
+    /// <summary>A variant or a further picture of the product in another row.</summary>
+    Variant,
+
+    /// <summary>Left out on purpose. There is nothing to correct.</summary>
+    Skipped,
+
+    /// <summary>Left out because of errors.</summary>
+    Wrong,
+}
+
+/// <summary>What an import does with one filled row.</summary>
+/// <param name="Draft">The product to add or to change. It's incomplete for rows that aren't imported.</param>
+public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct Draft)
+{
+    /// <summary>The current product; null for a new one.</summary>
+    public ProductSnapshot? Before { get; init; }
+
+    /// <summary>Why the outcome is <see cref="RowOutcome.Skipped"/>.</summary>
+    public string? Reason { get; init; }
+
+    public IReadOnlyList<string> Errors { get; init; } = [];
+
+    /// <summary>What the user should check. The row is imported anyway.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    public bool IsWrong => Outcome == RowOutcome.Wrong;
+
+    public bool IsImported => Outcome is RowOutcome.Added or RowOutcome.Changed or RowOutcome.Unchanged;
+
+    public bool BecomesVisible => IsImported && Before is { IsHidden: true } && Draft.IsHidden == false;
+
+    public bool BecomesHidden => IsImported && Before is { IsHidden: false } && Draft.IsHidden == true;
+
+    /// <summary>What an outdated file would take back without the user's intent.</summary>
+    public IEnumerable<string> FindReversals()
+    {
+        if (!IsImported || Before?.Content is not { } before)
+            yield break;
+
+        if (Draft.Content.Display.GetAvailability() < before.Display.GetAvailability())
+            yield return T("Offered again");
+        if (before.Details.GetPricing().IsReduced is var wasReduced && wasReduced != Draft.Content.Details.GetPricing().IsReduced)
+            yield return wasReduced ? T("Sale ends") : T("Sale starts");
+    }
+
+    public string Action =>
+        Outcome switch
+        {
+            RowOutcome.Added => T("Add"),
+            RowOutcome.Changed => T("Change #{0}", Draft.Id),
+            RowOutcome.Unchanged => T("#{0} unchanged", Draft.Id),
+            _ => T("Skip"),
+        };
+
+    public static ImportLine WithoutProduct(int number, RowOutcome outcome, string text) =>
+        new(number, outcome, new ImportedProduct(null, new ProductContent(Excerpt.From(text), ""), 0));
+}

@@ -1,0 +1,13 @@
+namespace ProductPlatform.Catalogue;
+
+/// <summary>A stored product as imports and exports see it, without its entity.</summary>
+public sealed class ProductSnapshot(int id, ProductContent content, bool isHidden, ulong likes)
+{
+    public int Id => id;
+
+    public ProductContent Content => content;
+
+    public bool IsHidden => isHidden;
+
+    public ulong Likes => likes;
+}
