@@ -87,7 +87,7 @@ internal sealed record ChaosOptions(TimeSpan Duration, int Seed, int Clients)
 
     /// <summary>
     /// The additional time for messages without an ID. A redelivered one waits until no other consumer can acknowledge the same message
-    /// (docs/contribute/decisions.md#messages-without-an-id).
+    /// (docs/integrate/messages.md#messages-without-an-id).
     /// </summary>
     public TimeSpan WithoutIdWithin { get; init; } = TimeSpan.FromSeconds(40);
 

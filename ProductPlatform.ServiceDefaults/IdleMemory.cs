@@ -12,7 +12,7 @@ public sealed class IdleMemoryOptions
 
 /// <summary>
 /// Returns unused memory to the system when a process has become quiet after some work. .NET collects garbage only while a process
-/// allocates, so an idle one would keep what an import has needed (docs/contribute/decisions.md#settings-save-the-idle-memory).
+/// allocates, so an idle one would keep what an import has needed (docs/deploy/servers.md#idle-processes).
 /// </summary>
 internal sealed partial class IdleMemory(IOptions<IdleMemoryOptions> options, TimeProvider time, ILogger<IdleMemory> logger)
     : BackgroundService

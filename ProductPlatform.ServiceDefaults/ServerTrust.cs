@@ -9,6 +9,7 @@ namespace ProductPlatform.ServiceDefaults;
 /// Verifies that the certificate of a TLS server was issued by a trusted CA and for the name of the server. Otherwise, it throws an
 /// exception that says what to do, which ends the handshake before a password is sent.
 /// </summary>
+/// <remarks>RabbitMQ.Client would accept any host name, and MySqlConnector an expired certificate of a known CA.</remarks>
 /// <param name="setting">The setting with the path of the CA file, for the exception message.</param>
 /// <param name="caFile">A PEM file with trusted CAs. They replace the CAs that this machine trusts.</param>
 /// <param name="anyName">Whether to accept certificates that were issued for another name.</param>

@@ -2,7 +2,10 @@ using Microsoft.Net.Http.Headers;
 
 namespace Admin.Api.Http;
 
-/// <summary>The entity tag of a product, <c>"version-likes"</c>. Updates compare only the version.</summary>
+/// <summary>
+/// The entity tag of a product, <c>"version-likes"</c>. Updates compare only the version, because a popular product constantly gets new
+/// likes and could never be edited.
+/// </summary>
 internal static class ProductTag
 {
     internal static string Create(Product product) => $"\"{product.Version}-{product.Likes}\"";

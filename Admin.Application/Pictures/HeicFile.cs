@@ -3,7 +3,10 @@ using NetVips;
 
 namespace Admin.Application.Pictures;
 
-/// <summary>Reads HEIC, the format of iPhone photos. NetVips can't decode it.</summary>
+/// <summary>
+/// Reads HEIC, the format of iPhone photos, with Magick.NET, because NetVips lacks its patented codec. Don't use Magick.NET for other
+/// formats: each further decoder could have vulnerabilities.
+/// </summary>
 internal static class HeicFile
 {
     internal static readonly MagickReadSettings Settings = new() { Format = MagickFormat.Heic };

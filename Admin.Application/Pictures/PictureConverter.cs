@@ -11,8 +11,8 @@ namespace Admin.Application.Pictures;
 public sealed record ConvertedPicture(byte[] Large, byte[] Medium, byte[] Small, byte[] Preview, int Width, int Height);
 
 /// <summary>
-/// Converts uploaded pictures to WebP without metadata. A large picture needs up to 800 MB of memory, so one thread converts them in the
-/// order of their arrival.
+/// Converts uploaded pictures to WebP without metadata, with libvips, which reads AVIF and needs less time and memory than SkiaSharp. A
+/// large picture still needs up to 800 MB, so one thread converts them in the order of their arrival.
 /// </summary>
 public sealed class PictureConverter : IDisposable
 {

@@ -7,8 +7,8 @@ namespace Admin.Data.Likes;
 
 /// <summary>
 /// Compares Admin's like counts with the likes in Main and corrects them. The inbox shows which likes have been applied. A correction adds
-/// the missing messages to the inbox, so a message that arrives later is a duplicate. For the proof that this is correct under traffic, see
-/// docs/contribute/decisions.md#likes-are-reconciled-by-message-id.
+/// the missing messages to the inbox, so a message that arrives later is a duplicate. See
+/// docs/contribute/decisions.md#repairs-bypass-the-broker.
 /// </summary>
 public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOptions> options, TimeProvider time)
 {

@@ -3,7 +3,7 @@ namespace Admin.Data.Pictures;
 /// <summary>An uploaded picture. Its files are in the picture storage.</summary>
 public sealed class StoredPicture
 {
-    /// <summary>A hash of the uploaded file.</summary>
+    /// <summary>A hash of the uploaded file, so that browsers can cache it forever and the same photo is stored once.</summary>
     public required string Name { get; init; }
 
     /// <summary>The width of the large picture in pixels.</summary>

@@ -50,7 +50,10 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
     /// <summary>Returns the first column of a field; null if the plan doesn't use one.</summary>
     public int? FindColumn(ProductField field) => field == ProductField.Id && !UsesIds ? null : Table.Map.Find(field);
 
-    /// <summary>Identifies what the plan saves: each new product, and the old and new values of each change.</summary>
+    /// <summary>
+    /// Identifies what the plan saves: each new product, and the old and new values of each change. A plan is too large for a form, so the
+    /// confirmation plans again and compares this value.
+    /// </summary>
     public string GetFingerprint()
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -3,7 +3,10 @@ namespace ProductPlatform.Server.Copies;
 /// <summary>A server that has become the live shop after another one.</summary>
 internal sealed record Successor(string Series, DateTimeOffset Since);
 
-/// <summary>Reads from the copies which server has replaced which. Among those that were restored from each other, the last to become live counts.</summary>
+/// <summary>
+/// Reads from the off-site backups which server has replaced which. Of the servers that were restored from each other, the one that became
+/// live last is the live shop. DNS isn't asked, because a wrong answer would silence the real shop.
+/// </summary>
 /// <param name="copies">All copies, the oldest first.</param>
 internal sealed class Succession(IReadOnlyList<Copy> copies)
 {

@@ -18,7 +18,10 @@ public sealed class InternalOptions
     }
 }
 
-/// <summary>The internal API, with which the processes of the platform communicate. It requires a shared secret.</summary>
+/// <summary>
+/// The internal API, with which the processes of the platform communicate. It requires a shared secret instead of an API token, because
+/// tokens are in Admin's database, and Main must answer without it.
+/// </summary>
 public static partial class InternalExtensions
 {
     private const string Root = "/internal";

@@ -23,7 +23,10 @@ internal sealed class ProviderOptions : IValidatableObject
     /// <summary>The claim whose values <see cref="Roles"/> contains, or a path such as <c>realm_access.roles</c>.</summary>
     public string RoleClaim { get; set; } = "roles";
 
-    /// <summary>The values of the claim for each role, separated by commas. If it is empty, the dashboard manages the roles.</summary>
+    /// <summary>
+    /// The values of the claim for each role, separated by commas. If it is empty, the dashboard manages the roles. The role is the key,
+    /// because a group such as <c>/shop/editors</c> isn't a valid name of a variable.
+    /// </summary>
     public Dictionary<string, string> Roles { get; set; } = [];
 
     /// <summary>The role of users for whom <see cref="Roles"/> has none. Without it, they can't sign in.</summary>

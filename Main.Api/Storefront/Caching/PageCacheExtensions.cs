@@ -28,6 +28,8 @@ internal static class PageCacheExtensions
 
         // These responses contain no token that their compressed size could reveal (BREACH).
         builder.Services.AddResponseCompression(compression => compression.EnableForHttps = true);
+
+        // A lower level is faster, but the size matters more on a phone.
         builder.Services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         builder.Services.Configure<GzipCompressionProviderOptions>(gzip => gzip.Level = CompressionLevel.Optimal);
     }

@@ -5,7 +5,8 @@ namespace ProductPlatform.Database.Catalogue;
 
 /// <summary>
 /// Reads and filters by <see cref="Category"/>. The indexes find the candidates with the collation of the column, and an exact comparison
-/// with the stored spellings selects among them. The database therefore needs no rule of its own for case.
+/// with the stored spellings selects among them. The database therefore needs no rule of its own for case. A stored key would be missing in
+/// rows that the previous release writes.
 /// </summary>
 public static class CategoryQueries
 {

@@ -14,7 +14,7 @@ public sealed class ChangeCount
 
 /// <summary>
 /// Maintains the version of the products in a database. Every transaction that changes products increments it, so that a reader can check
-/// whether a cache is current without reading the products (docs/contribute/decisions.md#lists-from-memory-checked-by-version).
+/// whether a cache is current without reading the products (docs/contribute/decisions.md#caches-are-invalidated-by-a-version).
 /// </summary>
 public static class ChangeCounter
 {

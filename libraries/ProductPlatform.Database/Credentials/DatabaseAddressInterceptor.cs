@@ -5,7 +5,8 @@ namespace ProductPlatform.Database.Credentials;
 
 /// <summary>
 /// Applies the current address and credentials of the database whenever a context opens a connection. Contexts are long-lived, because they
-/// are pooled, and they retry failed operations.
+/// are pooled, and they retry failed operations. MySqlConnector's password callback isn't enough, because a secret can also have a new user
+/// or host.
 /// </summary>
 internal sealed class DatabaseAddressInterceptor(DatabaseAddresses addresses, PrimaryFinder primary) : DbConnectionInterceptor
 {

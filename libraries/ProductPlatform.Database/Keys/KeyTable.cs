@@ -4,7 +4,10 @@ using Microsoft.AspNetCore.DataProtection.Repositories;
 
 namespace ProductPlatform.Database.Keys;
 
-/// <summary>Stores the data protection keys in the database, so that all replicas share them and they survive a restart.</summary>
+/// <summary>
+/// Stores the data protection keys in the database, so that all replicas share them and they survive a restart. The EF Core package for
+/// this would write unencrypted keys to the debug log.
+/// </summary>
 internal sealed class KeyTable<TContext>(IServiceScopeFactory scopes, TimeProvider time) : IXmlRepository
     where TContext : DbContext
 {

@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Text.Languages;
 
-/// <summary>Translates the texts of pages to the language of the request. The English text is the key and the default.</summary>
+/// <summary>
+/// Translates the texts of pages to the language of the request. The English text is the key and the default. The files are JSON, because
+/// <c>.resx</c> ignores case in keys and has no plurals.
+/// </summary>
 /// <param name="place">A type in the namespace of the embedded translation files. Each file, such as <c>de.json</c>, adds a language.</param>
 public sealed class Translations(Type place)
 {

@@ -1,6 +1,9 @@
 namespace ProductPlatform.Web.Json;
 
-/// <summary>Writes the JSON that existing clients expect: compact, unescaped, and without a charset in the content type.</summary>
+/// <summary>
+/// Writes the JSON that existing clients expect: compact, unescaped, and without a charset in the content type. <c>TypedResults.Json</c>
+/// would send it in chunks, without a Content-Length.
+/// </summary>
 public static class CompactJson
 {
     public const string MediaType = "application/json";

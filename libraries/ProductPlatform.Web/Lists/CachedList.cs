@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace ProductPlatform.Web.Lists;
 
-/// <summary>The serialized form of a list, for all requests (docs/contribute/decisions.md#lists-from-memory-checked-by-version).</summary>
+/// <summary>The serialized form of a list, for all requests (docs/contribute/decisions.md#caches-are-invalidated-by-a-version).</summary>
 public sealed record CachedList(ReadOnlyMemory<byte> Body, string Tag)
 {
     /// <summary>The length of the longest list that is cached. Its size is a few megabytes.</summary>
