@@ -39,15 +39,15 @@ internal sealed class DjangoDatabase(DbConnection connection)
             : ReadPagesAsync<UserRow>(string.Join(", ", columns.Intersect(["id", "name", "email"])), "products_user", cancellationToken);
     }
 
-    internal async Task<List<ImportedGroup>> ReadGroupsAsync(CancellationToken cancellationToken)
+    internal async Task<List<DjangoGroup>> ReadGroupsAsync(CancellationToken cancellationToken)
     {
         var permissions = await ReadPermissionsAsync("auth_group_permissions", "group_id", cancellationToken);
         var groups = await QueryAsync<(int Id, string Name)>("SELECT id, name FROM auth_group ORDER BY id", cancellationToken);
-        return [.. groups.Select(group => new ImportedGroup(group.Name, [.. permissions[group.Id].Distinct()]))];
+        return [.. groups.Select(group => new DjangoGroup(group.Name, [.. permissions[group.Id].Distinct()]))];
     }
 
     /// <param name="keepIds">Whether to keep the IDs because likes refer to these accounts.</param>
-    internal async IAsyncEnumerable<ImportedAccount> ReadAccountsAsync(
+    internal async IAsyncEnumerable<DjangoAccount> ReadAccountsAsync(
         bool keepIds,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )

@@ -16,14 +16,14 @@ internal interface IRow
 [method: ExplicitConstructor]
 internal sealed record ProductRow(int Id, string Title, string Image, long Likes) : IRow
 {
-    internal ImportedProduct ToProduct(ulong likesInMain) =>
+    internal DjangoProduct ToProduct(ulong likesInMain) =>
         new(Id, new ProductContent(Title, Image), (ulong)Math.Max(0, Likes), likesInMain);
 }
 
 [method: ExplicitConstructor]
 internal sealed record UserRow(int Id, string? Name, string? Email) : IRow
 {
-    internal ImportedUser ToUser() => new(Id, Name, Email);
+    internal DjangoUser ToUser() => new(Id, Name, Email);
 }
 
 [method: ExplicitConstructor]
@@ -41,7 +41,7 @@ internal sealed record AccountRow(
     DateTime? LastSignIn
 ) : IRow
 {
-    internal ImportedAccount ToAccount(bool keepId, IReadOnlyList<string> groups, IReadOnlyList<string> permissions) =>
+    internal DjangoAccount ToAccount(bool keepId, IReadOnlyList<string> groups, IReadOnlyList<string> permissions) =>
         new(
             keepId ? Id : null,
             UserName,

@@ -68,9 +68,9 @@ internal static class ImportCommand
     private static void AddImport(IHostApplicationBuilder builder)
     {
         builder.AddUsers();
-        builder.Services.AddScoped<ProductImport>();
-        builder.Services.AddScoped<UserImport>();
-        builder.Services.AddScoped<AccountImport>();
+        builder.Services.AddScoped<DjangoProductImport>();
+        builder.Services.AddScoped<DjangoUserImport>();
+        builder.Services.AddScoped<DjangoAccountImport>();
         builder.Services.AddScoped<PairImport>();
     }
 }

@@ -6,7 +6,7 @@ namespace Admin.Worker.Import;
 /// Imports users, accounts and products of the Python services. Each page is stored in its own transaction. If the import is interrupted,
 /// run it again: it adds what is missing.
 /// </summary>
-internal sealed class PairImport(ProductImport products, UserImport users, AccountImport accounts)
+internal sealed class PairImport(DjangoProductImport products, DjangoUserImport users, DjangoAccountImport accounts)
 {
     /// <summary>The number of rows added, by kind.</summary>
     internal List<(string What, int Count)> Added { get; } = [];
@@ -44,7 +44,7 @@ internal sealed class PairImport(ProductImport products, UserImport users, Accou
         return problems;
     }
 
-    private async Task<int> StoreAsync<T>(string what, IAsyncEnumerable<T[]> pages, Func<T[], Task<ImportOutcome>> store, TextWriter output)
+    private async Task<int> StoreAsync<T>(string what, IAsyncEnumerable<T[]> pages, Func<T[], Task<DjangoImportOutcome>> store, TextWriter output)
     {
         var (read, added, problems) = (0, 0, 0);
         await foreach (var page in pages)

@@ -1,4 +1,5 @@
 using Main.Data.Browsing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Pictures;

@@ -19,7 +19,7 @@ public sealed class ProductIdTests
 
         await using var db = scenario.OpenAdmin();
         // The reader stays until the end of the test, so waiting for it would never end.
-        await new ProductImport(db, TimeProvider.System).ReserveIdsAsync(1000, CancellationToken.None).WaitAsync(Eventually.Timeout);
+        await new DjangoProductImport(db, TimeProvider.System).ReserveIdsAsync(1000, CancellationToken.None).WaitAsync(Eventually.Timeout);
 
         Assert.Equal(0, await db.Products.CountAsync());
         var product = new Product { Title = "t", Image = "i" };

@@ -92,10 +92,10 @@ public sealed class ImportedAccountTests(DashboardFixture dashboard) : IClassFix
 
     private async Task<int> ImportAsync(string name, string email)
     {
-        var account = new ImportedAccount(null, name, new string('n', 301), email, "!", true, false, true, DateTime.UtcNow, null, [], []);
+        var account = new DjangoAccount(null, name, new string('n', 301), email, "!", true, false, true, DateTime.UtcNow, null, [], []);
         await dashboard.WithAsync(async services =>
         {
-            var import = ActivatorUtilities.CreateInstance<AccountImport>(services);
+            var import = ActivatorUtilities.CreateInstance<DjangoAccountImport>(services);
             Assert.Equal(1, (await import.StoreAsync(account, CancellationToken.None)).Added);
         });
         return await dashboard.QueryAsync(db => db.Users.Where(user => user.Email == email).Select(user => user.Id).SingleAsync());

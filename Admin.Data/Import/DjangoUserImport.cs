@@ -1,12 +1,12 @@
 namespace Admin.Data.Import;
 
 /// <summary>Imports users with the IDs that likes refer to. Existing users are not changed.</summary>
-public sealed class UserImport(AdminDbContext db, TimeProvider time)
+public sealed class DjangoUserImport(AdminDbContext db, TimeProvider time)
 {
     /// <summary>The address for a user without a unique one.</summary>
     private static string GetPlaceholderEmail(int id) => $"user-{id}@{User.PlaceholderDomain}";
 
-    public Task<ImportOutcome> StoreAsync(IReadOnlyCollection<ImportedUser> users, CancellationToken cancellationToken) =>
+    public Task<DjangoImportOutcome> StoreAsync(IReadOnlyCollection<DjangoUser> users, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
@@ -33,12 +33,12 @@ public sealed class UserImport(AdminDbContext db, TimeProvider time)
 
                 db.Users.AddRange(added);
                 await db.SaveChangesAsync(token);
-                return new ImportOutcome(added.Count, problems);
+                return new DjangoImportOutcome(added.Count, problems);
             },
             cancellationToken
         );
 
-    private User Create(ImportedUser user, HashSet<string> free) =>
+    private User Create(DjangoUser user, HashSet<string> free) =>
         new()
         {
             Id = user.Id,
@@ -48,7 +48,7 @@ public sealed class UserImport(AdminDbContext db, TimeProvider time)
             DateJoined = time.GetUtcNow().UtcDateTime,
         };
 
-    private static bool IsSame(User existing, ImportedUser user) =>
+    private static bool IsSame(User existing, DjangoUser user) =>
         existing.Email == GetPlaceholderEmail(user.Id) || string.Equals(existing.Email, user.Email, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Shortens a name to the length of its column; null if it is empty.</summary>

@@ -3,10 +3,10 @@ using ProductPlatform.Catalogue;
 namespace Admin.Data.Import;
 
 /// <summary>Imports products with their IDs. Existing and deleted products are not changed.</summary>
-public sealed class ProductImport(AdminDbContext db, TimeProvider time)
+public sealed class DjangoProductImport(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Stores the products that don't exist yet, each with its history and its event.</summary>
-    public Task<ImportOutcome> StoreAsync(IReadOnlyCollection<ImportedProduct> products, CancellationToken cancellationToken) =>
+    public Task<DjangoImportOutcome> StoreAsync(IReadOnlyCollection<DjangoProduct> products, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
@@ -22,13 +22,13 @@ public sealed class ProductImport(AdminDbContext db, TimeProvider time)
                 added.ForEach(new ProductJournal(db, "import", now).AddCreated);
                 await ProductJournal.SaveAsync(db, token);
                 await db.SaveChangesAsync(token);
-                return new ImportOutcome(added.Count, []);
+                return new DjangoImportOutcome(added.Count, []);
             },
             cancellationToken
         );
 
     /// <summary>Likes that exist in Main are counted likes. The rest of Django's count becomes the initial count.</summary>
-    private static Product Create(ImportedProduct product, DateTime now) =>
+    private static Product Create(DjangoProduct product, DateTime now) =>
         new()
         {
             Id = product.Id,

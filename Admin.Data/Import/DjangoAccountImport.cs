@@ -1,11 +1,11 @@
 namespace Admin.Data.Import;
 
 /// <summary>Imports accounts and groups with their permissions. Existing accounts and groups are not changed.</summary>
-public sealed class AccountImport(AdminDbContext db, ILookupNormalizer normalizer)
+public sealed class DjangoAccountImport(AdminDbContext db, ILookupNormalizer normalizer)
 {
     /// <summary>Stores the groups whose names don't exist yet. A standard group without users is replaced by an imported group of that name,
     /// so that no imported user gets additional permissions.</summary>
-    public Task<ImportOutcome> StoreAsync(IReadOnlyCollection<ImportedGroup> groups, CancellationToken cancellationToken) =>
+    public Task<DjangoImportOutcome> StoreAsync(IReadOnlyCollection<DjangoGroup> groups, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
@@ -18,19 +18,19 @@ public sealed class AccountImport(AdminDbContext db, ILookupNormalizer normalize
                 var added = groups.ExceptBy(known, group => group.Name, StringComparer.OrdinalIgnoreCase).Select(Create).ToList();
                 db.Groups.AddRange(added);
                 await db.SaveChangesAsync(token);
-                return new ImportOutcome(added.Count, []);
+                return new DjangoImportOutcome(added.Count, []);
             },
             cancellationToken
         );
 
     /// <summary>Stores an account with a new user name. A user with the same email address and without an account gets it.</summary>
-    public Task<ImportOutcome> StoreAsync(ImportedAccount account, CancellationToken cancellationToken) =>
+    public Task<DjangoImportOutcome> StoreAsync(DjangoAccount account, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
                 var name = normalizer.NormalizeName(account.UserName);
                 if (await db.Users.AnyAsync(user => user.NormalizedUserName == name, token))
-                    return new ImportOutcome(0, []);
+                    return new DjangoImportOutcome(0, []);
 
                 List<string> problems = [];
                 var user = await FindOrAddAsync(account, problems, token);
@@ -48,12 +48,12 @@ public sealed class AccountImport(AdminDbContext db, ILookupNormalizer normalize
                 foreach (var group in await db.Groups.Where(group => account.Groups.Contains(group.Name)).ToListAsync(token))
                     user.Groups.Add(group);
                 await db.SaveChangesAsync(token);
-                return new ImportOutcome(1, problems);
+                return new DjangoImportOutcome(1, problems);
             },
             cancellationToken
         );
 
-    private async Task<User> FindOrAddAsync(ImportedAccount account, List<string> problems, CancellationToken cancellationToken)
+    private async Task<User> FindOrAddAsync(DjangoAccount account, List<string> problems, CancellationToken cancellationToken)
     {
         var email = string.IsNullOrWhiteSpace(account.Email) ? null : account.Email;
         var owner = email is null ? null : await db.Users.SingleOrDefaultAsync(user => user.Email == email, cancellationToken);
@@ -66,14 +66,14 @@ public sealed class AccountImport(AdminDbContext db, ILookupNormalizer normalize
         {
             Id = account.Id is { } id && !await db.Users.AnyAsync(user => user.Id == id, cancellationToken) ? id : 0,
             // Django allows 150 characters for each of the first and the last name.
-            Name = UserImport.TruncateName(account.Name) ?? account.UserName,
+            Name = DjangoUserImport.TruncateName(account.Name) ?? account.UserName,
             Email = owner is null && email is not null ? email : $"{Guid.NewGuid():N}@{User.PlaceholderDomain}",
         };
         db.Users.Add(added);
         return added;
     }
 
-    private static Group Create(ImportedGroup imported)
+    private static Group Create(DjangoGroup imported)
     {
         var group = new Group { Name = imported.Name };
         foreach (var permission in imported.Permissions)
