@@ -14,13 +14,8 @@ public static class AuditTrail
     ) => audit.Add(kind, actor.Name, actor.Address, subject, details, at);
 
     /// <summary>Adds an entry about an action that changes no data, and saves it immediately.</summary>
-    public static Task WriteAsync(
-        this AuditLog audit,
-        Actor actor,
-        AuditKind kind,
-        AuditText subject,
-        AuditText? details = null
-    ) => audit.WriteAsync(kind, actor.Name, actor.Address, subject, details, CancellationToken.None);
+    public static Task WriteAsync(this AuditLog audit, Actor actor, AuditKind kind, AuditText subject, AuditText? details = null) =>
+        audit.WriteAsync(kind, actor.Name, actor.Address, subject, details, CancellationToken.None);
 
     /// <summary>Saves a refused sign-in. It never has the typed name, because people also type their passwords into that field.</summary>
     /// <param name="user">The account that has the name; null if there is none.</param>

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 
-
 namespace Admin.Application.Access;
 
 /// <summary>

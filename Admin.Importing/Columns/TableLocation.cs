@@ -37,8 +37,7 @@ public sealed record TableLocation(Sheet Sheet, SheetRow Header, IReadOnlyList<S
     public IEnumerable<string> GetSamples(int? column) =>
         Samples.Select(row => row[column]).Where(cell => !cell.IsEmpty).Select(cell => cell.Text.Trim());
 
-    public string GetHeading(int column) =>
-        Header[column].IsEmpty ? T("Column {0}", column + 1) : Excerpt.From(Header[column].Text.Trim());
+    public string GetHeading(int column) => Header[column].IsEmpty ? T("Column {0}", column + 1) : Excerpt.From(Header[column].Text.Trim());
 
     /// <summary>A remark, as in "Title (required)", makes a heading worse.</summary>
     private static int[] FindColumns(SheetRow header, Vocabulary headings) =>

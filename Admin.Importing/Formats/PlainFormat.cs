@@ -27,8 +27,7 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
 
     public override FormatKind Kind => FormatKind.Plain;
 
-    public override int? HandleColumn { get; } =
-        table.FindColumn(HandleHeadings) ?? (settings.HasPreview ? FindForeignKeys(table) : null);
+    public override int? HandleColumn { get; } = table.FindColumn(HandleHeadings) ?? (settings.HasPreview ? FindForeignKeys(table) : null);
 
     public override bool HasReadableHandles { get; } =
         table.FindColumn(HandleHeadings) is null && !table.GetSamples(table.FindColumn(ProductField.Id.Headings)).Any(GeneratedKey.IsMatch);

@@ -86,8 +86,7 @@ public sealed class ColumnMap
     public bool UsesHandlesAsSkus => Format.HasReadableHandles || Find(ProductField.Sku) == Format.HandleColumn;
 
     /// <summary>Whether a column can name or identify a product.</summary>
-    public bool HasKeys =>
-        (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
+    public bool HasKeys => (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
 
     public int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
 

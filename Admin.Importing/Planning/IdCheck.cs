@@ -85,7 +85,12 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
                 row.Number,
                 Excerpt.From(title)
             ),
-            var product => T("Line {0} is “{1}”, but its ID belongs to “{2}” here.", row.Number, Excerpt.From(title), product.Content.Title),
+            var product => T(
+                "Line {0} is “{1}”, but its ID belongs to “{2}” here.",
+                row.Number,
+                Excerpt.From(title),
+                product.Content.Title
+            ),
         };
         return new Question(
             $"{doubt} {T("Is the file from this shop?")}",

@@ -144,8 +144,7 @@ public sealed class ImportPlanner
         && stored.Content.Image != content.Image;
 
     /// <summary>A handle stays with the first product that gets it.</summary>
-    private string? FindNewHandle(ProductRow row) =>
-        row.Handle.Length > 0 && _handleKeys.Add(SkuKeys.From(row.Handle)) ? row.Handle : null;
+    private string? FindNewHandle(ProductRow row) => row.Handle.Length > 0 && _handleKeys.Add(SkuKeys.From(row.Handle)) ? row.Handle : null;
 
     private ImportedProduct CheckSku(ImportedProduct draft, ProductRow row, ProductSnapshot? stored, RowNotes notes)
     {

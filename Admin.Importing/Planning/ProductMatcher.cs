@@ -68,7 +68,8 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
                 PriceColumns.ReadAmount(row.Prices.Current)
             );
 
-        static object DescribeProduct(ProductSnapshot product) => Describe(GetTitle(product), product.Content.Image, product.Content.Details.Description, product.Content.Details.Price);
+        static object DescribeProduct(ProductSnapshot product) =>
+            Describe(GetTitle(product), product.Content.Image, product.Content.Details.Description, product.Content.Details.Price);
 
         // Without a picture, only the description and the price can show that it is the same product.
         static object Describe(string title, string image, string? description, decimal? price) =>
@@ -142,7 +143,9 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     /// <summary>A row whose SKU is what a spreadsheet makes of a stored one must not add a copy of that product.</summary>
     private void MatchDamagedSkus()
     {
-        var originals = SkuCells.FindOriginals(OpenRows.Select(row => row.WrittenSku), FreeProducts, product => product.Content.Details.Sku);
+        var originals = SkuCells.FindOriginals(OpenRows.Select(row => row.WrittenSku), FreeProducts, product =>
+            product.Content.Details.Sku
+        );
         foreach (var row in OpenRows.Where(row => originals.Contains(row.WrittenSku)))
         {
             var product = originals[row.WrittenSku].First();
@@ -162,7 +165,11 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     }
 
     /// <summary>Products with different SKUs are different, even if they have the same title.</summary>
-    private void PairUnlessSkusDiffer<TKey>(Func<ProductRow, TKey> rowKey, Func<ProductSnapshot, TKey> productKey, IEnumerable<ProductSnapshot> free)
+    private void PairUnlessSkusDiffer<TKey>(
+        Func<ProductRow, TKey> rowKey,
+        Func<ProductSnapshot, TKey> productKey,
+        IEnumerable<ProductSnapshot> free
+    )
     {
         Pair(OpenRows.Where(HasSku).ToLookup(rowKey), free.Where(product => product.Content.Details.Sku is null).ToLookup(productKey));
         Pair(OpenRows.Where(row => !HasSku(row)).ToLookup(rowKey), free.ToLookup(productKey));
@@ -193,7 +200,9 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private IEnumerable<string> GetSkuForms(ProductRow row) => _map.GetStoredForms(row.Cells, ProductField.Sku);
 
     private bool HasSku(ProductSnapshot product, ProductRow row) =>
-        product.Content.Details.Sku is not null && row.Sku.Text != "" && GetSkuForms(row).Contains(product.Content.Details.Sku, StringComparer.OrdinalIgnoreCase);
+        product.Content.Details.Sku is not null
+        && row.Sku.Text != ""
+        && GetSkuForms(row).Contains(product.Content.Details.Sku, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether the SKUs differ only by the damage of a spreadsheet, or the product got its SKU from another column of the row.</summary>
     private bool HadSku(ProductSnapshot product, ProductRow row) =>

@@ -7,11 +7,7 @@ namespace Admin.Importing.Planning;
 /// <summary>What the user has chosen in the preview. A missing choice is recognized from the file.</summary>
 /// <param name="HeaderRow">The row with the names of the columns; 0 if there is none.</param>
 /// <param name="Columns">The column of each field.</param>
-public sealed record TableChoices(
-    FormatKind? Format = null,
-    int? HeaderRow = null,
-    IReadOnlyDictionary<ProductField, int>? Columns = null
-)
+public sealed record TableChoices(FormatKind? Format = null, int? HeaderRow = null, IReadOnlyDictionary<ProductField, int>? Columns = null)
 {
     public ColumnChoice? SalePrice { get; init; }
 

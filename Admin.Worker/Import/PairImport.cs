@@ -44,7 +44,12 @@ internal sealed class PairImport(DjangoProductImport products, DjangoUserImport 
         return problems;
     }
 
-    private async Task<int> StoreAsync<T>(string what, IAsyncEnumerable<T[]> pages, Func<T[], Task<DjangoImportOutcome>> store, TextWriter output)
+    private async Task<int> StoreAsync<T>(
+        string what,
+        IAsyncEnumerable<T[]> pages,
+        Func<T[], Task<DjangoImportOutcome>> store,
+        TextWriter output
+    )
     {
         var (read, added, problems) = (0, 0, 0);
         await foreach (var page in pages)

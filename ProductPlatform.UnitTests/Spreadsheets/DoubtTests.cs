@@ -217,7 +217,7 @@ public sealed class DoubtTests
     [Fact]
     public void A_price_list_finds_a_SKU_without_its_zeros_only_with_a_preview()
     {
-        var known = new KnownProducts([Stored(1, "Jar", "0042")]);
+        var known = new KnownProducts([Stored(1, "Jar", "0042").ToSnapshot()]);
 
         Assert.Equal("Changed Jar #1", Plan("SKU|Price\n42|5", known, Plans.Preview).Describe());
         Assert.Equal(1, Plan("SKU|Price\n42|5", known, Direct).Wrong);
@@ -254,7 +254,7 @@ public sealed class DoubtTests
     [InlineData("Title|Price\nMug|4", "Added Mug")]
     public void Without_a_preview_no_guess_hides_or_overwrites_a_product(string table, string expected)
     {
-        var plan = Plan(table, new KnownProducts([Stored(1, "Mug", "M", 3)]), Direct);
+        var plan = Plan(table, new KnownProducts([Stored(1, "Mug", "M", 3).ToSnapshot()]), Direct);
 
         Assert.Equal(expected, plan.Describe());
         Assert.DoesNotContain(plan.Drafts, draft => draft.IsHidden == true);

@@ -112,7 +112,7 @@ public sealed class ExportSubsetTests
     private static async Task<byte[]> ExportAsync(string format, Product[] products, ProductField[] fields)
     {
         var rows = products
-            .Select(product => Array.ConvertAll(fields, field => field.Export(product)))
+            .Select(product => Array.ConvertAll(fields, field => field.Export(product.ToSnapshot())))
             .Prepend([.. fields.Select(field => field.Name)]);
         using var file = new MemoryStream();
         if (format == "xlsx")

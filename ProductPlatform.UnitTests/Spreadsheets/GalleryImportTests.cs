@@ -64,7 +64,10 @@ public sealed class GalleryImportTests
             Title = "Mug",
             Image = copy,
         };
-        var known = new KnownProducts([mug, Stored(2, "Jug")]) { Photos = new Dictionary<string, string> { [address] = copy } };
+        var known = new KnownProducts([mug.ToSnapshot(), Stored(2, "Jug").ToSnapshot()])
+        {
+            Photos = new Dictionary<string, string> { [address] = copy },
+        };
 
         var plan = Plan($"Title|Image\nMug|{address}\nJug|{address}\nCup|{address}", known, Plans.Preview);
 

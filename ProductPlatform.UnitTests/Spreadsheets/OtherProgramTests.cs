@@ -165,7 +165,7 @@ public sealed class OtherProgramTests
     {
         const string Table = "title|image|Internal reference|Product type|Sales price\nMug|/m|R1|Seconds|3";
 
-        var plan = Plan(Table, new KnownProducts([Stored(1, "Bowl", "R1")]), Direct);
+        var plan = Plan(Table, new KnownProducts([Stored(1, "Bowl", "R1").ToSnapshot()]), Direct);
 
         Assert.Equal(("Added Mug", new ProductContent("Mug", "/m")), (plan.Describe(), plan.Drafts.Single().Content));
     }

@@ -75,7 +75,7 @@ public sealed class OtherShopTests
     [Fact]
     public void A_row_of_the_own_export_that_no_longer_resembles_its_product_is_asked_about()
     {
-        var known = new KnownProducts([Create(1, "Bench", "/1"), Create(2, "Stool", "/2")]);
+        var known = new KnownProducts([Create(1, "Bench", "/1").ToSnapshot(), Create(2, "Stool", "/2").ToSnapshot()]);
         var table = Export([Create(1, "Bench", "/1"), Create(2, "Chair", "/chair")]);
         var plan = Plan(table, known, Plans.Preview);
 
@@ -89,7 +89,7 @@ public sealed class OtherShopTests
 
     private static ImportPlan PlanAsOtherShop(string table, List<Product> products)
     {
-        var known = new KnownProducts(products);
+        var known = new KnownProducts(products.ConvertAll(product => product.ToSnapshot()));
         var plan = Plan(table, known, Plans.Preview);
         return plan.Questions is [var question]
             ? plan.Answer(table, question.Answers.Single(answer => answer.Meaning == ColumnMeaning.Unused), known)

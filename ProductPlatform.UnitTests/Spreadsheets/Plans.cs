@@ -13,7 +13,15 @@ internal static class Plans
 
     /// <param name="existing">With <see cref="ExistingProducts.UpdateById"/>, the plan is that of a post without a preview.</param>
     internal static ImportPlan Create(byte[] file, Product[]? stored = null, ExistingProducts existing = ExistingProducts.Update) =>
-        Create(file, new KnownProducts(stored ?? []), Preview with { HasPreview = existing != ExistingProducts.UpdateById }, existing);
+        Create(
+            file,
+            new KnownProducts(Array.ConvertAll(stored ?? [], product => product.ToSnapshot())),
+            Preview with
+            {
+                HasPreview = existing != ExistingProducts.UpdateById,
+            },
+            existing
+        );
 
     internal static ImportPlan Create(
         byte[] file,

@@ -119,7 +119,7 @@ public sealed class StockImportTests
     [InlineData("Handle|Title|Variant SKU|Variant Inventory Qty|Image Src\na|A|a|5|/1\na||||/2")]
     [InlineData("Title|SKU|Status|Image|Image 2\nA|a|in stock|/1|/2")]
     public void Without_a_preview_a_product_keeps_its_stock_its_place_and_its_gallery(string table) =>
-        Assert.Equal(RowOutcome.Unchanged, Plan(table, new KnownProducts([Arranged()]), Direct).Lines[0].Outcome);
+        Assert.Equal(RowOutcome.Unchanged, Plan(table, new KnownProducts([Arranged().ToSnapshot()]), Direct).Lines[0].Outcome);
 
     private static Product Arranged(int? place = 3) =>
         new()

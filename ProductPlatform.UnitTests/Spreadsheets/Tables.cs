@@ -11,7 +11,8 @@ internal static class Tables
 {
     internal static readonly ImportSettings Direct = Plans.Preview with { HasPreview = false };
 
-    internal static ImportPlan Plan(string table, params Product[] stored) => Plan(table, new KnownProducts(stored), Plans.Preview);
+    internal static ImportPlan Plan(string table, params Product[] stored) =>
+        Plan(table, new KnownProducts(Array.ConvertAll(stored, product => product.ToSnapshot())), Plans.Preview);
 
     internal static ImportPlan Plan(string table, KnownProducts known, ImportSettings settings, TableChoices? choices = null) =>
         Plans.Create(ToBytes(table), known, settings, settings.HasPreview ? ExistingProducts.Update : ExistingProducts.UpdateById, choices);
@@ -34,7 +35,9 @@ internal static class Tables
     internal static KnownProducts Save(ImportPlan plan)
     {
         var drafts = plan.Drafts.Index().ToList();
-        return new KnownProducts([.. drafts.Select(draft => new Product { Id = draft.Index + 1, Content = draft.Item.Content })])
+        return new KnownProducts([
+            .. drafts.Select(draft => new ProductSnapshot(draft.Index + 1, draft.Item.Content, isHidden: false, likes: 0)),
+        ])
         {
             Handles = drafts
                 .Where(draft => draft.Item.Handle is not null)

@@ -46,7 +46,8 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         return new EmptyResult();
     }
 
-    private static object[] ToCells(ProductSnapshot product, ProductField[] fields) => Array.ConvertAll(fields, field => field.Export(product));
+    private static object[] ToCells(ProductSnapshot product, ProductField[] fields) =>
+        Array.ConvertAll(fields, field => field.Export(product));
 
     private static string ToText(object value) =>
         value is decimal price ? PriceText.Format(price) : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";

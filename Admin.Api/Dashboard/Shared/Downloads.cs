@@ -17,7 +17,12 @@ internal static class Downloads
         return Csv.WriteAsync(response.Body, columns, rows, response.HttpContext.RequestAborted);
     }
 
-    internal static async Task SendWorkbookAsync(this HttpResponse response, string sheet, string[] columns, IAsyncEnumerable<object[]> rows)
+    internal static async Task SendWorkbookAsync(
+        this HttpResponse response,
+        string sheet,
+        string[] columns,
+        IAsyncEnumerable<object[]> rows
+    )
     {
         var cancellationToken = response.HttpContext.RequestAborted;
         // The XML is written synchronously, which a response doesn't support.

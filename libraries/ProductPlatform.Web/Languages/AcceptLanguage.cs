@@ -6,7 +6,8 @@ namespace ProductPlatform.Web.Languages;
 public static class AcceptLanguage
 {
     /// <summary>Returns the supported language that the browser prefers, or English.</summary>
-    public static Language Choose(HttpRequest request) => ReadCodes(request).Select(Language.Find).OfType<Language>().FirstOrDefault() ?? Language.English;
+    public static Language Choose(HttpRequest request) =>
+        ReadCodes(request).Select(Language.Find).OfType<Language>().FirstOrDefault() ?? Language.English;
 
     /// <summary>Returns the result of <see cref="Read"/> without the regions, in small letters.</summary>
     public static IEnumerable<string> ReadCodes(HttpRequest request) =>

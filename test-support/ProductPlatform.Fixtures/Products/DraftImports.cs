@@ -1,4 +1,5 @@
 using Admin.Data.Products;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.Fixtures.Products;
 

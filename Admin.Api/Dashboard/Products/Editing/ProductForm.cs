@@ -150,7 +150,10 @@ internal sealed class ProductForm
                 .Products.AsNoTracking()
                 .WithSkus(Texts[ProductField.Sku].Trim())
                 .SingleOrDefaultAsync(page.HttpContext.RequestAborted);
-            page.ModelState.AddModelError(ProductField.Sku.Name, owner is null ? SkuInUseAttribute.Message : SkuField.DescribeUse(owner.ToSnapshot()));
+            page.ModelState.AddModelError(
+                ProductField.Sku.Name,
+                owner is null ? SkuInUseAttribute.Message : SkuField.DescribeUse(owner.ToSnapshot())
+            );
             return null;
         }
     }
