@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Application.Products.Bulk;
 
 namespace ProductPlatform.UnitTests.Products;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Application.Products.Bulk;
 using CsCheck;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc.ModelBinding;

@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Application.Products.Bulk;
 using Admin.Data.Products;
 using Admin.Importing.Fields;
 using CsCheck;

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products.Bulk;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 

@@ -1,3 +1,4 @@
+using Admin.Application.Products.Bulk;
 using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.Products.Bulk;

@@ -1,3 +1,5 @@
+using Admin.Application.Products.Bulk;
+
 namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Gives the selected products, or all that match the filter, the prices from before their sale.</summary>

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Audit;
+using Admin.Application.Products;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 

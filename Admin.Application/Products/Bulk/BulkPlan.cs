@@ -1,7 +1,8 @@
+using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Products.Bulk;
+namespace Admin.Application.Products.Bulk;
 
 /// <summary>A product before and after the change. A product with errors is not changed.</summary>
 internal sealed record BulkLine(ProductEdit Before, ProductContent Content, IReadOnlyList<string> Errors)

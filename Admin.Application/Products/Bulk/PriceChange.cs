@@ -1,9 +1,10 @@
+using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using Admin.Languages;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Products.Bulk;
+namespace Admin.Application.Products.Bulk;
 
 /// <summary>Rounds to the nearest multiple of a step, less a deduction. A step of 1 less 0.10 gives prices such as 27.90.</summary>
 internal sealed record PriceRounding(decimal Step, decimal Deduction = 0)

@@ -1,7 +1,9 @@
+using Admin.Api.Access;
+using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Products.Revisions;
+namespace Admin.Application.Products;
 
 /// <summary>What reverting a product to an earlier version changes.</summary>
 /// <param name="Target">The values of that version, with the current name of its category.</param>

@@ -1,8 +1,9 @@
+using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Products.Bulk;
+namespace Admin.Application.Products.Bulk;
 
 /// <summary>Changes to the prices, titles, pictures and categories of many products. Spaces are significant, because users can replace or add them.</summary>
 /// <param name="Image">The picture for all products; empty to keep the pictures.</param>

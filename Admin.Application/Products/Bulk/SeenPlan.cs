@@ -1,9 +1,10 @@
 using System.Buffers.Binary;
 using System.Buffers.Text;
 using System.Security.Cryptography;
+using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 
-namespace Admin.Api.Dashboard.Products.Bulk;
+namespace Admin.Application.Products.Bulk;
 
 /// <summary>
 /// The preview that a user confirms, as the text of a hidden field. It has a hash of the old and new values for each product, so a later
