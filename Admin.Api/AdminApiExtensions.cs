@@ -1,5 +1,6 @@
 using Admin.Api.OpenApi;
 using Admin.Api.V2;
+using Admin.Application;
 using Admin.Application.Pictures.Copying;
 using Admin.Data.Consistency;
 
@@ -19,6 +20,7 @@ internal static class AdminApiExtensions
         builder.AddAdminPublishing();
         builder.AddConsistencyHealth();
         builder.AddProductSearch();
+        builder.AddCatalogueOperations();
         builder.AddHttpDefaults();
         builder.AddWarmUp();
     }

@@ -10,6 +10,13 @@ namespace Admin.Api.Access;
 /// </summary>
 internal static class TokenPolicy
 {
+    private static readonly UserRights NoRights = new(IsSuperuser: false, new HashSet<string>());
+
+    private static readonly UserRights WriterRights = new(
+        IsSuperuser: false,
+        Scopes.All.Single(scope => scope.Name == Scopes.WriteProducts).RequiredPermissions.ToHashSet()
+    );
+
     /// <param name="unless">The right that allows a request without a token. A token that is sent must always be valid, because the
     /// history records its name, and because its client would otherwise take hidden products for deleted ones.</param>
     internal static TBuilder RequireToken<TBuilder>(this TBuilder routes, AnonymousRight unless)
@@ -46,8 +53,14 @@ internal static class TokenPolicy
     internal static bool HasScope(ClaimsPrincipal client, string scope) =>
         client.HasClaim(Scopes.ClaimType, scope) || client.HasClaim(Scopes.ClaimType, Scopes.WriteProducts);
 
-    /// <summary>Returns the name of the client for the product history.</summary>
-    internal static string GetActor(HttpContext context) => context.User.Identity?.Name ?? "api";
+    /// <summary>Returns the client as the caller of an operation. The policy of its route can allow less than these rights.</summary>
+    internal static Actor GetActor(HttpContext context)
+    {
+        var mayWrite = context.User.HasClaim(claim => claim.Type == TokenHandler.IdClaim)
+            ? HasScope(context.User, Scopes.WriteProducts)
+            : AnonymousAccess.From(context.RequestServices).Allows(context, AnonymousRight.WriteAsPythonClient);
+        return new Actor(Id: 0, context.User.Identity?.Name ?? "api", ClientAddress.From(context), mayWrite ? WriterRights : NoRights);
+    }
 
     private static List<OpenApiSecurityRequirement> Describe(OpenApiDocument? document, bool isOptional)
     {

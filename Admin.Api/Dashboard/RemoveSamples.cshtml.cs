@@ -1,3 +1,4 @@
+using Admin.Application.Shop;
 using Admin.Data.Seeding;
 
 namespace Admin.Api.Dashboard;
@@ -5,7 +6,7 @@ namespace Admin.Api.Dashboard;
 /// <summary>Shows the sample data, and removes it after the user has confirmed.</summary>
 [Authorize(Policy = Permissions.DeleteProducts)]
 [Authorize(Policy = Permissions.DeleteUsers)]
-internal sealed class RemoveSamplesModel(SampleRemoval removal) : PageModel
+internal sealed class RemoveSamplesModel(SampleRemoval removal, SampleOperations samples) : PageModel
 {
     internal UnchangedSamples Samples { get; private set; } = null!;
 
@@ -19,7 +20,7 @@ internal sealed class RemoveSamplesModel(SampleRemoval removal) : PageModel
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        var removed = await removal.RemoveAsync(User.Name(), ClientAddress.From(HttpContext), cancellationToken);
+        var removed = await samples.RemoveAsync(this.Actor, cancellationToken);
         TempData.Add(removed.IsEmpty ? Flash.Warn(T("There is no sample data to remove.")) : Flash.Done(T("The sample data was removed.")));
         return RedirectToPage("/Index");
     }

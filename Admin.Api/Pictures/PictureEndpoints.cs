@@ -40,7 +40,7 @@ internal static class PictureEndpoints
         {
             var file = await BufferAsync(context.Request, cancellationToken);
             var fileName = context.Request.HasFormContentType ? context.Request.Form.Files[FileField]?.FileName : null;
-            var picture = await uploads.SaveAsync(file, fileName, TokenPolicy.GetActor(context), cancellationToken);
+            var picture = await uploads.SaveAsync(TokenPolicy.GetActor(context), file, fileName, cancellationToken);
             context.Response.Headers.Location = $"{context.Request.PathBase}/pictures/{picture.Name}.webp";
             return new CompactJsonResult<PictureBody>(
                 new PictureBody(uploads.GetAddress(picture.Name), uploads.GetSmallAddress(picture.Name), picture.Width, picture.Height),

@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
+using Admin.Application.Products;
 using Admin.Data.Actions;
 using Microsoft.AspNetCore.Http.HttpResults;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.V2;
 
@@ -29,8 +31,10 @@ internal static class IdempotentCreation
 
     internal static async Task<Results<Created<ProductResponse>, ProblemHttpResult>> RunAsync(
         string key,
-        ProductCreation creation,
-        HttpContext context
+        ProductContent content,
+        bool isHidden,
+        HttpContext context,
+        ProductOperations operations
     )
     {
         if (key.Length is 0 or > MaxKeyLength)
@@ -42,13 +46,14 @@ internal static class IdempotentCreation
         }
 
         var actions = context.RequestServices.GetRequiredService<ConfirmedActions>();
-        var store = context.RequestServices.GetRequiredService<ProductStore>();
+        var actor = TokenPolicy.GetActor(context);
         var outcome = await actions.RunAsync<CreatedProduct>(
             ActionKey.Create(
                 [$"token {context.User.FindFirstValue(TokenHandler.IdClaim)}", key],
-                [JsonSerializer.Serialize(creation.Content, Compared), creation.IsHidden ? "hidden" : "visible"]
+                [JsonSerializer.Serialize(content, Compared), isHidden ? "hidden" : "visible"]
             ),
-            async () => CreatedProduct.From(await store.CreateAsync(creation, CancellationToken.None)),
+            async () =>
+                CreatedProduct.From(await operations.CreateAsync(actor, content, initialLikes: 0, isHidden, CancellationToken.None)),
             MaxWait,
             context.RequestAborted
         );

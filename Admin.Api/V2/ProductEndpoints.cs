@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Admin.Api.OpenApi;
+using Admin.Application.Products;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.OpenApi;
 using ProductPlatform.Catalogue;
@@ -40,13 +41,13 @@ internal static class ProductEndpoints
             .MapGetAndHead("/{id:int}", (int id, HttpContext context, AdminDbContext db) => GetAsync(id, context, db))
             .DescribeGet("getProductV2", "Get a product");
         products
-            .MapPatch("/{id:int}", (int id, ProductPatchRequest body, HttpContext context, ProductStore store) =>
-                PatchAsync(id, body, context, store)
+            .MapPatch("/{id:int}", (int id, ProductPatchRequest body, HttpContext context, ProductOperations operations) =>
+                PatchAsync(id, body, context, operations)
             )
             .LimitWrites()
             .DescribePatch("changeProductV2", "Change some fields of a product");
         products
-            .MapDelete("/{id:int}", (int id, HttpContext context, ProductStore store) => DeleteAsync(id, context, store))
+            .MapDelete("/{id:int}", (int id, HttpContext context, ProductOperations operations) => DeleteAsync(id, context, operations))
             .LimitWrites()
             .DescribeDelete("deleteProductV2", "Delete a product");
         products
@@ -54,8 +55,8 @@ internal static class ProductEndpoints
             .DecodeRouteValue("sku")
             .DescribeGet("getProductBySku", "Get a product by its SKU");
         products
-            .MapPatch(BySku, (string sku, ProductPatchRequest body, HttpContext context, ProductStore store) =>
-                PatchAsync(ToKey(sku), body, context, store)
+            .MapPatch(BySku, (string sku, ProductPatchRequest body, HttpContext context, ProductOperations operations) =>
+                PatchAsync(ToKey(sku), body, context, operations)
             )
             .DecodeRouteValue("sku")
             .LimitWrites()
@@ -74,7 +75,9 @@ internal static class ProductEndpoints
             .DescribeRequestHeader("If-None-Match", "Send * to only create the product. The status is 412 if the SKU exists.")
             .DescribeLocation();
         products
-            .MapDelete(BySku, (string sku, HttpContext context, ProductStore store) => DeleteAsync(ToKey(sku), context, store))
+            .MapDelete(BySku, (string sku, HttpContext context, ProductOperations operations) =>
+                DeleteAsync(ToKey(sku), context, operations)
+            )
             .DecodeRouteValue("sku")
             .LimitWrites()
             .DescribeDelete("deleteProductBySku", "Delete a product by its SKU");
@@ -131,23 +134,23 @@ internal static class ProductEndpoints
     private static async Task<Results<Created<ProductResponse>, ProblemHttpResult>> CreateAsync(
         ProductRequest body,
         HttpContext context,
-        ProductCreator creator
+        ProductOperations operations
     )
     {
-        var creation = ToCreation(body.ApplyTo, body.IsHidden, context);
+        var content = body.ApplyTo(ProductContent.Blank);
         return context.Request.Headers.TryGetValue(IdempotentCreation.Header, out var key)
-            ? await IdempotentCreation.RunAsync(key.ToString(), creation, context)
-            : await SaveNewAsync(creation, context, creator);
+            ? await IdempotentCreation.RunAsync(key.ToString(), content, body.IsHidden == true, context, operations)
+            : await SaveNewAsync(content, body.IsHidden == true, context, operations);
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> PatchAsync(
         ProductKey key,
         ProductPatchRequest body,
         HttpContext context,
-        ProductStore store
+        ProductOperations operations
     )
     {
-        var change = await UpdateAsync(key, body.ApplyTo, body.IsHidden, context, store);
+        var change = await UpdateAsync(key, body.ApplyTo, body.IsHidden, context, operations);
         return change.Outcome == ProductChangeOutcome.Done ? Ok(context, change.Product!) : Refuse(change.Outcome, context);
     }
 
@@ -155,8 +158,7 @@ internal static class ProductEndpoints
         [Text(nameof(ProductRules.Sku))] string sku,
         ProductRequest body,
         HttpContext context,
-        ProductStore store,
-        ProductCreator creator
+        ProductOperations operations
     )
     {
         if (TextRule.Clean(sku) is not { } wanted)
@@ -167,7 +169,7 @@ internal static class ProductEndpoints
         ProductPatch replace = current => body.Replace(current, wanted);
         while (true)
         {
-            var change = await UpdateAsync(ProductKey.FromSku(wanted), replace, body.IsHidden, context, store);
+            var change = await UpdateAsync(ProductKey.FromSku(wanted), replace, body.IsHidden, context, operations);
             if (change.Outcome == ProductChangeOutcome.Done)
                 return Ok(context, change.Product!);
             if (change.Outcome == ProductChangeOutcome.Stale || Preconditions.NeedProduct(context.Request))
@@ -175,7 +177,7 @@ internal static class ProductEndpoints
 
             try
             {
-                return await SaveNewAsync(ToCreation(replace, body.IsHidden, context), context, creator);
+                return await SaveNewAsync(replace(ProductContent.Blank), body.IsHidden == true, context, operations);
             }
             catch (SkuInUseException)
             {
@@ -184,36 +186,48 @@ internal static class ProductEndpoints
         }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(ProductKey key, HttpContext context, ProductStore store)
+    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteAsync(
+        ProductKey key,
+        HttpContext context,
+        ProductOperations operations
+    )
     {
-        var change = await store.DeleteAsync(
+        var change = await operations.DeleteAsync(
+            TokenPolicy.GetActor(context),
             key,
             Preconditions.From(context.Request),
-            TokenPolicy.GetActor(context),
             context.RequestAborted
         );
         return change.Outcome == ProductChangeOutcome.Done ? TypedResults.NoContent() : Refuse(change.Outcome, context);
     }
 
-    private static ProductCreation ToCreation(ProductPatch fields, bool? isHidden, HttpContext context) =>
-        new(fields(ProductContent.Blank), InitialLikes: 0, TokenPolicy.GetActor(context), isHidden == true);
-
     private static async Task<Created<ProductResponse>> SaveNewAsync(
-        ProductCreation creation,
+        ProductContent content,
+        bool isHidden,
         HttpContext context,
-        ProductCreator creator
-    ) => CreatedProduct.From(await creator.CreateAsync(creation, context.RequestAborted)).ToResult(context);
+        ProductOperations operations
+    )
+    {
+        var product = await operations.CreateAsync(
+            TokenPolicy.GetActor(context),
+            content,
+            initialLikes: 0,
+            isHidden,
+            context.RequestAborted
+        );
+        return CreatedProduct.From(product).ToResult(context);
+    }
 
     private static Task<ProductChange> UpdateAsync(
         ProductKey key,
         ProductPatch patch,
         bool? isHidden,
         HttpContext context,
-        ProductStore store
+        ProductOperations operations
     )
     {
-        var update = new ProductUpdate(patch, TokenPolicy.GetActor(context)) { IsHidden = isHidden, SkipsUnchanged = true };
-        return store.UpdateAsync(key, update, Preconditions.From(context.Request), context.RequestAborted);
+        var editing = new ProductEditing(patch, isHidden, Preconditions.From(context.Request)) { SkipsUnchanged = true };
+        return operations.UpdateAsync(TokenPolicy.GetActor(context), key, editing, context.RequestAborted);
     }
 
     private static ProductKey ToKey(string sku) => ProductKey.FromSku(TextRule.Clean(sku) ?? "");

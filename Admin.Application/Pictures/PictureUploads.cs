@@ -13,9 +13,17 @@ public sealed class PictureUploads(
     IOptions<StorefrontOptions> storefront
 )
 {
+    /// <summary>Stores a picture for an actor who can use it in a product, a setting or a text page.</summary>
+    /// <inheritdoc cref="SaveAsync(Stream, string?, string, CancellationToken)"/>
+    public Task<StoredPicture> SaveAsync(Actor actor, Stream file, string? fileName, CancellationToken cancellationToken)
+    {
+        RequireUse(actor);
+        return SaveAsync(file, fileName, actor.Name, cancellationToken);
+    }
+
     /// <param name="file">A stream that supports seeking.</param>
     /// <exception cref="PictureException">The file was not stored.</exception>
-    public async Task<StoredPicture> SaveAsync(Stream file, string? fileName, string actor, CancellationToken cancellationToken)
+    internal async Task<StoredPicture> SaveAsync(Stream file, string? fileName, string actor, CancellationToken cancellationToken)
     {
         await PictureLimits.CheckLengthAsync(file, cancellationToken);
         file.Position = 0;
@@ -47,13 +55,22 @@ public sealed class PictureUploads(
     }
 
     /// <summary>Treats a chosen picture as uploaded again, so that it isn't deleted as unused before a product has it.</summary>
-    public Task KeepAsync(string image, string actor, CancellationToken cancellationToken) =>
-        PictureName.FromAddress(image) is { } name ? pictures.RenewAsync(name, actor, cancellationToken) : Task.CompletedTask;
+    public Task KeepAsync(Actor actor, string image, CancellationToken cancellationToken)
+    {
+        RequireUse(actor);
+        return PictureName.FromAddress(image) is { } name ? pictures.RenewAsync(name, actor.Name, cancellationToken) : Task.CompletedTask;
+    }
 
     /// <summary>Returns the image of products with this picture.</summary>
     public string GetAddress(string name) => GetFileAddress(PictureName.LargeFile(name));
 
     public string GetSmallAddress(string name) => GetFileAddress(PictureName.SmallFile(name));
+
+    private static void RequireUse(Actor actor)
+    {
+        if (!actor.Can(Permissions.AddProducts) && !actor.Can(Permissions.ChangeProducts))
+            actor.Require(Permissions.ChangeShop);
+    }
 
     /// <summary>If a file can't be stored, it deletes those of a new picture, because the clean-up finds only pictures with a row.</summary>
     private async Task SaveFilesAsync(string name, ConvertedPicture picture, bool isNew)

@@ -1,5 +1,3 @@
-using Admin.Api.Access;
-using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
@@ -7,26 +5,26 @@ namespace Admin.Application.Products;
 
 /// <summary>What reverting a product to an earlier version changes.</summary>
 /// <param name="Target">The values of that version, with the current name of its category.</param>
-internal sealed record RevertPlan(Product Product, ProductRevision Entry, ProductContent Target)
+public sealed record RevertPlan(Product Product, ProductRevision Entry, ProductContent Target)
 {
-    internal IReadOnlyList<ProductValue> Fields { get; init; } = [.. ProductValue.FindChanged(Product.Content, Target)];
+    public IReadOnlyList<ProductValue> Fields { get; init; } = [.. ProductValue.FindChanged(Product.Content, Target)];
 
-    internal bool SellsAgain => Fields.Contains(ProductValue.State) && Product.SoldOut && !Target.Display.SoldOut;
+    public bool SellsAgain => Fields.Contains(ProductValue.State) && Product.SoldOut && !Target.Display.SoldOut;
 
     /// <summary>Whether the revert does more than the user can expect from the entry in the history.</summary>
-    internal bool NeedsReview =>
+    public bool NeedsReview =>
         Fields.Count > 1
         || (OfferNote ?? SaleNote) is not null
         || (RenameNote is not null && Fields.Any(value => value.Field is CategoryField));
 
     /// <summary>Null unless the category of the version was renamed.</summary>
-    internal string? RenameNote =>
+    public string? RenameNote =>
         Entry.Category == Target.Details.Category
             ? null
             : T("The category “{0}” is now called “{1}”.", Entry.Category, Target.Details.Category);
 
     /// <summary>Null unless the revert offers a sold or reserved product again.</summary>
-    private string? OfferNote =>
+    public string? OfferNote =>
         (Product.Content.Display.GetAvailability(), Target.Display.GetAvailability()) switch
         {
             _ when !Fields.Contains(ProductValue.State) => null,
@@ -36,7 +34,7 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
         };
 
     /// <summary>Null unless the revert starts or ends a sale.</summary>
-    private string? SaleNote =>
+    public string? SaleNote =>
         (Product.Content.Details.GetPricing().IsReduced, Target.Details.GetPricing().IsReduced) switch
         {
             _ when !Fields.Contains(ProductValue.Prices) => null,
@@ -45,18 +43,8 @@ internal sealed record RevertPlan(Product Product, ProductRevision Entry, Produc
             _ => null,
         };
 
-    /// <summary>A sold or reserved product is offered again, and a sale starts or ends, only if the user chooses that.</summary>
-    internal Check CreateCheck(ProductValue value)
-    {
-        var check = new Check("field", value.Label, Checked: true) { Id = "id_field_" + value.Field.Name, Value = value.Field.Name };
-        if (value == ProductValue.State && OfferNote is not null)
-            return check with { Checked = Fields.Count == 1, Help = OfferNote };
-
-        return value == ProductValue.Prices ? check with { Checked = SaleNote is null, Help = SaleNote } : check;
-    }
-
     /// <summary>Returns null if the product has no such version.</summary>
-    internal static async Task<RevertPlan?> ReadAsync(AdminDbContext db, Product product, long version, CancellationToken cancellationToken)
+    public static async Task<RevertPlan?> ReadAsync(AdminDbContext db, Product product, long version, CancellationToken cancellationToken)
     {
         var entry = await db
             .ProductHistory.AsNoTracking()

@@ -52,7 +52,7 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
             Description = list.Items.Count == 0 ? null : Summarize(string.Join(" · ", list.Items.Select(item => item.Content.Title))),
         };
 
-    private static string? FindPreview(ShopPicture? picture) => picture is null ? null : new Photo(PictureAddress.Find(picture)).Preview;
+    private static string? FindPreview(ShopPicture? picture) => picture is null ? null : new Photo(picture.GetPath()).Preview;
 
     private static string? FindPreview(IEnumerable<Item> items) =>
         items

@@ -4,6 +4,7 @@ using Admin.Worker.Resync;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.SystemTests.Products;
 

@@ -4,6 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Time.Testing;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Retention;
 using ProductPlatform.TestEnvironment;
 

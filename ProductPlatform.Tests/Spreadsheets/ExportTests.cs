@@ -8,6 +8,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using Microsoft.Extensions.DependencyInjection;
 using MiniExcelLibs;
+using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Spreadsheets;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Admin.Api.Dashboard.Settings;
+using Admin.Application.Shop;
 using CsCheck;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
@@ -57,7 +58,7 @@ public sealed class ShopSettingTests
                 Assert.All(ShopRules.All, rule => Assert.True(rule.IsValidIn(shop), rule.Name));
                 Assert.Equal(
                     JsonSerializer.Serialize(shop) != JsonSerializer.Serialize(ShopIdentity.Default),
-                    ShopSetting.All.Any(setting => setting.Compare(ShopIdentity.Default, shop).Any())
+                    ShopAudit.DescribeChanges(ShopIdentity.Default, shop).Any()
                 );
             });
     }

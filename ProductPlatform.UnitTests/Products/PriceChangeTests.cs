@@ -1,8 +1,7 @@
 using System.Globalization;
+using Admin.Application.Access;
 using Admin.Application.Products.Bulk;
 using CsCheck;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Fixtures.Typing;
 
 namespace ProductPlatform.UnitTests.Products;
@@ -81,17 +80,9 @@ public sealed class PriceChangeTests
 
     private static PriceChange? Read(string typed, string direction = "raise", string rounding = "", string currency = "EUR")
     {
-        var state = new ModelStateDictionary();
-        var form = new FormCollection(
-            new()
-            {
-                ["priceBy"] = typed,
-                ["priceDirection"] = direction,
-                ["rounding"] = rounding,
-            }
-        );
-        var change = PriceChange.Read(form, currency, state);
-        Assert.Equal(change is not null, state.IsValid);
+        InputErrors errors = new();
+        var change = PriceChange.Parse(new TypedPriceChange(typed, direction == "lower", IsAmount: false, rounding), currency, errors);
+        Assert.Equal(change is not null, errors.IsEmpty);
         return change;
     }
 }

@@ -142,4 +142,7 @@ public sealed record ShopPicture(string Picture, int Width, int Height)
 
     /// <summary>The opening picture of the sample shop, which is part of the programs.</summary>
     public static readonly ShopPicture Sample = new("sample", 1200, 540);
+
+    /// <summary>Returns the path under which both APIs serve the large file.</summary>
+    public string GetPath() => Picture == Sample.Picture ? SampleAddress : $"{PictureName.Path}/{PictureName.LargeFile(Picture)}";
 }

@@ -1,10 +1,11 @@
 using System.Runtime.CompilerServices;
+using Admin.Application.Lists;
 
 namespace Admin.Api.Dashboard.Audit;
 
 /// <summary>Exports all pages of the list as CSV. No database connection stays open while the client reads.</summary>
 [Authorize(Policy = Permissions.ViewChanges)]
-internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
+internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) : PageModel
 {
     private const int PageSize = 500;
 
@@ -13,7 +14,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
         var filter = new ChangeFilter(HttpContext, Request.Query, ChangeKind.For(User));
         // Programs read the file, so it's always in English.
         CultureInfo.CurrentUICulture = Language.English.Culture;
-        await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Changes, $"csv{Request.QueryString}");
+        await exports.BeginChangesAsync(this.Actor, $"csv{Request.QueryString}");
         Response.StartDownload("changes", "csv");
         await Response.SendCsvAsync(["time", "who", "what", "subject", "details", "address"], ReadAsync(filter, cancellationToken));
         return new EmptyResult();

@@ -1,3 +1,4 @@
+using Admin.Application.Lists;
 using Admin.Data.Insights;
 using Admin.Languages;
 
@@ -5,7 +6,7 @@ namespace Admin.Api.Dashboard.Insights;
 
 /// <summary>Exports all products, searches, sources or campaigns of a period. Both writers keep a visitor's text from becoming a formula.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvider time) : PageModel
+internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, TimeProvider time) : PageModel
 {
     private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
     private static readonly string[] SearchColumns = ["text", "searches", "found", "similar"];
@@ -23,7 +24,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit, TimeProvide
             return NotFound();
 
         var filter = await InsightFilter.ReadAsync(Request.Query, days, db, time, cancellationToken);
-        await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Insights, $"{format}{Request.QueryString}");
+        await exports.BeginInsightsAsync(this.Actor, $"{format}{Request.QueryString}");
         var (columns, rows) = table switch
         {
             "products" => (ProductColumns, (await ReadProductsAsync(filter, cancellationToken)).ToAsyncEnumerable()),

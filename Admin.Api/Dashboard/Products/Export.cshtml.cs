@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
+using Admin.Application.Lists;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
@@ -7,7 +8,7 @@ namespace Admin.Api.Dashboard.Products;
 
 /// <summary>Reads the sorted IDs first and the rows in parts, so that no database connection stays open for a slow client.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
+internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) : PageModel
 {
     private const string AllColumns = "all";
     private const string BasicColumns = "basic";
@@ -22,7 +23,7 @@ internal sealed class ExportModel(AdminDbContext db, AuditLog audit) : PageModel
             return BadRequest($"The value of 'columns' is not valid. Use {AllColumns} or {BasicColumns}, or omit it.");
 
         var filter = new ProductFilter(HttpContext, Request.Query);
-        await audit.WriteAsync(HttpContext, AuditKind.Exported, AuditPhrase.Products, $"{format}{Request.QueryString}");
+        await exports.BeginProductsAsync(this.Actor, $"{format}{Request.QueryString}");
         var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
         Response.StartDownload("products", format);

@@ -7,9 +7,5 @@ internal sealed record Moving(string Id, string Title, int Index, int Count)
     /// <summary>Returns the list with the focus on the button that has moved an item.</summary>
     internal static RedirectToPageResult Return(PageModel page, object? id, bool up) => page.RedirectToPage(new { moved = id, up });
 
-    /// <summary>Returns the details of the audit entry. Its positions count from 1.</summary>
-    internal static AuditText Describe(string title, int from, int to) =>
-        AuditPhrase.Labeled.With(AuditPhrase.Moved.With(title), AuditPhrase.Replaced.With(from + 1, to + 1));
-
     internal bool HasFocus(HttpRequest request, bool up) => request.Query["moved"] == Id && request.Query["up"] == up.ToString();
 }

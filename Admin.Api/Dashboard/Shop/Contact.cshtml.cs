@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Settings;
+using Admin.Application.Shop;
 using Admin.Data.Seeding;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
@@ -9,7 +10,7 @@ namespace Admin.Api.Dashboard.Shop;
 
 /// <summary>Asks only for the default link of the shop, as one of the first steps.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class ContactModel(ShopStore store, AuditLog audit) : PageModel
+internal sealed class ContactModel(ShopStore store, SettingOperations settings) : PageModel
 {
     private const string MailScheme = "mailto:";
 
@@ -28,17 +29,27 @@ internal sealed class ContactModel(ShopStore store, AuditLog audit) : PageModel
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        var shop = await store.LockAsync(cancellationToken);
-        var saved = GetSaved(shop.Identity);
+        await settings.ChangeAsync(this.Actor, stored => Task.FromResult(Merge(stored.Identity)), cancellationToken);
+        if (!ModelState.IsValid)
+            return Page();
+
+        TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")));
+        return RedirectToPage("/Index");
+    }
+
+    /// <summary>Returns the settings with the typed link; null if it is unchanged, or has an error or a conflict.</summary>
+    private ShopIdentity? Merge(ShopIdentity shop)
+    {
+        var saved = GetSaved(shop);
         var merge = FormMerge.From(this, [saved]);
         var isMissing = string.IsNullOrWhiteSpace(Address) && saved.Text == "";
         if (merge.IsUnchanged(saved.Name) && !isMissing)
-            return Finish();
+            return null;
 
         var link = ModelState.CheckText(
             "address",
             saved.Label,
-            TypedLinks.Complete(Address ?? "", shop.Identity.Country),
+            TypedLinks.Complete(Address ?? "", shop.Country),
             ShopRules.DefaultLink.MaxLength,
             countsCodePoints: true
         );
@@ -51,12 +62,7 @@ internal sealed class ContactModel(ShopStore store, AuditLog audit) : PageModel
             );
         }
 
-        if (!ModelState.IsValid || merge.ReportConflicts())
-            return Page();
-
-        var changed = ShopRules.DefaultLink.Write(shop.Identity, link);
-        await store.SaveAsync(shop, changed, previous => audit.AddSettingChanges(HttpContext, previous, changed), cancellationToken);
-        return Finish();
+        return !ModelState.IsValid || merge.ReportConflicts() ? null : ShopRules.DefaultLink.Write(shop, link);
     }
 
     private static SavedField GetSaved(ShopIdentity shop) =>
@@ -65,12 +71,6 @@ internal sealed class ContactModel(ShopStore store, AuditLog audit) : PageModel
             T("Email address, phone number or web address"),
             Shorten(SampleShop.WithoutSamples(shop).DefaultLink ?? "")
         );
-
-    private RedirectToPageResult Finish()
-    {
-        TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")));
-        return RedirectToPage("/Index");
-    }
 
     /// <summary>Shows an email address as the owner has typed it.</summary>
     private static string Shorten(string link) =>

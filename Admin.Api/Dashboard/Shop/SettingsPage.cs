@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Settings;
+using Admin.Application.Shop;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -8,7 +9,7 @@ namespace Admin.Api.Dashboard.Shop;
 /// <summary>The model of each page that edits settings of the shop. The fields of a page decide which ones it changes.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUploads uploads, AuditLog audit) : PageModel
+internal sealed class SettingsPage(AdminDbContext db, SettingOperations settings, PictureUploads uploads) : PageModel
 {
     internal ShopIdentity Shop { get; private set; } = null!;
 
@@ -27,22 +28,8 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
     public async Task<IActionResult> OnPostAsync([FromForm] long? version, [FromForm] string? next, CancellationToken cancellationToken)
     {
         var sent = await StoreUploadsAsync();
-        var stored = await store.LockAsync(cancellationToken);
-        var merge = new FormMerge(sent, SavedSettings.List(stored.Identity), ViewData);
-        var changes = merge.GetChanges();
-        Version = merge.HasShownValues ? stored.Version : version ?? stored.Version;
-        Shop = new ShopForm(changes, ModelState).ApplyTo(stored.Identity);
-        foreach (var fields in PictureFields.All)
-            Shop = fields.Rule.Write(Shop, await ReadPictureAsync(changes, fields, cancellationToken));
-        if (!ModelState.IsValid || merge.ReportConflicts())
+        if (!await settings.ChangeAsync(this.Actor, stored => MergeAsync(sent, version, stored, cancellationToken), cancellationToken))
             return Page();
-
-        if (!await store.TrySaveAsync(Shop, Version, AddAuditEntries, cancellationToken))
-        {
-            Version = stored.Version;
-            ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
-            return Page();
-        }
 
         TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")) with { KeepsDrafts = next is not null });
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
@@ -81,5 +68,22 @@ internal sealed class SettingsPage(AdminDbContext db, ShopStore store, PictureUp
         return picture;
     }
 
-    private void AddAuditEntries(ShopIdentity previous) => audit.AddSettingChanges(HttpContext, previous, Shop);
+    /// <summary>Returns the stored settings with the changes of the form; null if the page shows an error or a conflict instead.</summary>
+    private async Task<ShopIdentity?> MergeAsync(FormCollection sent, long? version, StoredShop stored, CancellationToken cancellationToken)
+    {
+        var merge = new FormMerge(sent, SavedSettings.List(stored.Identity), ViewData);
+        var changes = merge.GetChanges();
+        Version = merge.HasShownValues ? stored.Version : version ?? stored.Version;
+        Shop = new ShopForm(changes, ModelState).ApplyTo(stored.Identity);
+        foreach (var fields in PictureFields.All)
+            Shop = fields.Rule.Write(Shop, await ReadPictureAsync(changes, fields, cancellationToken));
+        if (!ModelState.IsValid || merge.ReportConflicts())
+            return null;
+        if (Version == stored.Version)
+            return Shop;
+
+        Version = stored.Version;
+        ModelState.AddModelError("", T("The shop was changed after you opened this page. Save again to replace those changes."));
+        return null;
+    }
 }

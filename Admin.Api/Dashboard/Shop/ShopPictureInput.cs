@@ -15,7 +15,7 @@ internal static class ShopPictureInput
         try
         {
             await using var stream = file.OpenReadStream();
-            var picture = await uploads.SaveAsync(stream, fileName: null, page.User.Name(), page.HttpContext.RequestAborted);
+            var picture = await uploads.SaveAsync(page.Actor, stream, fileName: null, page.HttpContext.RequestAborted);
             return new ShopPicture(picture.Name, picture.Width, picture.Height);
         }
         catch (PictureException exception)

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Shop;
+using Admin.Application.Shop;
 using Admin.Data.Shop;
 using Microsoft.AspNetCore.Html;
 using ProductPlatform.Catalogue;
@@ -9,19 +10,14 @@ namespace Admin.Api.Dashboard.TextPages;
 /// <summary>Adds, previews, changes or deletes a text page.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class EditModel(
-    AdminDbContext db,
-    ShopStore shop,
-    PageStore store,
-    PictureUploads uploads,
-    AuditLog audit,
-    TimeProvider time
-) : PageModel
+internal sealed class EditModel(AdminDbContext db, ShopStore shop, PageOperations pages, PictureUploads uploads, TimeProvider time)
+    : PageModel
 {
     private const string List = "/TextPages/Index";
     private const int MaxListedPlaceholders = 10;
 
     private ShopIdentity _shop = ShopIdentity.Default;
+    private StoredPage? _saved;
     private (string? Text, HtmlString? Html) _preview;
 
     internal PageForm Form { get; private set; } = new();
@@ -72,7 +68,7 @@ internal sealed class EditModel(
             return Page();
         }
 
-        if (await FindAsync(id, cancellationToken) is not { } page)
+        if (await db.FindPageAsync(id, cancellationToken) is not { } page)
             return this.Missing(List, T("This page no longer exists."));
 
         Versions = await db.ListEarlierAsync(page.Id, cancellationToken);
@@ -95,51 +91,83 @@ internal sealed class EditModel(
         var isDeletion = then == "delete" && form.Id is not null;
         // Converting a picture is slow, so it precedes the lock.
         var picture = isDeletion ? null : await TakePictureAsync(cancellationToken);
-        _shop = then is "preview" or "photo" ? await shop.ReadAsync(cancellationToken) : (await shop.LockAsync(cancellationToken)).Identity;
-        var saved = await FindAsync(form.Id, cancellationToken) is { } found && PageForm.HasShown(Request.Form, found) ? found : null;
-        var merge = FormMerge.From(this, saved is null ? [] : PageForm.ListSaved(saved.Content!));
-        if (saved is not null)
-            form.Merge(merge, saved);
-        if (isDeletion)
-            return await DeleteAsync(saved, merge, cancellationToken);
+        PageOutcome? outcome = null;
+        if (then is "preview" or "photo")
+            Merge(await shop.ReadAsync(cancellationToken), await db.FindPageAsync(form.Id, cancellationToken), then, picture);
+        else
+            outcome = await pages.EditAsync(
+                this.Actor,
+                form.Id,
+                (identity, found) => Merge(identity, found, then, picture),
+                cancellationToken
+            );
 
+        if (isDeletion && _saved is null)
+            return this.Missing(List, T("This page no longer exists."));
+        if (form.Id is not null && _saved is null)
+            return Refuse(PageOutcome.Conflict, current: null);
+        if (outcome != PageOutcome.Saved)
+            return outcome is { } refusal ? Refuse(refusal, _saved) : Page();
+        if (isDeletion)
+        {
+            TempData.Add(Flash.Done(T("The page was deleted.")));
+            return RedirectToPage(List);
+        }
+
+        if (form.Id is null)
+            this.MarkAsAdded(form.Title!.Trim(), Url.Page(List)!);
+        TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment."), undoUrl: await FindUndoAsync(cancellationToken)));
+        return then == "stay" && form.Id is { } id ? RedirectToPage(new { id }) : RedirectToPage(List);
+    }
+
+    /// <summary>Merges the form with the stored page. Returns what to save; null if the form is shown again.</summary>
+    private PageEdit? Merge(ShopIdentity identity, StoredPage? found, string? then, ShopPicture? picture)
+    {
+        _shop = identity;
+        _saved = found is not null && PageForm.HasShown(Request.Form, found) ? found : null;
+        var merge = FormMerge.From(this, _saved is null ? [] : PageForm.ListSaved(_saved.Content!));
+        if (_saved is not null)
+            Form.Merge(merge, _saved);
         if (picture is not null)
         {
-            form.Insert(picture);
+            Form.Insert(picture);
             // The field would otherwise show the submitted text.
             ModelState.Remove("text");
         }
 
-        if (form.Id is not null && saved is null)
-            return Refuse(PageOutcome.Conflict, saved);
-        if (then == "photo" || form.Picture is not null)
-            return Page();
+        if (Form.Id is not null && _saved is null)
+            return null;
+        if (then == "delete" && _saved is not null)
+            return CheckDeletion(_saved, merge);
 
-        var content = form.Check(ModelState, _shop.Language ?? Language.Current.Code);
+        return then == "photo" || Form.Picture is not null ? null : CheckContent(merge, then);
+    }
+
+    private PageEdit? CheckContent(FormMerge merge, string? then)
+    {
+        var content = Form.Check(ModelState, _shop.Language ?? Language.Current.Code);
         if (ModelState.IsValid && Preview is null)
             ModelState.AddModelError("text", T("This text takes too long to show. Remove long rows of brackets or other signs."));
         if (!ModelState.IsValid || then == "preview")
-            return Page();
-
+            return null;
         if (merge.ReportConflicts())
         {
-            Other = saved?.Content;
-            return Page();
+            Other = _saved?.Content;
+            return null;
         }
 
         Unfilled = then == "anyway" || merge.IsUnchanged("text") ? [] : [.. Placeholders.Find(content.Text).Take(MaxListedPlaceholders)];
-        if (Unfilled.Count > 0)
-            return Page();
+        return Unfilled.Count > 0 ? null : new PageEdit(Form.Version, content);
+    }
 
-        var outcome = await SaveAsync(content, cancellationToken);
-        if (outcome != PageOutcome.Saved)
-            return Refuse(outcome, saved);
+    private PageEdit? CheckDeletion(StoredPage saved, FormMerge merge)
+    {
+        if (!merge.IsOutdated)
+            return new PageEdit(Form.Version, Content: null);
 
-        if (form.Id is null)
-            this.MarkAsAdded(content.Title, Url.Page(List)!);
-
-        TempData.Add(Flash.Done(T("The page was saved. Visitors see it in a moment."), undoUrl: await FindUndoAsync(cancellationToken)));
-        return then == "stay" && form.Id is { } id ? RedirectToPage(new { id }) : RedirectToPage(List);
+        ModelState.AddModelError("", T("This page was changed after you opened it, so it wasn’t deleted."));
+        Other = merge.ReportConflicts() ? saved.Content : null;
+        return null;
     }
 
     private async Task<ShopPicture?> TakePictureAsync(CancellationToken cancellationToken)
@@ -148,30 +176,10 @@ internal sealed class EditModel(
             ? await db.FindShopPictureAsync(name, cancellationToken)
             : await uploads.TakeShopPictureAsync(this, "file");
         if (picture is not null)
-            await uploads.KeepAsync(PictureAddress.Find(picture), User.Name(), cancellationToken);
+            await uploads.KeepAsync(this.Actor, picture.GetPath(), cancellationToken);
         else if (Form.Picture is not null)
             ModelState.AddModelError("file", T("This picture no longer exists. Upload it again."));
         return picture;
-    }
-
-    private async Task<IActionResult> DeleteAsync(StoredPage? saved, FormMerge merge, CancellationToken cancellationToken)
-    {
-        if (saved is null)
-            return this.Missing(List, T("This page no longer exists."));
-
-        if (merge.IsOutdated)
-        {
-            ModelState.AddModelError("", T("This page was changed after you opened it, so it wasn’t deleted."));
-            Other = merge.ReportConflicts() ? saved.Content : null;
-            return Page();
-        }
-
-        var outcome = await SaveAsync(content: null, cancellationToken);
-        if (outcome != PageOutcome.Saved)
-            return Refuse(outcome, saved);
-
-        TempData.Add(Flash.Done(T("The page was deleted.")));
-        return RedirectToPage(List);
     }
 
     private PageResult Refuse(PageOutcome outcome, StoredPage? current)
@@ -202,15 +210,9 @@ internal sealed class EditModel(
         return Page();
     }
 
-    private Task<StoredPage?> FindAsync(int? id, CancellationToken cancellationToken) =>
-        db.Pages.AsNoTracking().SingleOrDefaultAsync(page => page.Id == id && page.Slug != null, cancellationToken);
-
-    private Task<PageOutcome> SaveAsync(TextPage? content, CancellationToken cancellationToken) =>
-        store.SaveAsync(Form.Id, Form.Version, content, previous => audit.AddPageChange(HttpContext, previous, content), cancellationToken);
-
     /// <summary>Returns null if the save has overwritten nothing.</summary>
     private async Task<string?> FindUndoAsync(CancellationToken cancellationToken) =>
-        await FindAsync(Form.Id, cancellationToken) is { } saved
+        await db.FindPageAsync(Form.Id, cancellationToken) is { } saved
         && await db.FindEarlierAsync(saved.Id, Form.Version, cancellationToken) is not null
             ? Url.Page(
                 "/TextPages/Revert",

@@ -1,3 +1,4 @@
+using Admin.Application.Shop;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -7,7 +8,7 @@ internal sealed record DeletedSummary(int Id, string Title, DateTime DeletedAt);
 
 /// <summary>Lists, orders and restores the text pages.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore store, AuditLog audit, IOptions<StorefrontOptions> storefront)
+internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageOperations pages, IOptions<StorefrontOptions> storefront)
     : PageModel
 {
     internal IReadOnlyList<PageSummary> Pages { get; private set; } = [];
@@ -24,22 +25,14 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
     }
 
     /// <param name="to">The new position, from 0.</param>
-    public async Task<IActionResult> OnPostMoveAsync(int id, int to, CancellationToken cancellationToken)
-    {
-        var stored = await shop.LockAsync(cancellationToken);
-        var pages = await StoredPage.ListAsync(db, stored.Identity, cancellationToken);
-        if (pages.Find(page => page.Id == id) is not { } moved)
-            return this.Missing("/TextPages/Index", T("This page no longer exists."));
-
-        var order = OwnOrder.Move(pages.Select(page => page.Id), id, to);
-        var details = Moving.Describe(moved.Title, pages.IndexOf(moved), order.IndexOf(id));
-        await shop.SaveAsync(stored, stored.Identity with { PageOrder = order }, _ => AddAuditEntry(details), cancellationToken);
-        return Moving.Return(this, id, up: to < pages.IndexOf(moved));
-    }
+    public async Task<IActionResult> OnPostMoveAsync(int id, int to, CancellationToken cancellationToken) =>
+        await pages.MoveAsync(this.Actor, id, to, cancellationToken) is >= 0 and var from
+            ? Moving.Return(this, id, up: to < from)
+            : this.Missing("/TextPages/Index", T("This page no longer exists."));
 
     public async Task<IActionResult> OnPostRestoreAsync(int id, CancellationToken cancellationToken)
     {
-        var flash = await store.RestoreAsync(id, title => AddAuditEntry(AuditPhrase.PageRestored.With(title)), cancellationToken) switch
+        var flash = await pages.RestoreAsync(this.Actor, id, cancellationToken) switch
         {
             PageOutcome.Saved => Flash.Done(T("The page was restored.")),
             PageOutcome.Full => Flash.Warn(T("A shop can have up to {0} pages.", TextPage.MaxCount)),
@@ -51,6 +44,4 @@ internal sealed class IndexModel(AdminDbContext db, ShopStore shop, PageStore st
     }
 
     internal string? FindAddress(PageSummary page) => storefront.Value.Find(TextPage.GetPath(page.Slug));
-
-    private void AddAuditEntry(AuditText details) => audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, details);
 }

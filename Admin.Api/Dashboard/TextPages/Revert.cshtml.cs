@@ -1,10 +1,11 @@
+using Admin.Application.Shop;
 using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.TextPages;
 
 /// <summary>Undoes the last change of a text page.</summary>
 [Authorize(Policy = Permissions.ChangeShop)]
-internal sealed class RevertModel(AdminDbContext db, PageStore store, AuditLog audit) : PageModel
+internal sealed class RevertModel(PageOperations pages) : PageModel
 {
     private const string List = "/TextPages/Index";
 
@@ -14,17 +15,9 @@ internal sealed class RevertModel(AdminDbContext db, PageStore store, AuditLog a
     /// <param name="version">The version that the change has written.</param>
     public async Task<IActionResult> OnPostAsync(int id, long earlier, long version, CancellationToken cancellationToken)
     {
-        if (await db.FindEarlierAsync(id, earlier, cancellationToken) is not { } found)
+        if (await pages.RevertAsync(this.Actor, id, earlier, version, cancellationToken) is not { } outcome)
             return this.Missing(List, T("This version of the page is no longer kept."));
 
-        var content = found.ToContent();
-        var outcome = await store.SaveAsync(
-            id,
-            version,
-            content,
-            previous => audit.AddPageChange(HttpContext, previous, content),
-            cancellationToken
-        );
         if (outcome == PageOutcome.Saved)
         {
             TempData.Add(Flash.Done(T("Undone. The page has its previous text again.")));

@@ -1,5 +1,6 @@
 using Admin.Api.OpenApi;
 using Admin.Api.PythonPair.Input;
+using Admin.Application.Products;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.PythonPair.Products;
@@ -131,33 +132,31 @@ internal static class ProductEndpoints
             : new CompactJsonResult<TBody>(createBody(product));
     }
 
-    private static async Task<IResult> CreateAsync(HttpContext context, ProductCreator creator, CancellationToken cancellationToken)
+    private static async Task<IResult> CreateAsync(HttpContext context, ProductOperations operations, CancellationToken cancellationToken)
     {
         var input = await ProductInput.ReadAsync(context.Request, withLikes: true, cancellationToken);
-        var product = await creator.CreateAsync(
-            new ProductCreation(input.ApplyTo(ProductContent.Empty), input.Likes, TokenPolicy.GetActor(context)),
-            cancellationToken
-        );
+        var content = input.ApplyTo(ProductContent.Empty);
+        var product = await operations.CreateAsync(TokenPolicy.GetActor(context), content, input.Likes, isHidden: false, cancellationToken);
         ProductTag.Set(context.Response, product);
         context.Response.Headers.Location = $"{context.Request.PathBase}/api/products/{product.Id}";
         return new CompactJsonResult<ProductBody>(ProductBody.From(product), StatusCodes.Status201Created);
     }
 
-    private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
+    private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductOperations operations)
     {
         // As in the Python service, check first whether the product exists, then the client's condition, then the body.
         var (key, condition) = await FindForChangeAsync(id, context, db);
         var input = await ProductInput.ReadAsync(context.Request, withLikes: false, context.RequestAborted);
-        var update = new ProductUpdate(input.ApplyTo, TokenPolicy.GetActor(context));
-        var product = GetChanged(await store.UpdateAsync(key, update, condition, context.RequestAborted));
+        var editing = new ProductEditing(input.ApplyTo, IsHidden: null, condition);
+        var product = GetChanged(await operations.UpdateAsync(TokenPolicy.GetActor(context), key, editing, context.RequestAborted));
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<ProductBody>(ProductBody.From(product), StatusCodes.Status202Accepted);
     }
 
-    private static async Task<IResult> DeleteAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
+    private static async Task<IResult> DeleteAsync(string id, HttpContext context, AdminDbContext db, ProductOperations operations)
     {
         var (key, condition) = await FindForChangeAsync(id, context, db);
-        GetChanged(await store.DeleteAsync(key, condition, TokenPolicy.GetActor(context), context.RequestAborted));
+        GetChanged(await operations.DeleteAsync(TokenPolicy.GetActor(context), key, condition, context.RequestAborted));
         return TypedResults.NoContent();
     }
 

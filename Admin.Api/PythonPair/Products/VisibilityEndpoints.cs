@@ -1,5 +1,6 @@
 using Admin.Api.OpenApi;
 using Admin.Api.PythonPair.Input;
+using Admin.Application.Products;
 
 namespace Admin.Api.PythonPair.Products;
 
@@ -40,13 +41,13 @@ internal static class VisibilityEndpoints
             .DescribeResponseHeader("ETag", "Identifies the current state of the product.", "\"2-3\"", 200);
     }
 
-    private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductStore store)
+    private static async Task<IResult> UpdateAsync(string id, HttpContext context, AdminDbContext db, ProductOperations operations)
     {
         var (key, condition) = await ProductEndpoints.FindForChangeAsync(id, context, db);
         var data = await RequestBody.ReadAsync(context.Request, context.RequestAborted);
         var isVisible = BooleanField.Read(data["visible"], out var errors) ?? throw new ApiException(ApiError.FromField("visible", errors));
-        var update = new ProductUpdate(content => content, TokenPolicy.GetActor(context)) { IsHidden = !isVisible, SkipsUnchanged = true };
-        var change = await store.UpdateAsync(key, update, condition, context.RequestAborted);
+        var editing = new ProductEditing(content => content, IsHidden: !isVisible, condition) { SkipsUnchanged = true };
+        var change = await operations.UpdateAsync(TokenPolicy.GetActor(context), key, editing, context.RequestAborted);
         var product = ProductEndpoints.GetChanged(change);
         ProductTag.Set(context.Response, product);
         return new CompactJsonResult<VisibilityBody>(VisibilityBody.From(product));

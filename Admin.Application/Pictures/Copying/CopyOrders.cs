@@ -16,9 +16,10 @@ public sealed class CopyOrders(AdminDbContext db, PictureCopies copies, CopyServ
         );
 
     /// <summary>Returns the number of pictures that now wait.</summary>
-    public async Task<int> AddAsync(IEnumerable<int> products, string actor, CancellationToken cancellationToken)
+    public async Task<int> AddAsync(Actor actor, IEnumerable<int> products, CancellationToken cancellationToken)
     {
-        var count = await copies.AddAsync(products, IsElsewhere, actor, cancellationToken);
+        actor.Require(Permissions.ChangeProducts);
+        var count = await copies.AddAsync(products, IsElsewhere, actor.Name, cancellationToken);
         db.AfterCommit(service.Wake);
         return count;
     }

@@ -1,36 +1,34 @@
-using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
-using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products.Bulk;
 
 /// <summary>Changes to the prices, titles, pictures and categories of many products. Spaces are significant, because users can replace or add them.</summary>
 /// <param name="Image">The picture for all products; empty to keep the pictures.</param>
-internal sealed record BulkChange(string Find = "", string Replacement = "", string Prefix = "", string Suffix = "", string Image = "")
+public sealed record BulkChange(string Find = "", string Replacement = "", string Prefix = "", string Suffix = "", string Image = "")
 {
     // Longer than a title, because surrounding white space is trimmed and a code point can be two characters.
     private const int MaxBuiltLength = 5 * Product.MaxTextLength;
 
     /// <summary>The category for all products; empty to keep the categories.</summary>
-    internal string Category { get; init; } = "";
+    public string Category { get; init; } = "";
 
-    internal bool RemovesCategory { get; init; }
+    public bool RemovesCategory { get; init; }
 
-    internal PriceChange? Price { get; init; }
+    public PriceChange? Price { get; init; }
 
     /// <summary>Whether a product whose price is lowered shows the former one.</summary>
-    internal bool IsSale { get; init; }
+    public bool IsSale { get; init; }
 
     /// <summary>Whether a change without a sale also applies to reduced products, with all their prices.</summary>
-    internal bool IncludesReduced { get; init; }
+    public bool IncludesReduced { get; init; }
 
-    internal bool EndsSale { get; init; }
+    public bool EndsSale { get; init; }
 
     /// <summary>Whether the user has confirmed that a price can become 0.</summary>
-    internal bool AllowsFree { get; init; }
+    public bool AllowsFree { get; init; }
 
-    internal bool IsEmpty =>
+    public bool IsEmpty =>
         Price is null
         && !RemovesCategory
         && Category.Length == 0
@@ -39,27 +37,15 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         && Suffix.Length == 0
         && string.IsNullOrWhiteSpace(Image);
 
-    internal static BulkChange Read(IFormCollection form)
+    public InputErrors Check()
     {
-        string Text(string name) => form[name].ToString();
-        return new(Text("find"), Text("replace"), Text("prefix"), Text("suffix"), Text("image"))
-        {
-            Category = Text("category").Trim(),
-            RemovesCategory = form["uncategorize"].Contains("true"),
-            IsSale = form["sale"].Contains("true"),
-            IncludesReduced = form["reduced"].Contains("true"),
-            AllowsFree = form["free"].Contains("true"),
-        };
-    }
-
-    internal void Check(ModelStateDictionary state)
-    {
+        InputErrors errors = new();
         if (RemovesCategory && Category.Length > 0)
-            state.AddModelError("category", T("Enter a category or remove the categories, not both."));
+            errors.Add("category", T("Enter a category or remove the categories, not both."));
         if (IsSale && Price is not { Difference: < 0 })
-            state.AddModelError("priceBy", T("A sale lowers the prices. Choose “Lower” and enter a number, or untick the sale."));
+            errors.Add("priceBy", T("A sale lowers the prices. Choose “Lower” and enter a number, or untick the sale."));
         if (UnicodeText.Length(Category) is > ProductDetails.MaxCategoryLength and var categoryLength)
-            state.AddModelError("category", FieldErrors.TooLong(T("Category for all"), categoryLength, ProductDetails.MaxCategoryLength));
+            errors.Add("category", FieldErrors.TooLong(T("Category for all"), categoryLength, ProductDetails.MaxCategoryLength));
 
         var fields = new (string Name, string Label, string Text)[]
         {
@@ -72,12 +58,14 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         foreach (var (name, label, text) in fields)
         {
             if (UnicodeText.Length(text) is > Product.MaxTextLength and var length)
-                state.AddModelError(name, FieldErrors.TooLong(label, length, Product.MaxTextLength));
+                errors.Add(name, FieldErrors.TooLong(label, length, Product.MaxTextLength));
         }
+
+        return errors;
     }
 
     /// <summary>Returns the new title; null when its <paramref name="length"/> would be far too long.</summary>
-    internal string? Title(string title, out int length)
+    public string? Title(string title, out int length)
     {
         // One of the texts can contain accents as separate characters, as file names on macOS do.
         var (text, find) = title.Contains(Find, StringComparison.Ordinal)
@@ -91,7 +79,7 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         return Prefix + (found == 0 ? title : text.Replace(find, Replacement, StringComparison.Ordinal)) + Suffix;
     }
 
-    internal ProductDetails ApplyTo(ProductDetails details)
+    public ProductDetails ApplyTo(ProductDetails details)
     {
         if (Reprice(details.GetPricing()) is var pricing && pricing != details.GetPricing())
             details = details.With(pricing);
@@ -101,13 +89,13 @@ internal sealed record BulkChange(string Find = "", string Replacement = "", str
         return Category.Length == 0 ? details : details with { Category = Category };
     }
 
-    internal string Picture(string image) => string.IsNullOrWhiteSpace(Image) ? image : Image;
+    public string Picture(string image) => string.IsNullOrWhiteSpace(Image) ? image : Image;
 
     /// <summary>Whether a product keeps its prices. Changing its former price would strike through one that it never had.</summary>
-    internal bool LeavesOut(Pricing pricing) => Price is not null && !IsSale && !IncludesReduced && pricing.IsReduced;
+    public bool LeavesOut(Pricing pricing) => Price is not null && !IsSale && !IncludesReduced && pricing.IsReduced;
 
     /// <summary>Returns everything that the user has chosen, for a fingerprint.</summary>
-    internal object?[] ListChoices() =>
+    public object?[] ListChoices() =>
         [Find, Replacement, Prefix, Suffix, Image, Category, RemovesCategory, Price, IsSale, IncludesReduced, EndsSale, AllowsFree];
 
     private Pricing Reprice(Pricing pricing)

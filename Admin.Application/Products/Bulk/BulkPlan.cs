@@ -1,38 +1,37 @@
-using Admin.Api.Dashboard.Shared;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products.Bulk;
 
 /// <summary>A product before and after the change. A product with errors is not changed.</summary>
-internal sealed record BulkLine(ProductEdit Before, ProductContent Content, IReadOnlyList<string> Errors)
+public sealed record BulkLine(ProductEdit Before, ProductContent Content, IReadOnlyList<string> Errors)
 {
-    internal bool IsSame => Errors.Count == 0 && Before.Content == Content;
+    public bool IsSame => Errors.Count == 0 && Before.Content == Content;
 
     /// <summary>Whether the former price has no recorded sale, so that it can be meant to last.</summary>
-    internal bool HasOwnFormerPrice => Before.Content.Details.GetPricing() is { IsReduced: true, BeforeSale: null };
+    public bool HasOwnFormerPrice => Before.Content.Details.GetPricing() is { IsReduced: true, BeforeSale: null };
 
-    internal bool EndsSale => Errors.Count == 0 && Before.Content.Details.GetPricing().IsReduced && !Content.Details.GetPricing().IsReduced;
+    public bool EndsSale => Errors.Count == 0 && Before.Content.Details.GetPricing().IsReduced && !Content.Details.GetPricing().IsReduced;
 
-    internal bool BecomesFree => Before.Content.Details.Price > 0 && Content.Details.Price == 0;
+    public bool BecomesFree => Before.Content.Details.Price > 0 && Content.Details.Price == 0;
 }
 
-internal sealed record BulkPlan(IReadOnlyList<BulkLine> Lines)
+public sealed record BulkPlan(IReadOnlyList<BulkLine> Lines)
 {
-    internal IReadOnlyList<BulkLine> Changes { get; } = [.. Lines.Where(line => line.Errors.Count == 0 && !line.IsSame)];
-    internal IReadOnlyList<BulkLine> Refused { get; } = [.. Lines.Where(line => line.Errors.Count > 0)];
+    public IReadOnlyList<BulkLine> Changes { get; } = [.. Lines.Where(line => line.Errors.Count == 0 && !line.IsSame)];
+    public IReadOnlyList<BulkLine> Refused { get; } = [.. Lines.Where(line => line.Errors.Count > 0)];
 
-    internal int Same => Lines.Count - Changes.Count - Refused.Count;
+    public int Same => Lines.Count - Changes.Count - Refused.Count;
 
     /// <summary>The number of products that keep their price because of the rounding.</summary>
-    internal int HeldByRounding { get; private init; }
+    public int HeldByRounding { get; private init; }
 
-    internal int Free => Lines.Count(line => line.BecomesFree);
+    public int Free => Lines.Count(line => line.BecomesFree);
 
     /// <summary>The products that keep their prices because they are reduced.</summary>
-    internal IReadOnlyList<BulkLine> LeftOut { get; private init; } = [];
+    public IReadOnlyList<BulkLine> LeftOut { get; private init; } = [];
 
-    internal static BulkPlan Create(IEnumerable<ProductEdit> products, BulkChange change)
+    public static BulkPlan Create(IEnumerable<ProductEdit> products, BulkChange change)
     {
         var lines = products.Select(product => Plan(product, change)).ToList();
         var byLeftOut = lines.ToLookup(line => change.LeavesOut(line.Before.Content.Details.GetPricing()));
@@ -44,7 +43,7 @@ internal sealed record BulkPlan(IReadOnlyList<BulkLine> Lines)
         };
     }
 
-    internal static BulkLine Plan(ProductEdit product, BulkChange change) => QuestionFree(CreateLine(product, change), change);
+    public static BulkLine Plan(ProductEdit product, BulkChange change) => QuestionFree(CreateLine(product, change), change);
 
     private static BulkLine QuestionFree(BulkLine line, BulkChange change) =>
         line.BecomesFree && !change.AllowsFree ? line with { Errors = [.. line.Errors, T("This product would become free.")] } : line;

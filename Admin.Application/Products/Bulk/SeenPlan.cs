@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Admin.Api.Dashboard.Shared;
+using System.Text.Json;
 using Admin.Importing.Fields;
 
 namespace Admin.Application.Products.Bulk;
@@ -10,16 +10,16 @@ namespace Admin.Application.Products.Bulk;
 /// The preview that a user confirms, as the text of a hidden field. It has a hash of the old and new values for each product, so a later
 /// change of the same field can be named, and one of another field doesn't matter.
 /// </summary>
-internal sealed class SeenPlan(Dictionary<int, int> hashes)
+public sealed class SeenPlan(Dictionary<int, int> hashes)
 {
     /// <summary>Enough for two million products.</summary>
-    internal const int MaxLength = 24_000_000;
+    public const int MaxLength = 24_000_000;
 
     private const int EntryBytes = 2 * sizeof(int);
 
-    internal IReadOnlyCollection<int> Ids => hashes.Keys;
+    public IReadOnlyCollection<int> Ids => hashes.Keys;
 
-    internal static string Write(BulkPlan plan, BulkChange change)
+    public static string Write(BulkPlan plan, BulkChange change)
     {
         var bytes = new byte[plan.Changes.Count * EntryBytes];
         foreach (var (index, line) in plan.Changes.Index())
@@ -33,7 +33,7 @@ internal sealed class SeenPlan(Dictionary<int, int> hashes)
     }
 
     /// <summary>Returns null if the text isn't from a preview of this change.</summary>
-    internal static SeenPlan? Read(string? text, BulkChange change)
+    public static SeenPlan? Read(string? text, BulkChange change)
     {
         if (text?.Split('.') is not [var choices, var entries] || choices != Identify(change))
             return null;
@@ -46,8 +46,7 @@ internal sealed class SeenPlan(Dictionary<int, int> hashes)
         return new SeenPlan(hashes);
     }
 
-    internal bool Contains(BulkLine line) =>
-        line.Errors.Count == 0 && hashes.TryGetValue(line.Before.Id, out var hash) && hash == Hash(line);
+    public bool Contains(BulkLine line) => line.Errors.Count == 0 && hashes.TryGetValue(line.Before.Id, out var hash) && hash == Hash(line);
 
     private static string Identify(BulkChange change) => Base64Url.EncodeToString(HashJson(change.ListChoices()));
 

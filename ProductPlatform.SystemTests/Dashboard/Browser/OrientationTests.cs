@@ -46,7 +46,7 @@ public sealed class OrientationTests(BrowserFixture dashboard) : IClassFixture<B
                 [
                     .. Enumerable
                         .Range(1, 12)
-                        .Select(number => new Admin.Data.Products.ImportedProduct(null, new($"{word} {number}", "/pictures/mug.svg"), 0)),
+                        .Select(number => new Catalogue.ImportedProduct(null, new($"{word} {number}", "/pictures/mug.svg"), 0)),
                 ],
                 "importer " + word,
                 CancellationToken.None

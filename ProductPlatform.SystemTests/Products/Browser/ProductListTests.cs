@@ -141,7 +141,7 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
                 [
                     .. Enumerable
                         .Range(1, count)
-                        .Select(number => new Admin.Data.Products.ImportedProduct(null, new($"{word} {number}", "/pictures/mug.svg"), 0)),
+                        .Select(number => new Catalogue.ImportedProduct(null, new($"{word} {number}", "/pictures/mug.svg"), 0)),
                 ],
                 "seed",
                 CancellationToken.None

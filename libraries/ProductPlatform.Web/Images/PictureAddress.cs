@@ -24,9 +24,6 @@ public static class PictureAddress
                 + $"{PictureName.Path}/{PictureName.LargeFile(name)} {PictureName.LargeSide}w"
             : null;
 
-    public static string Find(ShopPicture picture) =>
-        IsSample(picture) ? ShopPicture.SampleAddress : $"{PictureName.Path}/{PictureName.LargeFile(picture.Picture)}";
-
     /// <summary>Returns the <c>srcset</c> of a picture that fills a width. The files of an upright one are narrower than their limits.</summary>
     public static string? FindSourceSet(ShopPicture picture)
     {

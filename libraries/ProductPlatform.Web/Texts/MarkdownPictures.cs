@@ -10,7 +10,7 @@ namespace ProductPlatform.Web.Texts;
 public static partial class MarkdownPictures
 {
     /// <summary>Returns the Markdown that shows a photo.</summary>
-    public static string Create(ShopPicture picture) => $"![]({PictureAddress.Find(picture)}#{picture.Width}x{picture.Height})";
+    public static string Create(ShopPicture picture) => $"![]({picture.GetPath()}#{picture.Width}x{picture.Height})";
 
     /// <returns>False for a picture of another site, which would receive the addresses of the visitors.</returns>
     internal static bool TryShow(LinkInline image)
@@ -22,7 +22,7 @@ public static partial class MarkdownPictures
             return false;
 
         var picture = new ShopPicture(name, Read(size.Groups["width"]), Read(size.Groups["height"]));
-        image.Url = PictureAddress.Find(picture);
+        image.Url = picture.GetPath();
         var attributes = image.GetAttributes();
         attributes.AddProperty("width", $"{picture.Width}");
         attributes.AddProperty("height", $"{picture.Height}");

@@ -1,5 +1,7 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products;
+using Admin.Application.Products.Bulk;
 using Admin.Data.Shop;
 using Admin.Importing.Spreadsheets;
 using ProductPlatform.Catalogue;
@@ -8,7 +10,7 @@ namespace Admin.Api.Dashboard.Products.Arranging;
 
 /// <summary>Marks the selected products, or all that match the filter, as available, reserved or sold out.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
+internal sealed class SetSoldOutModel(AdminDbContext db, BulkOperations bulk, ShopStore shop) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -26,11 +28,16 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
         var state = new ProductDisplay { SoldOut = soldOut, Reserved = reserved }.GetAvailability();
         var identity = await shop.ReadAsync(cancellationToken);
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
-        var shown = ShownStates.Read(states);
-        Dictionary<int, string> conflicts = [];
-        var title = "";
-        var result = await batches.ApplyAsync(ids, Mark, User.Name(), cancellationToken);
-        var message = result.Changed == 1 && ids.Count == 1 ? Describe(title, state, identity) : Describe(result.Changed, state, identity);
+        var (result, left) = await bulk.SetAvailabilityAsync(this.Actor, ids, state, ShownStates.Read(states), cancellationToken);
+        List<string> conflicts =
+        [
+            .. left.Select(product => $"{product.Content.Title} ({product.Content.Display.GetAvailability().GetLabel(identity)})"),
+        ];
+
+        var message =
+            result.Changed == 1 && ids is [var only]
+                ? Describe(await ReadTitleAsync(only, cancellationToken), state, identity)
+                : Describe(result.Changed, state, identity);
         if (result.Changed > 0)
             TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
         else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
@@ -40,23 +47,13 @@ internal sealed class SetSoldOutModel(AdminDbContext db, ProductBatches batches,
 
         if (conflicts.Count > 0)
         {
-            TempData.Add(
-                Flash.Warn(T("Not saved, because the availability was changed meanwhile: {0}"), ProductNotes.List(conflicts.Values))
-            );
+            TempData.Add(Flash.Warn(T("Not saved, because the availability was changed meanwhile: {0}"), ProductNotes.List(conflicts)));
         }
         return LocalRedirect(Url.List("/Products/Index", selection.Filter) + (single is null || conflicts.Count > 0 ? "" : $"#p{single}"));
-
-        ProductEdit Mark(ProductEdit product)
-        {
-            title = Excerpt.From(product.Content.Title);
-            var current = product.Content.Display.GetAvailability();
-            if (current == state || current == shown.GetValueOrDefault(product.Id, current))
-                return product with { Content = product.Content.With(state) };
-
-            conflicts[product.Id] = $"{product.Content.Title} ({current.GetLabel(identity)})";
-            return product;
-        }
     }
+
+    private async Task<string> ReadTitleAsync(int id, CancellationToken cancellationToken) =>
+        Excerpt.From(await db.Products.Where(product => product.Id == id).Select(product => product.Title).SingleAsync(cancellationToken));
 
     /// <summary>With the title, a tap on the wrong row is noticed.</summary>
     private static string Describe(string title, Availability state, ShopIdentity identity) =>

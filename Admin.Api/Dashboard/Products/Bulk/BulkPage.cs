@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products;
 using Admin.Application.Products.Bulk;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
@@ -7,7 +8,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 [RequestSizeLimit(SeenPlan.MaxLength)]
 [FormTextLimit(SeenPlan.MaxLength)]
 [RequestFormLimits(ValueLengthLimit = SeenPlan.MaxLength)]
-internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : PageModel
+internal abstract class BulkPage(AdminDbContext db, BulkOperations bulk) : PageModel
 {
     internal const int MaxShown = 100;
 
@@ -27,8 +28,11 @@ internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : Pa
 
     protected abstract string DescribeResult(int count);
 
-    protected async Task<List<ProductEdit>> ReadSelectedAsync(CancellationToken cancellationToken) =>
-        await ReadAsync(await Selection.FindAsync(db, HttpContext, cancellationToken), cancellationToken);
+    protected async Task<List<ProductEdit>> ReadSelectedAsync(CancellationToken cancellationToken)
+    {
+        var ids = await Selection.FindAsync(db, HttpContext, cancellationToken);
+        return [.. (await CurrentProducts.ReadAsync(db, ids, cancellationToken)).Values.OrderBy(product => product.Id)];
+    }
 
     /// <summary>Returns false, and saves nothing, if the preview is outdated.</summary>
     protected async Task<bool> TrySaveAsync(string? seen, CancellationToken cancellationToken)
@@ -37,41 +41,18 @@ internal abstract class BulkPage(AdminDbContext db, ProductBatches batches) : Pa
         if (SeenPlan.Read(seen, Change) is not { } confirmed)
             return false;
 
-        var products = await ReadAsync(confirmed.Ids, cancellationToken);
-        Conflicts =
-        [
-            .. products.Where(product => !confirmed.Contains(BulkPlan.Plan(product, Change))).Select(product => product.Content.Title),
-        ];
+        Conflicts = (await bulk.FindOutdatedAsync(Change, confirmed, cancellationToken)).ConvertAll(product => product.Content.Title);
         if (Conflicts.Count > 0)
             return false;
 
-        await SaveAsync(confirmed, cancellationToken);
-        return true;
-    }
-
-    private async Task SaveAsync(SeenPlan confirmed, CancellationToken cancellationToken)
-    {
-        Dictionary<int, string> left = [];
-        var result = await batches.ApplyAsync(confirmed.Ids, Apply, User.Name(), cancellationToken);
+        var (saved, left) = await bulk.ApplyAsync(this.Actor, Change, confirmed, cancellationToken);
         TempData.Add(
-            result.Changed > 0
-                ? UndoChangeModel.CreateFlash(this, DescribeResult(result.Changed), result.At, list: Selection.Filter ?? "?")
+            saved.Changed > 0
+                ? UndoChangeModel.CreateFlash(this, DescribeResult(saved.Changed), saved.At, list: Selection.Filter ?? "?")
                 : Flash.Warn(T("Nothing was changed."))
         );
         if (left.Count > 0)
-            TempData.Add(ProductNotes.WereLeft(left.Values));
-
-        ProductEdit Apply(ProductEdit product)
-        {
-            var line = BulkPlan.Plan(product, Change);
-            if (confirmed.Contains(line))
-                return product with { Content = line.Content };
-
-            left[product.Id] = product.Content.Title;
-            return product;
-        }
+            TempData.Add(ProductNotes.WereLeft([.. left.Select(product => product.Content.Title)]));
+        return true;
     }
-
-    private async Task<List<ProductEdit>> ReadAsync(IReadOnlyCollection<int> ids, CancellationToken cancellationToken) =>
-        [.. (await CurrentProducts.ReadAsync(db, ids, cancellationToken)).Values.OrderBy(product => product.Id)];
 }

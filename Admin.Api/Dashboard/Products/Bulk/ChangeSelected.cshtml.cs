@@ -5,7 +5,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Changes prices, titles, pictures and categories of the selected products, or of all that match the filter, after a preview.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : BulkPage(db, batches)
+internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk, ShopStore shop) : BulkPage(db, bulk)
 {
     internal string Currency { get; private set; } = "";
     internal int Total { get; private set; }
@@ -23,10 +23,10 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batc
     {
         Selection = selection;
         Currency = (await shop.ReadAsync(cancellationToken)).Currency;
-        Change = BulkChange.Read(Request.Form) with { Price = PriceChange.Read(Request.Form, Currency, ModelState) };
+        Change = ReadChange(Request.Form);
         if (step is not null && Change.IsEmpty && ModelState.IsValid)
             ModelState.AddModelError("", T("Fill in what you want to change."));
-        Change.Check(ModelState);
+        ModelState.Accept(Change.Check());
         if (step == "apply" && ModelState.IsValid && await TrySaveAsync(seen, cancellationToken))
             return LocalRedirect(Back);
 
@@ -44,4 +44,28 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, ProductBatches batc
     }
 
     protected override string DescribeResult(int count) => Counted(count, "{0} product was changed.", "{0} products were changed.");
+
+    private BulkChange ReadChange(IFormCollection form)
+    {
+        InputErrors errors = new();
+        var typed = new TypedPriceChange(
+            Text("priceBy"),
+            form["priceDirection"] == "lower",
+            form["priceUnit"] == "amount",
+            Text("rounding")
+        );
+        var price = PriceChange.Parse(typed, Currency, errors);
+        ModelState.Accept(errors);
+        return new(Text("find"), Text("replace"), Text("prefix"), Text("suffix"), Text("image"))
+        {
+            Price = price,
+            Category = Text("category").Trim(),
+            RemovesCategory = form["uncategorize"].Contains("true"),
+            IsSale = form["sale"].Contains("true"),
+            IncludesReduced = form["reduced"].Contains("true"),
+            AllowsFree = form["free"].Contains("true"),
+        };
+
+        string Text(string name) => form[name].ToString();
+    }
 }

@@ -1,9 +1,11 @@
+using Admin.Application.Products.Bulk;
+
 namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Deletes the selected products, or all that match the filter, after the user has confirmed their number.</summary>
 [Authorize(Policy = Permissions.DeleteProducts)]
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class DeleteSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class DeleteSelectedModel(AdminDbContext db, BulkOperations bulk) : PageModel
 {
     private const int MaxShown = 20;
 
@@ -37,7 +39,7 @@ internal sealed class DeleteSelectedModel(AdminDbContext db, ProductBatches batc
             return Page();
         }
 
-        var deleted = await batches.DeleteAsync(ids, User.Name(), cancellationToken);
+        var deleted = await bulk.DeleteAsync(this.Actor, ids, cancellationToken);
         var undo = Url.Page(
             "/Products/Bulk/RestoreSelected",
             new

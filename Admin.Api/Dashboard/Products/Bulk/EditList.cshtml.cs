@@ -1,4 +1,6 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products;
+using Admin.Application.Products.Bulk;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
@@ -8,7 +10,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 /// <summary>Edits a page of the list. If another user has changed the same field, its row isn't saved, but shown with both values.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [RequestFormLimits(ValueCountLimit = MaxFieldsPerRow * ProductFilter.PageSize)]
-internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, ShopStore shop) : PageModel
+internal sealed class EditListModel(AdminDbContext db, BulkOperations bulk, ShopStore shop) : PageModel
 {
     private const int MaxFieldsPerRow = 20;
 
@@ -67,7 +69,7 @@ internal sealed class EditListModel(AdminDbContext db, ProductBatches batches, S
         var changed = rows.Where(row => row.IsChanged).ToDictionary(row => row.Id);
         var untouched = await CurrentProducts.ReadAsync(db, [.. rows.Select(row => row.Id).Except(changed.Keys)], cancellationToken);
         var results = untouched.Values.Select(ListRow.From).ToDictionary(row => row.Id);
-        var change = await batches.ApplyAsync(changed.Keys, Apply, User.Name(), cancellationToken);
+        var change = await bulk.EditAsync(this.Actor, changed.Keys, Apply, cancellationToken);
         Rows = [.. rows.Select(row => results.GetValueOrDefault(row.Id, row)).Where(row => row.Saved is not null || row.IsChanged)];
         return change;
 

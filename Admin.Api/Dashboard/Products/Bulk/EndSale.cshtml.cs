@@ -4,7 +4,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Gives the selected products, or all that match the filter, the prices from before their sale.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class EndSaleModel(AdminDbContext db, ProductBatches batches) : BulkPage(db, batches)
+internal sealed class EndSaleModel(AdminDbContext db, BulkOperations bulk) : BulkPage(db, bulk)
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index", new { state = ProductFilter.Reduced });
 

@@ -1,3 +1,4 @@
+using Admin.Application.Products.Bulk;
 using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
@@ -6,7 +7,7 @@ namespace Admin.Api.Dashboard.Products.Bulk;
 [Authorize(Policy = Permissions.AddProducts)]
 [Authorize(Policy = Permissions.ViewProducts)]
 [SkuInUse]
-internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches batches, BulkOperations bulk) : PageModel
 {
     internal const int MaxShown = 100;
 
@@ -42,7 +43,7 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
                 return Page();
         }
 
-        var (restored, differences) = await batches.RestoreAsync(ids, User.Name(), cancellationToken);
+        var (restored, differences) = await bulk.RestoreAsync(this.Actor, ids, cancellationToken);
         TempData.Add(
             restored switch
             {

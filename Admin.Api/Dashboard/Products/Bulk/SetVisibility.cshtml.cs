@@ -1,10 +1,12 @@
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products;
+using Admin.Application.Products.Bulk;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
 /// <summary>Shows or hides the selected products, or all that match the filter, in the shop.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class SetVisibilityModel(AdminDbContext db, ProductBatches batches) : PageModel
+internal sealed class SetVisibilityModel(AdminDbContext db, BulkOperations bulk) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -15,7 +17,7 @@ internal sealed class SetVisibilityModel(AdminDbContext db, ProductBatches batch
     )
     {
         var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
-        var result = await batches.ApplyAsync(ids, product => product with { IsHidden = !visible }, User.Name(), cancellationToken);
+        var result = await bulk.SetVisibilityAsync(this.Actor, ids, visible, cancellationToken);
         TempData.Add(
             result.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, Describe(result.Changed, visible), result.At, list: selection.Filter ?? "?")

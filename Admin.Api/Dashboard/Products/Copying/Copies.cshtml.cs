@@ -61,7 +61,7 @@ internal sealed class CopiesModel(AdminDbContext db, PictureCopies copies, CopyO
     public async Task<IActionResult> OnPostAsync([FromForm] Selection selection, CancellationToken cancellationToken)
     {
         var ids = await selection.FindAsync(db, HttpContext, cancellationToken);
-        if (await orders.AddAsync(ids, User.Name(), cancellationToken) > 0)
+        if (await orders.AddAsync(this.Actor, ids, cancellationToken) > 0)
             return RedirectToPage();
 
         TempData.Add(
@@ -74,11 +74,8 @@ internal sealed class CopiesModel(AdminDbContext db, PictureCopies copies, CopyO
 
     public async Task<IActionResult> OnPostRetryAsync(CancellationToken cancellationToken)
     {
-        await orders.AddAsync(
-            await Failed.Select(copy => copy.ProductId).Distinct().ToListAsync(cancellationToken),
-            User.Name(),
-            cancellationToken
-        );
+        var products = await Failed.Select(copy => copy.ProductId).Distinct().ToListAsync(cancellationToken);
+        await orders.AddAsync(this.Actor, products, cancellationToken);
         return RedirectToPage();
     }
 }

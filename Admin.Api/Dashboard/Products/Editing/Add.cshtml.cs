@@ -1,3 +1,4 @@
+using Admin.Application.Products;
 using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
@@ -5,7 +6,7 @@ namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.AddProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUploads pictures, ShopStore identity) : PageModel
+internal sealed class AddModel(AdminDbContext db, ProductOperations products, PictureUploads pictures, ShopStore identity) : PageModel
 {
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
@@ -41,8 +42,9 @@ internal sealed class AddModel(AdminDbContext db, ProductStore store, PictureUpl
         if (!ModelState.IsValid)
             return Page();
 
-        var creation = new ProductCreation(patch(ProductContent.Empty), likes, User.Name(), IsHidden: Form.Visible == false);
-        var product = await Form.TrySaveAsync(this, db, () => store.CreateAsync(creation, cancellationToken));
+        var product = await Form.TrySaveAsync(this, db, () =>
+            products.CreateAsync(this.Actor, patch(ProductContent.Empty), likes, isHidden: Form.Visible == false, cancellationToken)
+        );
         if (product is null)
             return Page();
 

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Products;
 using Admin.Data.Insights;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
@@ -12,7 +13,7 @@ namespace Admin.Api.Dashboard.Products.Editing;
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
 internal sealed class ChangeModel(
     AdminDbContext db,
-    ProductStore store,
+    ProductOperations products,
     PictureUploads pictures,
     LikesOverTime likes,
     ShopLookup shop,
@@ -72,10 +73,10 @@ internal sealed class ChangeModel(
 
         // A form without the values that it showed would overwrite later changes unnoticed.
         var knowsShown = Request.Form.ContainsKey("title-was") || Form.Version == Product.Version;
-        var update = new ProductUpdate(patch, User.Name()) { IsHidden = Form.BecomesHidden };
-        var change = await Form.TrySaveAsync(this, db, () =>
-            store.UpdateAsync(id, update, current => knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0, cancellationToken)
+        var editing = new ProductEditing(patch, Form.BecomesHidden, current =>
+            knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0
         );
+        var change = await Form.TrySaveAsync(this, db, () => products.UpdateAsync(this.Actor, id, editing, cancellationToken));
         if (change is null)
             return Page();
         if (change.Outcome == ProductChangeOutcome.NotFound)

@@ -1,8 +1,10 @@
+using Admin.Application.Products;
+
 namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.DeleteProducts)]
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageModel
+internal sealed class DeleteModel(AdminDbContext db, ProductOperations products) : PageModel
 {
     [BindProperty(SupportsGet = true)]
     public string? List { get; set; }
@@ -22,7 +24,7 @@ internal sealed class DeleteModel(AdminDbContext db, ProductStore store) : PageM
 
     public async Task<IActionResult> OnPostAsync(int id, long version, CancellationToken cancellationToken)
     {
-        var change = await store.DeleteAsync(id, ProductStore.HasVersion(version), User.Name(), cancellationToken);
+        var change = await products.DeleteAsync(this.Actor, id, ProductStore.HasVersion(version), cancellationToken);
         if (change.Outcome == ProductChangeOutcome.Stale)
         {
             TempData.Add(Flash.Warn(T("This product was changed meanwhile. Look at it again before you delete it.")));

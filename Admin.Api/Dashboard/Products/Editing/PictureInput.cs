@@ -16,7 +16,7 @@ internal static class PictureInput
     {
         if (!string.IsNullOrEmpty(form.Existing))
         {
-            await uploads.KeepAsync(form.Existing, page.User.Name(), page.HttpContext.RequestAborted);
+            await uploads.KeepAsync(page.Actor, form.Existing, page.HttpContext.RequestAborted);
             form.Texts[ProductField.Image] = form.Existing;
         }
 
@@ -42,7 +42,7 @@ internal static class PictureInput
                 }
 
                 await using var stream = photo.OpenReadStream();
-                var stored = await uploads.SaveAsync(stream, photo.FileName, page.User.Name(), page.HttpContext.RequestAborted);
+                var stored = await uploads.SaveAsync(page.Actor, stream, photo.FileName, page.HttpContext.RequestAborted);
                 pictures = [.. pictures.Union([uploads.GetAddress(stored.Name)])];
             }
             catch (PictureException exception)

@@ -17,11 +17,9 @@ namespace Admin.Api.Dashboard.Products.Importing;
 internal sealed class ImportModel(
     AdminDbContext db,
     ImportFile file,
-    KnownProductsReader catalogue,
-    ProductImporter importer,
+    ImportOperations imports,
     CopyOrders copies,
     ShopStore shop,
-    AuditLog audit,
     TimeProvider time
 ) : PageModel
 {
@@ -67,7 +65,7 @@ internal sealed class ImportModel(
         await OpenAsync(cancellationToken);
         var table = await ReadTableAsync(Form.HasPreview, cancellationToken);
         if (Form.Apply && table is not null && await ImportAsync(table, cancellationToken) is { } result)
-            return await ShowResultAsync(result);
+            return result;
 
         if (table is { Settings.HasPreview: false })
         {
@@ -112,31 +110,24 @@ internal sealed class ImportModel(
             ? File(rows, "text/csv; charset=utf-8", "products-with-errors.csv")
             : await PreviewAsync(cancellationToken);
 
-    /// <summary>Makes the plan while no other import saves, and saves it if it is the confirmed one. Otherwise, it returns null.</summary>
-    private Task<ImportResult?> ImportAsync(ProductTable table, CancellationToken cancellationToken)
+    /// <summary>Returns null if nothing was saved.</summary>
+    private async Task<IActionResult?> ImportAsync(ProductTable table, CancellationToken cancellationToken)
     {
-        var job = new ImportJob(User.Name(), PlanDraftsAsync)
+        var request = new ImportRequest(table, Form.Existing, plan => Form.Confirms(plan, Request.Form))
         {
+            SkipsWrongRows = Form.Skip,
+            CopiesPictures = Form.Copy,
             Upload = file.Upload,
-            Record = result => audit.AddImport(HttpContext, Plan!, result),
         };
-        return importer.ImportAsync(job, cancellationToken);
-
-        async Task<IReadOnlyList<ImportedProduct>?> PlanDraftsAsync(CancellationToken token)
-        {
-            await PlanAsync(table, token);
-            var isConfirmed = !table.Settings.HasPreview || Form.Confirms(Plan!, Request.Form);
-            var isComplete = Plan!.Drafts.Any() && (Plan.Wrong == 0 || Form.Skip);
-            // If a complete plan isn't saved, a product has changed at the last moment.
-            IsOutdated = table.Settings.HasPreview && (!isConfirmed || isComplete);
-            return isConfirmed && isComplete ? [.. Plan.Drafts] : null;
-        }
+        var outcome = await imports.ImportAsync(this.Actor, request, cancellationToken);
+        Plan = outcome.Plan;
+        IsOutdated = outcome.IsOutdated;
+        return outcome.Result is { } result ? ShowResult(result, outcome.OrderedPictures) : null;
     }
 
-    private async Task<IActionResult> ShowResultAsync(ImportResult result)
+    private IActionResult ShowResult(ImportResult result, int pictures)
     {
         TempData.Add(ImportReport.CreateFlash(this, Plan!, result));
-        var pictures = Form.Copy ? await OrderCopiesAsync(result) : 0;
         if (Plan!.Wrong == 0)
             return pictures > 0 ? RedirectToPage("/Products/Copying/Copies") : RedirectToPage("/Products/Index", new { sort = "-updated" });
 
@@ -149,16 +140,6 @@ internal sealed class ImportModel(
 
         // Send the form to the page with the skipped lines, so that reloading it imports nothing.
         return new LocalRedirectResult(Url.Page("/Products/Importing/Import", "Left")!, permanent: false, preserveMethod: true);
-    }
-
-    private async Task<int> OrderCopiesAsync(ImportResult result)
-    {
-        var actor = User.Name();
-        var saved = await db
-            .ProductHistory.Where(entry => entry.ChangedAt == result.At && entry.Actor == actor)
-            .Select(entry => entry.ProductId)
-            .ToListAsync(CancellationToken.None);
-        return await copies.AddAsync(saved.Concat(Plan!.Drafts.Select(draft => draft.Id).OfType<int>()), actor, CancellationToken.None);
     }
 
     private async Task<byte[]?> WriteWrongRowsAsync(CancellationToken cancellationToken)
@@ -208,18 +189,15 @@ internal sealed class ImportModel(
     {
         // Frees the previous plan before the next one is made.
         Plan = null;
-        if (table is null)
-            return;
-
-        var existing = Form.Existing ?? (table.Settings.HasPreview ? ExistingProducts.Update : ExistingProducts.UpdateById);
-        Plan = ImportPlanner.Plan(table, await catalogue.ReadAsync(table, cancellationToken), existing);
+        if (table is not null)
+            Plan = await imports.PlanAsync(this.Actor, table, Form.Existing, cancellationToken);
     }
 
     /// <summary>Shows the page, and keeps the file if the page offers to continue with it.</summary>
     private async Task<PageResult> PreviewAsync(CancellationToken cancellationToken)
     {
         if (Plan is not null || Source is { Sheets.Count: > 1 })
-            Form.Previewed = PreviewToken.Create(await file.KeepAsync(User.Name(), cancellationToken), Plan, Form).ToString();
+            Form.Previewed = PreviewToken.Create(await file.KeepAsync(this.Actor, cancellationToken), Plan, Form).ToString();
 
         return Page();
     }

@@ -1,10 +1,11 @@
+using Admin.Application.Imports;
 using Admin.Data.Uploads;
 using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 
 /// <summary>The file of a request: an upload, a pasted text, or the stored file of a preview.</summary>
-internal sealed class ImportFile(StoredUploads uploads) : IDisposable
+internal sealed class ImportFile(StoredUploads uploads, ImportOperations imports) : IDisposable
 {
     private const int LargeFileBytes = 4 * SheetLimits.Megabyte;
 
@@ -31,8 +32,8 @@ internal sealed class ImportFile(StoredUploads uploads) : IDisposable
     }
 
     /// <summary>Stores the file for the next request, unless it is stored already.</summary>
-    internal async Task<Guid> KeepAsync(string actor, CancellationToken cancellationToken) =>
-        Upload ??= await uploads.AddAsync(_content, actor, cancellationToken);
+    internal async Task<Guid> KeepAsync(Actor actor, CancellationToken cancellationToken) =>
+        Upload ??= await imports.KeepFileAsync(actor, _content, cancellationToken);
 
     public void Dispose() => Source?.Dispose();
 

@@ -4,7 +4,7 @@ using Admin.Languages;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 
-/// <summary>Says what an import has done, to the user and in the audit log.</summary>
+/// <summary>Says what an import has done.</summary>
 internal static class ImportReport
 {
     internal static Flash CreateFlash(PageModel page, ImportPlan plan, ImportResult result)
@@ -22,13 +22,5 @@ internal static class ImportReport
         // Undoing the import deletes the products that it has added.
         var canUndo = result.Created == 0 || page.User.Can(Permissions.DeleteProducts);
         return result.Created + result.Updated == 0 ? Flash.Done(text) : UndoChangeModel.CreateFlash(page, text, result.At, canUndo);
-    }
-
-    internal static void AddImport(this AuditLog audit, HttpContext context, ImportPlan plan, ImportResult result)
-    {
-        List<AuditText> details = [AuditPhrase.Added.With(result.Created), AuditPhrase.Changed.With(result.Updated)];
-        if (plan.Wrong > 0)
-            details.Add(AuditPhrase.LeftOut.With(Numbers.Format(plan.Wrong)));
-        audit.Add(context, AuditKind.Imported, AuditPhrase.Products, AuditText.FromList(details), result.At);
     }
 }

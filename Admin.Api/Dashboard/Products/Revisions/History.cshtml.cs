@@ -7,7 +7,7 @@ namespace Admin.Api.Dashboard.Products.Revisions;
 
 [Authorize(Policy = Permissions.ViewProducts)]
 [SkuInUse]
-internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : PageModel
+internal sealed class HistoryModel(AdminDbContext db, ProductOperations products) : PageModel
 {
     private const int MaxShown = 500;
 
@@ -86,7 +86,7 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
         var fields = plan.Fields.Where(value => step != "apply" || value.Members.Any(field => chosen.Contains(field.Name))).ToList();
         return fields.Count == 0
             ? Return(id, Flash.Warn(string.Join(' ', T("Nothing was changed."), plan.RenameNote).TrimEnd()))
-            : Return(id, await RevertAsync(plan, fields, shown.Content, cancellationToken));
+            : Return(id, await RevertAsync(plan with { Fields = fields }, shown.Content, cancellationToken));
     }
 
     private static Flash DescribeRefusal(ProductChangeOutcome outcome) =>
@@ -96,21 +96,10 @@ internal sealed class HistoryModel(AdminDbContext db, ProductStore store) : Page
                 : T("This product is deleted. Restore it first.")
         );
 
-    private async Task<Flash> RevertAsync(
-        RevertPlan plan,
-        List<ProductValue> fields,
-        ProductContent shown,
-        CancellationToken cancellationToken
-    )
+    private async Task<Flash> RevertAsync(RevertPlan plan, ProductContent shown, CancellationToken cancellationToken)
     {
         var id = plan.Product.Id;
-        var update = new ProductUpdate(ProductValue.CreatePatch(fields, plan.Target), User.Name());
-        var change = await store.UpdateAsync(
-            id,
-            update,
-            current => !fields.Exists(value => value.Differs(shown, current.Content)),
-            cancellationToken
-        );
+        var change = await products.RevertAsync(this.Actor, plan, shown, cancellationToken);
         if (change is not { Outcome: ProductChangeOutcome.Done, Product: { } product })
             return DescribeRefusal(change.Outcome);
 

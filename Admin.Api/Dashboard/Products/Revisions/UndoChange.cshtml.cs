@@ -1,9 +1,11 @@
+using Admin.Application.Products;
+
 namespace Admin.Api.Dashboard.Products.Revisions;
 
 /// <summary>Undoes a change, a bulk change or an import of this user. It deletes the products that the import has added.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [SkuInUse]
-internal sealed class UndoChangeModel(ProductUndo undo) : PageModel
+internal sealed class UndoChangeModel(ProductOperations products) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -20,7 +22,7 @@ internal sealed class UndoChangeModel(ProductUndo undo) : PageModel
         if (Times.FromTicks(at) is not { } time)
             return NotFound();
 
-        var result = await undo.UndoAsync(time, User.Name(), User.Can(Permissions.DeleteProducts), cancellationToken);
+        var result = await products.UndoAsync(this.Actor, time, cancellationToken);
         foreach (var flash in UndoReport.CreateFlashes(this, result, time))
             TempData.Add(flash);
 

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Products.Revisions;
+using Admin.Application.Imports;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
@@ -10,8 +11,7 @@ namespace Admin.Api.Dashboard.Products.Uploading;
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
 [RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes, ValueCountLimit = 10 * MaxPhotos)]
-internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, ProductImporter importer, ShopStore shop, AuditLog audit)
-    : PageModel
+internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, ImportOperations imports, ShopStore shop) : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
     internal const int MaxPhotos = 200;
@@ -34,12 +34,12 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         if (!MayAdd)
             return Forbid();
 
-        var drafts = picture
+        var products = picture
             .Zip(title)
             .Where(photo => IsPictureName(photo.First))
-            .Select(photo => Draft(photo.First, photo.Second))
+            .Select(photo => CreateContent(photo.First, photo.Second))
             .ToList();
-        if (files.Count + drafts.Count > MaxPhotos)
+        if (files.Count + products.Count > MaxPhotos)
         {
             ModelState.AddModelError("files", T("Add up to {0} photos at a time.", MaxPhotos));
             return Page();
@@ -50,7 +50,9 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             try
             {
                 await using var stream = file.OpenReadStream();
-                drafts.Add(Draft((await pictures.SaveAsync(stream, file.FileName, User.Name(), cancellationToken)).Name, file.FileName));
+                products.Add(
+                    CreateContent((await pictures.SaveAsync(this.Actor, stream, file.FileName, cancellationToken)).Name, file.FileName)
+                );
             }
             catch (PictureException exception)
             {
@@ -59,14 +61,14 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             }
         }
 
-        if (drafts.Count == 0)
+        if (products.Count == 0)
         {
             if (ModelState.IsValid)
                 ModelState.AddModelError("files", T("Choose one or more photos."));
             return Page();
         }
 
-        await AddAsync(drafts, hidden, cancellationToken);
+        await AddAsync(products, hidden, cancellationToken);
         // Show the photos that have failed, if any.
         return ModelState.IsValid ? RedirectToPage("/Products/Index") : Page();
     }
@@ -107,7 +109,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         }
 
         var currency = (await shop.ReadAsync(cancellationToken)).Currency;
-        List<ImportedProduct> drafts = [];
+        List<ProductContent> products = [];
         List<FieldError> errors = [];
         foreach (var (index, names) in galleries.Index())
         {
@@ -123,7 +125,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             };
             var input = CheckedContent.Parse(texts, stored: null);
             errors.AddRange(input.Errors.Select(field => new FieldError(index, field.Key, string.Join(' ', field.Value))));
-            drafts.Add(new ImportedProduct(null, input.Content, 0));
+            products.Add(input.Content);
         }
 
         // A page that was opened before an upgrade reads only the members of the first error.
@@ -140,7 +142,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             );
         }
 
-        await AddAsync(drafts, hidden, cancellationToken);
+        await AddAsync(products, hidden, cancellationToken);
         WarnAboutPrices(price, currency);
         return new JsonResult(new { next = Url.Page("/Products/Index") });
     }
@@ -157,7 +159,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
         try
         {
             await using var stream = file.OpenReadStream();
-            var picture = await pictures.SaveAsync(stream, file.FileName, User.Name(), cancellationToken);
+            var picture = await pictures.SaveAsync(this.Actor, stream, file.FileName, cancellationToken);
             var image = pictures.GetAddress(picture.Name);
             return new JsonResult(
                 new
@@ -199,29 +201,20 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Pr
             TempData.Add(Flash.WarnAboutCurrency(this, first));
     }
 
-    private async Task AddAsync(List<ImportedProduct> drafts, bool hidden, CancellationToken cancellationToken)
+    private async Task AddAsync(List<ProductContent> products, bool hidden, CancellationToken cancellationToken)
     {
-        var result = await importer.AddAsync(
-            drafts.ConvertAll(draft => draft with { IsHidden = hidden }),
-            User.Name(),
-            Record,
-            cancellationToken
-        );
+        var result = await imports.AddFromPhotosAsync(this.Actor, products, hidden, cancellationToken);
         var text = hidden
-            ? Counted(drafts.Count, "{0} hidden product was added.", "{0} hidden products were added.")
-            : Counted(drafts.Count, "{0} product was added.", "{0} products were added.");
+            ? Counted(products.Count, "{0} hidden product was added.", "{0} hidden products were added.")
+            : Counted(products.Count, "{0} product was added.", "{0} products were added.");
         // Undoing the import deletes the products.
         var canUndo = User.Can(Permissions.ChangeProducts) && User.Can(Permissions.DeleteProducts);
         var flash = UndoChangeModel.CreateFlash(this, text, result.At, canUndo);
         TempData.Add(flash);
-        this.MarkAsAdded(Counted(drafts.Count, "{0} product", "{0} products"), flash.Url!);
+        this.MarkAsAdded(Counted(products.Count, "{0} product", "{0} products"), flash.Url!);
     }
 
-    private ImportedProduct Draft(string picture, string file) =>
-        new(null, new ProductContent(PhotoTitle.From(file), pictures.GetAddress(picture)), 0);
-
-    private void Record(ImportResult result) =>
-        audit.Add(HttpContext, AuditKind.Imported, AuditPhrase.Products, AuditPhrase.AddedFromPhotos.With(result.Created), result.At);
+    private ProductContent CreateContent(string picture, string file) => new(PhotoTitle.From(file), pictures.GetAddress(picture));
 
     /// <param name="Index">The position of the product in the request.</param>
     private sealed record FieldError(int Index, string Field, string Error);

@@ -1,9 +1,9 @@
 using ProductPlatform.Database.Changes;
 
-namespace Admin.Api.Dashboard.Products;
+namespace Admin.Application.Shop;
 
 /// <summary>Keeps the names of the categories in memory, for menus and suggestions.</summary>
-internal sealed class CategoryChoices(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, CategoryChoices.Choices>(source)
+public sealed class CategoryChoices(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, CategoryChoices.Choices>(source)
 {
     /// <summary>Counting the categories of more products would delay the page, so it is done in the background.</summary>
     private const int MaxAwaitedProducts = 10_000;
@@ -13,7 +13,7 @@ internal sealed class CategoryChoices(CacheSource<AdminDbContext> source) : Live
 
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
 
-    internal async ValueTask<IReadOnlyList<string>> GetAsync()
+    public async ValueTask<IReadOnlyList<string>> GetAsync()
     {
         if (Last is not { Products: >= MaxAwaitedProducts } large)
             return (await GetAsync(CancellationToken.None)).Names;
@@ -29,5 +29,5 @@ internal sealed class CategoryChoices(CacheSource<AdminDbContext> source) : Live
         return new Choices([.. categories.Take(MaxNames).Select(category => category.Name)], categories.Sum(category => category.Products));
     }
 
-    internal sealed record Choices(IReadOnlyList<string> Names, int Products);
+    public sealed record Choices(IReadOnlyList<string> Names, int Products);
 }
