@@ -10,7 +10,7 @@ public sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SKU"
             "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
         );
 
-    public override Vocabulary LikelyHeadings { get; } = new("public reference, COD");
+    public override Vocabulary LikelyHeadings { get; } = new("internal reference, COD");
 
     public static string DescribeUse(ProductSnapshot owner) =>
         T("The SKU “{0}” belongs to {1} (#{2}). Choose another one.", owner.Content.Details.Sku, owner.Content.Title, owner.Id);
