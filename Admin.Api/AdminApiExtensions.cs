@@ -3,6 +3,7 @@ using Admin.Api.V2;
 using Admin.Application;
 using Admin.Application.Pictures.Copying;
 using Admin.Data.Consistency;
+using ProductPlatform.Processes;
 
 namespace Admin.Api;
 
@@ -14,6 +15,7 @@ internal static class AdminApiExtensions
     internal static void AddHostAndData(this WebApplicationBuilder builder)
     {
         builder.AddServiceDefaults(ServiceName);
+        builder.AddProcessServices();
         builder.AddWebDefaults();
         builder.AddAdminData();
         builder.AddUsers();

@@ -6,6 +6,7 @@ using Main.Api.Storefront.Branding;
 using Main.Api.Storefront.Caching;
 using Main.Api.StorefrontApi;
 using Main.Api.Visits;
+using ProductPlatform.Processes;
 
 namespace Main.Api;
 
@@ -15,6 +16,7 @@ internal static class MainApiExtensions
     internal static void AddHostAndData(this WebApplicationBuilder builder)
     {
         builder.AddServiceDefaults("main");
+        builder.AddProcessServices();
         builder.AddWebDefaults();
         builder.AddMainData();
         builder.AddMainPublishing();

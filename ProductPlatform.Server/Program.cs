@@ -1,3 +1,4 @@
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.ServiceDefaults;
 

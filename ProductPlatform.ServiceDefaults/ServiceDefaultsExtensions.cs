@@ -18,9 +18,6 @@ public static class ServiceDefaultsExtensions
         builder.AddSecretFiles();
         builder.Services.AddVersionLog();
         builder.Services.AddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton<PrintedCommands>();
-        builder.AddSettings<IdleMemoryOptions>(IdleMemoryOptions.SectionName);
-        builder.Services.AddHostedService<IdleMemory>();
         builder.Services.AddHealthChecks().AddCheck("self", () => HealthCheckResult.Healthy(), [HealthTags.Live]);
         builder.AddTelemetry(serviceName);
         builder.AddMonitoring();

@@ -9,6 +9,7 @@ using Admin.Api.Dashboard.SignIn;
 using Admin.Application.Mail;
 using Admin.Data.DeadLetters;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Messaging;
 
 namespace Admin.Api.Dashboard;

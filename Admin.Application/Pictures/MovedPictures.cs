@@ -1,4 +1,5 @@
 using Admin.Data.Pictures;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;
 
 namespace Admin.Application.Pictures;

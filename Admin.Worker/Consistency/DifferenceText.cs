@@ -1,5 +1,5 @@
 using Admin.Data.Consistency;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace Admin.Worker.Consistency;
 

@@ -4,7 +4,7 @@ using Admin.Data.Products;
 using Admin.Worker.InternalApi;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace Admin.Worker.Consistency;
 

@@ -3,7 +3,7 @@ using Admin.Data.Import;
 using MySqlConnector;
 using Npgsql;
 using ProductPlatform.Database.Transactions;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace Admin.Worker.Import;
 

@@ -1,6 +1,6 @@
 using Admin.Data.Users;
 using Microsoft.AspNetCore.Identity;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace Admin.Worker.Users;
 

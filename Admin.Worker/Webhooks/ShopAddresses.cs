@@ -1,7 +1,6 @@
 using Admin.Data.Webhooks;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Catalogue;
-using ProductPlatform.ServiceDefaults;
 
 namespace Admin.Worker.Webhooks;
 

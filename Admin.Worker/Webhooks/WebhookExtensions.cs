@@ -1,8 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using Admin.Data.Sending;
 using Admin.Data.Webhooks;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Processes.Outbound;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.ServiceDefaults.Outbound;
 
 namespace Admin.Worker.Webhooks;
 

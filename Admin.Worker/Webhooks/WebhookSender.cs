@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Admin.Data.Webhooks;
 using Microsoft.Extensions.Options;
-using ProductPlatform.ServiceDefaults.Outbound;
+using ProductPlatform.Processes.Outbound;
 
 namespace Admin.Worker.Webhooks;
 

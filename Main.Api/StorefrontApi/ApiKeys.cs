@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
+using ProductPlatform.Catalogue;
 using ProductPlatform.ServiceDefaults.InternalApi;
 
 namespace Main.Api.StorefrontApi;

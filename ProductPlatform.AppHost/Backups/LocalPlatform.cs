@@ -1,6 +1,7 @@
 using CliWrap;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.AppHost.Backups;

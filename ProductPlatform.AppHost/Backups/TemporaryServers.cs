@@ -4,7 +4,7 @@ using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
 using ProductPlatform.Hosting.RabbitMq;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.AppHost.Backups;
 

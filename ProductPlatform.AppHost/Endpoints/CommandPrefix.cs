@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Hosting;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.AppHost.Endpoints;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using ProductPlatform.AppHost.Storage;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 // WithoutHttpsCertificate is an evaluation API in Aspire 13.6.
 #pragma warning disable ASPIRECERTIFICATES001

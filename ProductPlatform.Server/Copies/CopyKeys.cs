@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json.Serialization;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.Server.Copies;
 

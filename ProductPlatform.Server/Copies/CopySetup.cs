@@ -1,6 +1,6 @@
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Platform;
-using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server.Copies;
 

@@ -1,4 +1,4 @@
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.Server.Platform;
 

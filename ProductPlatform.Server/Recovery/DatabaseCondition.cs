@@ -1,5 +1,5 @@
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server.Servers;
-using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Server.Recovery;
 

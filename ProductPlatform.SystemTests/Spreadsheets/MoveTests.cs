@@ -5,7 +5,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using ProductPlatform.Catalogue;
-using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Spreadsheets;

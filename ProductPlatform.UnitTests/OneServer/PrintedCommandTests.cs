@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server;
-using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.UnitTests.OneServer;

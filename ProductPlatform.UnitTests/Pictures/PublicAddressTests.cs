@@ -1,6 +1,6 @@
 using System.Net;
 using Admin.Application.Pictures.Copying;
-using ProductPlatform.ServiceDefaults.Outbound;
+using ProductPlatform.Processes.Outbound;
 
 namespace ProductPlatform.UnitTests.Pictures;
 

@@ -1,4 +1,4 @@
-using ProductPlatform.ServiceDefaults.Management;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.Web;
 

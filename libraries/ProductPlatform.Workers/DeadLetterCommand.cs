@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
-using ProductPlatform.ServiceDefaults;
+using ProductPlatform.Processes.CommandLine;
 
 namespace ProductPlatform.Workers;
 

@@ -7,8 +7,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
+using ProductPlatform.Processes;
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.ServiceDefaults;
-using ProductPlatform.ServiceDefaults.Management;
 using ProductPlatform.ServiceDefaults.Monitoring;
 
 namespace ProductPlatform.Workers;
@@ -79,6 +80,7 @@ public static class WorkerHost
     {
         var builder = WebApplication.CreateBuilder(args);
         builder.AddServiceDefaults(TWorker.Name);
+        builder.AddProcessServices();
         builder.AddWebDefaults();
         TWorker.AddData(builder);
         return builder;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Schema;
+using ProductPlatform.Processes;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment.Servers;
 using RabbitMQ.Client;
@@ -150,6 +151,7 @@ internal sealed class Scenario : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection(settings.Select(setting => KeyValuePair.Create(setting.Key, (string?)setting.Value)));
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.AddServiceDefaults(name);
+        builder.AddProcessServices();
         builder.AddWebDefaults();
         add(builder);
         var host = builder.Build();

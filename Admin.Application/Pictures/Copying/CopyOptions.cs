@@ -1,5 +1,5 @@
 using System.ComponentModel.DataAnnotations;
-using ProductPlatform.ServiceDefaults.Outbound;
+using ProductPlatform.Processes.Outbound;
 
 namespace Admin.Application.Pictures.Copying;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using ProductPlatform.ServiceDefaults.Outbound;
+using ProductPlatform.Processes.Outbound;
 
 namespace Admin.Application.Pictures.Copying;
 

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging.Contracts.PythonPair;
-using ProductPlatform.ServiceDefaults;
 
 namespace ProductPlatform.Messaging.Publishing;
 

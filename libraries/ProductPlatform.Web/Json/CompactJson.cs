@@ -1,3 +1,5 @@
+using ProductPlatform.Catalogue;
+
 namespace ProductPlatform.Web.Json;
 
 /// <summary>

@@ -1,4 +1,4 @@
-namespace ProductPlatform.ServiceDefaults;
+namespace ProductPlatform.Processes.CommandLine;
 
 /// <summary>Writes an operator command in the form that works in this installation, for pages and messages.</summary>
 public sealed class PrintedCommands(IConfiguration configuration)

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace ProductPlatform.ServiceDefaults.Outbound;
+namespace ProductPlatform.Processes.Outbound;
 
 /// <summary>Tells the addresses of the internet from those of this machine, its networks and its cloud (IANA's special-purpose registries).</summary>
 public static class PublicAddresses

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
+using ProductPlatform.ServiceDefaults.Management;
 
-namespace ProductPlatform.ServiceDefaults.Management;
+namespace ProductPlatform.Processes.CommandLine;
 
 /// <summary>
 /// Implements the argument <c>probe</c>, which requests the health of the process that runs with the same environment. Container engines

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ProductPlatform.ServiceDefaults;
+namespace ProductPlatform.Processes;
 
 public sealed class IdleMemoryOptions
 {
@@ -14,9 +14,11 @@ public sealed class IdleMemoryOptions
 /// Returns unused memory to the system when a process has become quiet after some work. .NET collects garbage only while a process
 /// allocates, so an idle one would keep what an import has needed (docs/deploy/servers.md#idle-processes).
 /// </summary>
-internal sealed partial class IdleMemory(IOptions<IdleMemoryOptions> options, TimeProvider time, ILogger<IdleMemory> logger)
-    : BackgroundService
+internal sealed partial class IdleMemory(IOptions<IdleMemoryOptions> options, TimeProvider time, ILoggerFactory loggers) : BackgroundService
 {
+    /// <summary>The manual names this category, so it doesn't follow the namespace.</summary>
+    private const string LogCategory = "ProductPlatform.ServiceDefaults.IdleMemory";
+
     private const long MiB = 1024 * 1024;
 
     /// <summary>What the polling of an idle process and a few requests allocate in an interval.</summary>
@@ -35,6 +37,7 @@ internal sealed partial class IdleMemory(IOptions<IdleMemoryOptions> options, Ti
         if (!options.Value.Enabled)
             return;
 
+        var logger = loggers.CreateLogger(LogCategory);
         long allocated = 0;
         long releasedSize = 0;
         using var timer = new PeriodicTimer(Interval, time);

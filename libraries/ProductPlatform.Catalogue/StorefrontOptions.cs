@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace ProductPlatform.ServiceDefaults;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>Both APIs and Admin.Worker know all keys of this section, because deployments can give them the same settings.</summary>
 public sealed class StorefrontOptions

@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Net;
 using System.Net.Sockets;
 
-namespace ProductPlatform.ServiceDefaults.Outbound;
+namespace ProductPlatform.Processes.Outbound;
 
 /// <summary>The inner exception of a request to a host that is neither public nor allowed.</summary>
 public sealed class HostNotAllowedException(string host) : Exception($"The address of {host} isn't public.");

@@ -1,4 +1,4 @@
-namespace ProductPlatform.ServiceDefaults;
+namespace ProductPlatform.Processes.CommandLine;
 
 /// <summary>Reads input from the terminal, or lines from redirected input.</summary>
 public static class Terminal

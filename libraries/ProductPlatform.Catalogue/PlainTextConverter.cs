@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace ProductPlatform.ServiceDefaults;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>
 /// Writes strings like the json module of Python, which escapes only the characters that JSON requires. The encoders of .NET, including the
