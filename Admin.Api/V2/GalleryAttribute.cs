@@ -9,10 +9,10 @@ internal sealed class GalleryAttribute : MaxLengthAttribute
 {
     public GalleryAttribute()
         : base(Gallery.MaxCount) =>
-        ErrorMessage = $"Use up to {Gallery.MaxCount} addresses, each with one line of 1 to {ProductRules.Image.MaxLength} characters.";
+        ErrorMessage = $"Use up to {Gallery.MaxCount} addresses, each with one line of 1 to {ProductMembers.Image.MaxLength} characters.";
 
     public override bool IsValid(object? value) => base.IsValid(value) && (value is not string[] pictures || pictures.All(IsPicture));
 
     private static bool IsPicture(string picture) =>
-        picture.Length > 0 && !picture.Contains('\n') && !ProductRules.Image.Check(picture).Any();
+        picture.Length > 0 && !picture.Contains('\n') && !ProductMembers.Image.Check(picture).Any();
 }

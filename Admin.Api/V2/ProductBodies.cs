@@ -11,7 +11,7 @@ namespace Admin.Api.V2;
 /// <summary>A new product, or the replacement of one.</summary>
 public sealed class ProductRequest : ProductFields
 {
-    [Required(ErrorMessage = "Enter a title."), Text(nameof(ProductRules.Title))]
+    [Required(ErrorMessage = "Enter a title."), Text(nameof(ProductMembers.Title))]
     public string Title
     {
         get;
@@ -26,18 +26,18 @@ public sealed class ProductRequest : ProductFields
         // Don't add fields to this list. Clients that don't know them would erase them.
         var cleared = current.Details with { Description = null, Price = null, Link = null, Category = null };
         var start = current with { Details = cleared };
-        if (HasUnsetFields && FindCleared(ProductRules.Sku.Write(start, null)) is [_, ..] lost)
+        if (HasUnsetFields && FindCleared(ProductMembers.Sku.Write(start, null)) is [_, ..] lost)
             throw new UnsetFieldsException(lost);
 
         var replaced = ApplyTo(start, current.Details.GetPricing());
-        return ProductRules.Sku.Write(replaced, Sku ?? current.Details.Sku ?? sku);
+        return ProductMembers.Sku.Write(replaced, Sku ?? current.Details.Sku ?? sku);
     }
 }
 
 /// <summary>A JSON Merge Patch: an absent field keeps its value, and null clears it.</summary>
 public sealed class ProductPatchRequest : ProductFields, IValidatableObject
 {
-    [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(nameof(ProductRules.Title))]
+    [MinLength(1, ErrorMessage = "Enter a title, or omit the field to keep it."), Text(nameof(ProductMembers.Title))]
     public string? Title
     {
         // The null of a serializer is no request to clear the title, so it gets the other message.
@@ -72,7 +72,7 @@ public abstract class ProductFields
     private readonly Dictionary<string, (bool IsNull, ProductPatch Apply)> _changes = [];
 
     /// <summary>The address of the picture. A product without one shows a placeholder.</summary>
-    [Text(nameof(ProductRules.Image))]
+    [Text(nameof(ProductMembers.Image))]
     public string? Image
     {
         get;
@@ -80,42 +80,42 @@ public abstract class ProductFields
     }
 
     /// <summary>Plain text with line breaks.</summary>
-    [Text(nameof(ProductRules.Description))]
+    [Text(nameof(ProductMembers.Description))]
     public string? Description
     {
         get;
-        init => field = Supply(value, ProductRules.Description.Write);
+        init => field = Supply(value, ProductMembers.Description.Write);
     }
 
     /// <summary>An exact decimal number in the shop's currency, such as "19.90". A JSON number is also accepted.</summary>
-    [Price, JsonConverter(typeof(NumberAsTextConverter))]
+    [Number(nameof(ProductMembers.Price)), JsonConverter(typeof(NumberAsTextConverter))]
     public string? Price
     {
         get;
-        init => field = Supply(value, (content, text) => content with { Details = content.Details with { Price = Prices.Parse(text) } });
+        init => field = Supply(value, ProductMembers.Price);
     }
 
     /// <summary>The http, https, mailto or tel address at which visitors buy the product or ask about it.</summary>
-    [Text(nameof(ProductRules.Link))]
+    [Text(nameof(ProductMembers.Link))]
     public string? Link
     {
         get;
-        init => field = Supply(value, ProductRules.Link.Write);
+        init => field = Supply(value, ProductMembers.Link.Write);
     }
 
     /// <summary>Your own reference, which is unique without regard to case.</summary>
-    [Text(nameof(ProductRules.Sku))]
+    [Text(nameof(ProductMembers.Sku))]
     public string? Sku
     {
         get;
-        init => field = Supply(value, ProductRules.Sku.Write);
+        init => field = Supply(value, ProductMembers.Sku.Write);
     }
 
-    [Text(nameof(ProductRules.Category))]
+    [Text(nameof(ProductMembers.Category))]
     public string? Category
     {
         get;
-        init => field = Supply(value, ProductRules.Category.Write);
+        init => field = Supply(value, ProductMembers.Category.Write);
     }
 
     /// <summary>The addresses of the pictures after `image`, in their order.</summary>
@@ -126,7 +126,7 @@ public abstract class ProductFields
         init
         {
             string[] pictures = [.. (value ?? []).Select(picture => TextRule.Clean(picture) ?? "")];
-            Record(value, content => content with { Display = content.Display with { Gallery = new(pictures) } });
+            Record(value, content => ProductMembers.Gallery.Write(content, new(pictures)));
             field = pictures;
         }
     }
@@ -137,7 +137,7 @@ public abstract class ProductFields
         get;
         init
         {
-            Record(value, content => content with { Display = content.Display with { SoldOut = value == true } });
+            Record(value, content => ProductMembers.SoldOut.Write(content, value == true));
             field = value;
         }
     }
@@ -149,18 +149,17 @@ public abstract class ProductFields
         get;
         init
         {
-            Record(value, content => content with { Display = content.Display with { Featured = value } });
+            Record(value, content => ProductMembers.Featured.Write(content, value));
             field = value;
         }
     }
 
     /// <summary>The price before a reduction, like `price`. The shop shows it only while it is higher.</summary>
-    [Price, JsonConverter(typeof(NumberAsTextConverter))]
+    [Number(nameof(ProductMembers.FormerPrice)), JsonConverter(typeof(NumberAsTextConverter))]
     public string? FormerPrice
     {
         get;
-        init =>
-            field = Supply(value, (content, text) => content with { Details = content.Details with { FormerPrice = Prices.Parse(text) } });
+        init => field = Supply(value, ProductMembers.FormerPrice);
     }
 
     /// <summary>A reserved product keeps its place, its hearts and its button. `soldOut` takes precedence.</summary>
@@ -169,7 +168,7 @@ public abstract class ProductFields
         get;
         init
         {
-            Record(value, content => content with { Display = content.Display with { Reserved = value == true } });
+            Record(value, content => ProductMembers.Reserved.Write(content, value == true));
             field = value;
         }
     }
@@ -219,6 +218,9 @@ public abstract class ProductFields
         Record(value, content => change(content, text), name);
         return text;
     }
+
+    private string? Supply(string? value, NumberMember member, [CallerMemberName] string name = "") =>
+        Supply(value, (content, text) => member.Write(content, NumberRule.Parse(text)), name);
 
     private void Record(object? value, ProductPatch change, [CallerMemberName] string name = "") =>
         _changes[name] = (value is null, change);

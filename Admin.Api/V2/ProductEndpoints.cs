@@ -87,7 +87,7 @@ internal static class ProductEndpoints
         AdminDbContext db,
         ProductTitles titles,
         [MaxLength(SearchText.MaxLength)] string? search,
-        [Text(nameof(ProductRules.Category))] string? category,
+        [Text(nameof(ProductMembers.Category))] string? category,
         bool? visible,
         Cursor<int>? after,
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
@@ -155,7 +155,7 @@ internal static class ProductEndpoints
     }
 
     private static async Task<Results<Ok<ProductResponse>, Created<ProductResponse>, ValidationProblem, ProblemHttpResult>> PutAsync(
-        [Text(nameof(ProductRules.Sku))] string sku,
+        [Text(nameof(ProductMembers.Sku))] string sku,
         ProductRequest body,
         HttpContext context,
         ProductOperations operations

@@ -1,4 +1,3 @@
-using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products;
@@ -52,7 +51,7 @@ public sealed class FeaturedOperations(AdminDbContext db, ProductBatches batches
     private static ProductEdit WithPlace(ProductEdit product, int? place) =>
         product with
         {
-            Content = FeaturedField.Write(product.Content, place),
+            Content = ProductMembers.Featured.Write(product.Content, place),
         };
 
     private Task<List<int>> ReadOrderAsync(CancellationToken cancellationToken) =>

@@ -28,7 +28,9 @@ public sealed class CategoryOperations(
         var name = TextRule.Clean(typed ?? "") ?? "";
         InputErrors errors = new();
         var label = T("New name");
-        foreach (var error in name.Length == 0 ? [FieldErrors.Missing(label)] : FieldErrors.ForText(ProductRules.Category, label, name))
+        foreach (
+            var error in name.Length == 0 ? [FieldErrors.Missing(label)] : FieldErrors.ForText(ProductMembers.Category.Rule, label, name)
+        )
             errors.Add("name", error);
         return new Renaming(name, errors, errors.IsEmpty ? await db.InTransactionAsync(SaveAsync, cancellationToken) : null);
 
@@ -47,7 +49,7 @@ public sealed class CategoryOperations(
             product.Content.Details.Category is { } current && category.HasName(current)
                 ? product with
                 {
-                    Content = ProductRules.Category.Write(product.Content, name),
+                    Content = ProductMembers.Category.Write(product.Content, name),
                 }
                 : product;
     }

@@ -39,7 +39,7 @@ public sealed class RenameTrail(AdminDbContext db)
             since = move.Until;
         }
 
-        return current == name ? content : ProductRules.Category.Write(content, current);
+        return current == name ? content : ProductMembers.Category.Write(content, current);
     }
 
     /// <summary>Returns the values that an undo restores. The undo of a rename restores the former name itself.</summary>

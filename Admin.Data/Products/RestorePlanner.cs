@@ -32,7 +32,7 @@ internal sealed class RestorePlanner(AdminDbContext db, DateTime now)
         {
             var content = await _renames.FollowAsync(product.Content, deletedAt, cancellationToken);
             if (product.SkuKey is { } key && !_takenSkuKeys.Add(key))
-                content = ProductRules.Sku.Write(content, null);
+                content = ProductMembers.Sku.Write(content, null);
             if (content == product.Content)
                 continue;
 

@@ -13,19 +13,22 @@ public enum UndoAction
 /// <param name="Product">The product as it is now; null if it is deleted.</param>
 public sealed record UndoStep(ChangedRevision Change, Product? Product)
 {
+    private static readonly MemberSet Grouped = MemberSet.From(
+        ProductMembers.Gallery,
+        ProductMembers.Price,
+        ProductMembers.FormerPrice,
+        ProductMembers.SoldOut,
+        ProductMembers.Reserved
+    );
+
     /// <summary>The parts of a group return together. Otherwise, a picture that has changed places could be lost.</summary>
     private static readonly ProductPart[][] Groups =
     [
         [new((source, target) => target with { Title = source.Title })],
-        [
-            new((source, target) => target with { Image = source.Image }),
-            new((source, target) => target with { Display = target.Display with { Gallery = source.Display.Gallery } }),
-        ],
+        [new((source, target) => target with { Image = source.Image }), new(ProductMembers.Gallery.Copy)],
         [ProductPart.Prices],
         [ProductPart.Availability],
-        .. DetailMembers
-            .All.Where(member => member.Name is not ("gallery" or "price" or "formerPrice" or "soldOut" or "reserved"))
-            .Select(member => new ProductPart[] { new(member.Copy) }),
+        .. MemberSet.Known.Except(Grouped).Members.Select(member => new ProductPart[] { new(member.Copy) }),
     ];
 
     public UndoAction Action { get; private init; }
@@ -77,7 +80,7 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
 
         var skuInUse = isSkuTaken && content.Details.Sku != product.Sku ? content.Details.Sku : null;
         if (skuInUse is not null)
-            content = ProductRules.Sku.Write(content, product.Sku);
+            content = ProductMembers.Sku.Write(content, product.Sku);
 
         // The visibility has two values, so it has either the written or the previous one.
         var isHidden = previous.Hidden == written.Hidden ? product.IsHidden : previous.Hidden;

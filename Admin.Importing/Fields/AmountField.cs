@@ -4,21 +4,21 @@ using ProductPlatform.Catalogue;
 namespace Admin.Importing.Fields;
 
 /// <summary>A price in the shop's currency.</summary>
-public abstract class AmountField : DetailField
+public abstract class AmountField(NumberMember member) : DetailField(member)
 {
+    private readonly NumberMember _member = member;
+
     public override string Format(ProductContent content) =>
-        GetAmount(content.Details) is { } price ? PriceText.Format(price, PriceMarks.UserSeparator) : "";
+        _member.Read(content) is { } price ? PriceText.Format(price, PriceMarks.UserSeparator) : "";
 
-    public override object Export(ProductSnapshot product) => GetAmount(product.Content.Details) is { } price ? price : "";
-
-    public override ProductContent Copy(ProductContent source, ProductContent target) => WithPrice(target, GetAmount(source.Details));
+    public override object Export(ProductSnapshot product) => _member.Read(product.Content) is { } price ? price : "";
 
     public override string Read(Cell cell) => cell.IsDate ? cell.Text : cell.Number ?? cell.Text;
 
     public override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
     {
         if (string.IsNullOrWhiteSpace(text))
-            return WithPrice(content, null);
+            return _member.Write(content, null);
 
         var written = PriceText.Parse(text);
         if (written.GetValue(PriceMarks.FindByLanguage(text)) is not { } price)
@@ -29,24 +29,12 @@ public abstract class AmountField : DetailField
 
         if (Prices.Check(price) is { } fault)
         {
-            errors.Add(Describe(fault, label));
+            errors.Add(FieldErrors.ForNumber(fault, label, Prices.Rule));
             return content;
         }
 
-        return WithPrice(content, price);
+        return _member.Write(content, price);
     }
-
-    protected abstract decimal? GetAmount(ProductDetails details);
-
-    protected abstract ProductDetails SetAmount(ProductDetails details, decimal? amount);
-
-    private static string Describe(FieldFault fault, string label) =>
-        fault switch
-        {
-            FieldFault.Negative => FieldErrors.Negative(label),
-            FieldFault.TooLarge => FieldErrors.TooLarge(label, PriceText.Format(Prices.Max, PriceMarks.UserSeparator)),
-            _ => T("{0} can have up to {1} decimal places.", label, Prices.Decimals),
-        };
 
     private static string DescribeUnreadable(string label, string text, PriceText written)
     {
@@ -67,10 +55,4 @@ public abstract class AmountField : DetailField
             PriceText.Format(written.WithPoint!.Value, PriceMarks.UserSeparator),
             PriceText.Format(written.WithComma!.Value, PriceMarks.UserSeparator)
         );
-
-    private ProductContent WithPrice(ProductContent content, decimal? price) =>
-        content with
-        {
-            Details = SetAmount(content.Details, price),
-        };
 }

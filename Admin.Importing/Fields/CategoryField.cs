@@ -2,7 +2,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-public sealed class CategoryField() : TextDetail(ProductRules.Category, Translatable("Category"))
+public sealed class CategoryField() : TextDetail(ProductMembers.Category)
 {
     public override Vocabulary Headings { get; } =
         new("category, categories, product category", "Kategorie, Kategorien, Warengruppe, categoría, categorías, catégorie, catégories");

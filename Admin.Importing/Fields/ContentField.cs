@@ -26,5 +26,16 @@ public abstract class ContentField : ProductField
     }
 }
 
-/// <summary>An optional field, which is a member of <see cref="ProductDetails"/> or <see cref="ProductDisplay"/>.</summary>
-public abstract class DetailField : ContentField;
+/// <summary>An optional field. Its name, label and rule are those of its declaration in <see cref="ProductMembers"/>.</summary>
+public abstract class DetailField(DetailMember member) : ContentField
+{
+    internal DetailMember Member => member;
+
+    public override string Name => member.Name;
+
+    public override string Label => T(member.Label);
+
+    public override Vocabulary Headings { get; } = new(member.Name, member.Label);
+
+    public override ProductContent Copy(ProductContent source, ProductContent target) => member.Copy(source, target);
+}

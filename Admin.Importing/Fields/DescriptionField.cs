@@ -2,7 +2,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-public sealed class DescriptionField() : TextDetail(ProductRules.Description, Translatable("Description"))
+public sealed class DescriptionField() : TextDetail(ProductMembers.Description)
 {
     public override Vocabulary Headings { get; } =
         new(

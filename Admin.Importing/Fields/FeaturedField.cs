@@ -4,17 +4,13 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-public sealed class FeaturedField : DetailField
+public sealed class FeaturedField() : DetailField(ProductMembers.Featured)
 {
     private static readonly Vocabulary YesNoHeadings = new(
         "is featured, featured product, featured item, ist hervorgehoben, hervorgehoben, empfohlen",
         "está destacado, destacado, producto destacado, mis en avant, en vedette, in primo piano, em destaque, uitgelicht",
         "wyróżniony produkt, オススメですか"
     );
-
-    public override string Name => "featured";
-
-    public override string Label => T("Place on the home page");
 
     public override Vocabulary Headings { get; } = new("featured, place on the home page");
 
@@ -27,27 +23,19 @@ public sealed class FeaturedField : DetailField
         return !isPlace && place is { } kept && YesNo.Parse(text) == true ? kept.ToString(CultureInfo.InvariantCulture) : text;
     }
 
-    public static ProductContent Write(ProductContent content, int? place) =>
-        content with
-        {
-            Display = content.Display with { Featured = place },
-        };
-
     public override string Format(ProductContent content) => content.Display.Featured?.ToString(CultureInfo.InvariantCulture) ?? "";
 
     public override object Export(ProductSnapshot product) => product.Content.Display.Featured is { } place ? place : "";
 
     public override string Read(Cell cell) => cell.Number ?? cell.Text;
 
-    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, source.Display.Featured);
-
     /// <summary>Other programs only say yes or no. Their featured products share the first place.</summary>
     public override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
     {
         if (Numbers.ParsePositive(text.Trim()) is { } place)
-            return Write(content, place);
+            return ProductMembers.Featured.Write(content, place);
         if ((string.IsNullOrWhiteSpace(text) ? false : YesNo.Parse(text)) is { } isFeatured)
-            return Write(content, isFeatured ? 1 : null);
+            return ProductMembers.Featured.Write(content, isFeatured ? 1 : null);
 
         errors.Add(T("{0} must be a whole number from 1, or empty.", label));
         return content;

@@ -45,6 +45,15 @@ public static class FieldErrors
                 }
             );
 
+    internal static string ForNumber(FieldFault fault, string label, NumberRule rule) =>
+        fault switch
+        {
+            FieldFault.Negative => Negative(label),
+            FieldFault.TooLarge => TooLarge(label, NumberField.Format(rule.Max, PriceMarks.UserSeparator)),
+            _ when rule.Decimals == 0 => T("{0} must be a whole number.", label),
+            _ => T("{0} can have up to {1} decimal places.", label, rule.Decimals),
+        };
+
     public static string ForLikes(FieldFault fault, string label) =>
         fault switch
         {

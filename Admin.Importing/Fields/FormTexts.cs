@@ -44,7 +44,7 @@ public sealed class FormTexts
     private ProductContent ReadShown(ProductContent content, ContentField field)
     {
         // A shown price has no separator of thousands, so a point is the decimal one in every language.
-        var text = field is AmountField && Prices.Parse(Shown[field]) is { } price ? PriceText.Format(price) : Shown[field];
+        var text = field is AmountField && NumberRule.Parse(Shown[field]) is { } price ? PriceText.Format(price) : Shown[field];
         return IsSame(field, text, field.Format(content)) ? content : field.Parse(text, content, field.Label, errors: []);
     }
 

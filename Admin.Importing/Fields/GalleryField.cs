@@ -4,13 +4,9 @@ using ProductPlatform.Catalogue;
 namespace Admin.Importing.Fields;
 
 /// <summary>The further pictures of a product, with one address in each line.</summary>
-public sealed class GalleryField : DetailField
+public sealed class GalleryField() : DetailField(ProductMembers.Gallery)
 {
     private const int MaxCount = ProductPlatform.Catalogue.Gallery.MaxCount;
-
-    public override string Name => "gallery";
-
-    public override string Label => T("More pictures");
 
     public override Vocabulary Headings { get; } =
         new(
@@ -18,17 +14,12 @@ public sealed class GalleryField : DetailField
         );
 
     public static ProductContent Write(ProductContent content, IEnumerable<string> pictures) =>
-        content with
-        {
-            Display = content.Display with { Gallery = new Gallery(pictures) },
-        };
+        ProductMembers.Gallery.Write(content, new Gallery(pictures));
 
     public static string[] Split(string text) =>
         text.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     public override string Format(ProductContent content) => content.Display.Gallery.ToString();
-
-    public override ProductContent Copy(ProductContent source, ProductContent target) => Write(target, source.Display.Gallery);
 
     public override string Read(Cell cell) => cell.Text.Contains('\n') ? cell.Text : cell.Link ?? cell.Text;
 
@@ -41,7 +32,7 @@ public sealed class GalleryField : DetailField
             return content;
         }
 
-        errors.AddRange(pictures.SelectMany(picture => FieldErrors.ForText(ProductRules.Image, label, picture)).Distinct());
+        errors.AddRange(pictures.SelectMany(picture => FieldErrors.ForText(ProductMembers.Image, label, picture)).Distinct());
         return Write(content, pictures);
     }
 }

@@ -38,7 +38,7 @@ public sealed class ImageField : ContentField
     public override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
         content with
         {
-            Image = ParseRequired(text, ProductRules.Image, label, errors),
+            Image = ParseRequired(text, ProductMembers.Image, label, errors),
         };
 
     public override ProductContent Copy(ProductContent source, ProductContent target) => target with { Image = source.Image };

@@ -4,7 +4,7 @@ using ProductPlatform.Text.Links;
 
 namespace Admin.Importing.Fields;
 
-public sealed class LinkField() : TextDetail(ProductRules.Link, Translatable("Link"))
+public sealed class LinkField() : TextDetail(ProductMembers.Link)
 {
     public override Vocabulary Headings { get; } =
         new(

@@ -2,12 +2,8 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-public sealed class PriceField : AmountField
+public sealed class PriceField() : AmountField(ProductMembers.Price)
 {
-    public override string Name => "price";
-
-    public override string Label => T("Price");
-
     public override Vocabulary Headings { get; } =
         new(
             "price, variant price, regular price, selling price, retail price, unit price, price EUR, price USD, price GBP",
@@ -26,18 +22,10 @@ public sealed class PriceField : AmountField
         sign is null || PriceMarks.IsSignOf(sign, currency)
             ? null
             : T("{0}: The currency is {1}, but the shop shows the same amount in {2}. Prices aren’t converted.", label, sign, currency);
-
-    protected override decimal? GetAmount(ProductDetails details) => details.Price;
-
-    protected override ProductDetails SetAmount(ProductDetails details, decimal? amount) => details with { Price = amount };
 }
 
-public sealed class FormerPriceField : AmountField
+public sealed class FormerPriceField() : AmountField(ProductMembers.FormerPrice)
 {
-    public override string Name => "formerPrice";
-
-    public override string Label => T("Former price");
-
     public override Vocabulary Headings { get; } =
         new(
             "former price, compare at price, variant compare at price, old price, was price",
@@ -46,8 +34,4 @@ public sealed class FormerPriceField : AmountField
 
     public override Vocabulary LikelyHeadings { get; } =
         new("was, statt, avant, antes, preço de, preço anterior, prezzo precedente, oude prijs, stara cena");
-
-    protected override decimal? GetAmount(ProductDetails details) => details.FormerPrice;
-
-    protected override ProductDetails SetAmount(ProductDetails details, decimal? amount) => details with { FormerPrice = amount };
 }

@@ -70,7 +70,7 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
         if (!WholeNumber.IsMatch(parts[0]) || !fraction.All(char.IsAsciiDigit))
             return null;
 
-        return Prices.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
+        return NumberRule.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
     }
 
     /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–", "1’250.—" and "120:-".</summary>

@@ -22,14 +22,9 @@ public abstract class ProductField
     public static readonly FormerPriceField FormerPrice = new();
     public static readonly ReservedField Reserved = new();
 
-    /// <summary>The fields in the order of an export. Programs rely on this order, so add new fields at the end.</summary>
-    public static readonly IReadOnlyList<ProductField> All =
+    /// <summary>The optional fields with headings or rules of their own. Any other text or number needs no entry here.</summary>
+    private static readonly DetailField[] Specialized =
     [
-        Id,
-        Title,
-        Image,
-        Likes,
-        Visible,
         Description,
         Price,
         Link,
@@ -41,6 +36,12 @@ public abstract class ProductField
         FormerPrice,
         Reserved,
     ];
+
+    /// <summary>The fields in the order of an export.</summary>
+    public static readonly IReadOnlyList<ProductField> All = [Id, Title, Image, Likes, Visible, .. ProductMembers.Details.Select(For)];
+
+    /// <summary>The texts and numbers that have only their declaration. The form shows them under "More options".</summary>
+    public static readonly IReadOnlyList<DetailField> Plain = [.. All.OfType<DetailField>().Except(Specialized)];
 
     /// <summary>The fields that staff can edit.</summary>
     public static readonly IReadOnlyList<ContentField> Content = [.. All.OfType<ContentField>()];
@@ -64,6 +65,15 @@ public abstract class ProductField
 
     /// <summary>Returns the part of a cell that the field uses: its text, its number or its link.</summary>
     public virtual string Read(Cell cell) => cell.Text;
+
+    private static DetailField For(DetailMember member) =>
+        Array.Find(Specialized, field => field.Member == member)
+        ?? member switch
+        {
+            TextMember text => new TextDetail(text),
+            NumberMember number => new NumberField(number),
+            _ => throw new InvalidOperationException($"The field '{member.Name}' needs a class. Add it to {nameof(Specialized)}."),
+        };
 }
 
 public sealed class IdField : ProductField

@@ -2,7 +2,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-public sealed class SkuField() : TextDetail(ProductRules.Sku, Translatable("SKU"))
+public sealed class SkuField() : TextDetail(ProductMembers.Sku)
 {
     public override Vocabulary Headings { get; } =
         new(

@@ -24,7 +24,7 @@ public sealed class TitleField : ContentField
     public override ProductContent Parse(string text, ProductContent content, string label, List<string> errors) =>
         content with
         {
-            Title = ParseRequired(text, ProductRules.Title, label, errors),
+            Title = ParseRequired(text, ProductMembers.Title, label, errors),
         };
 
     public override ProductContent Copy(ProductContent source, ProductContent target) => target with { Title = source.Title };

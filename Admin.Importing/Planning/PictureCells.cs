@@ -34,12 +34,12 @@ public sealed class PictureCells(ColumnMap map, KnownProducts known)
     {
         var written = GetFurther(map, row).Select(picture => FindPhoto(picture, stored) ?? picture);
         var pictures = (map.Format.Kind == FormatKind.Export ? written : written.Except([image])).ToList();
-        var kept = pictures.Where(picture => !ProductRules.Image.Check(picture).Any()).Take(Gallery.MaxCount).ToList();
+        var kept = pictures.Where(picture => !ProductMembers.Image.Check(picture).Any()).Take(Gallery.MaxCount).ToList();
         var leftOut = T(
             "{0} of the pictures are left out. A product can have {1}, with addresses of up to {2} characters.",
             pictures.Count - kept.Count,
             Gallery.MaxCount + 1,
-            ProductRules.Image.MaxLength
+            ProductMembers.Image.MaxLength
         );
         string[] warnings = [.. kept.Count < pictures.Count ? [leftOut] : kept.Select(FindWarning).OfType<string>().Distinct()];
         return new CellValue(string.Join('\n', kept)) { Warning = warnings.Length == 0 ? null : string.Join(' ', warnings) };

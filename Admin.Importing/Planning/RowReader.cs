@@ -177,7 +177,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, Func<Pr
         }
 
         var isRemoved = _format.EmptyCellsRemove && _map.Find(ProductField.SoldOut) is not null && row.Stock.Unknown is null;
-        return row.Stock.IsSoldOut is not null || isRemoved ? ProductField.SoldOut.Write(content, row.Stock.IsSoldOut == true) : content;
+        return row.Stock.IsSoldOut is not null || isRemoved ? ProductMembers.SoldOut.Write(content, row.Stock.IsSoldOut == true) : content;
     }
 
     private ProductContent ReadGallery(ProductRow row, ProductSnapshot? stored, ProductContent content, RowNotes notes)

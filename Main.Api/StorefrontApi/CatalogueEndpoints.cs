@@ -74,7 +74,7 @@ internal static class CatalogueEndpoints
         CurrentShop shop,
         RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
-        [Text(nameof(ProductRules.Category))] string? category,
+        [Text(nameof(ProductMembers.Category))] string? category,
         Cursor<ProductPosition>? after,
         [AllowedValues("newest", "featured", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)]
             string sort = "newest",

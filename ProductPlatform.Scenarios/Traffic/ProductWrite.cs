@@ -59,7 +59,7 @@ internal sealed record ProductWrite(string Kind, HttpMethod Method, string Path,
 
     private static JsonContent CreateBody(ProductContent content)
     {
-        var body = DetailMembers.From(content, MemberSet.Known);
+        var body = MemberSet.Known.Format(content);
         body["title"] = content.Title;
         body["image"] = content.Image;
         return JsonContent.Create(body);

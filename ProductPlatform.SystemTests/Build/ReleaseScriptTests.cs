@@ -53,7 +53,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     {
         await SucceedAsync($"eng/release && {Commit}");
 
-        await AssertDueAsync("Admin.Api/Dashboard/Index.cshtml libraries/ProductPlatform.Catalogue/ProductRules.cs eng/Version.props");
+        await AssertDueAsync("Admin.Api/Dashboard/Index.cshtml libraries/ProductPlatform.Catalogue/ProductMembers.cs eng/Version.props");
         await AssertDueAsync("Main.Api/Storefront/New.cshtml Main.Api/Languages/de.json ProductPlatform.Tests/NewTests.cs CHANGELOG.md");
         await AssertDueAsync("deploy/ecs/platform.yaml", "deploy");
         await AssertDueAsync("ProductPlatform.Server/New.cs", "install", "install-trixie");

@@ -7,13 +7,13 @@ using ProductPlatform.Messaging.Publishing;
 namespace ProductPlatform.SystemTests.Products;
 
 /// <summary>
-/// Tests each field after the first five beside a version that doesn't know it. A new text field is tested without a change here.
+/// Tests each field after the first five beside a version that doesn't know it. A new text or number is tested without a change here.
 /// </summary>
 [Trait("Category", "BothServers")]
 public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     /// <summary>A member that only a later version knows.</summary>
-    private const long FutureMember = 1L << 62;
+    private const long FutureMember = 1L << 31;
 
     public static TheoryData<string> Names => [.. MemberSet.Known.Except(MemberSet.First).Members.Select(member => member.Name)];
 
@@ -89,6 +89,7 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
         {
             FlagField => "true",
             AmountField or FeaturedField => "7",
+            NumberField => "1",
             _ => $"https://example.com/{name}",
         };
         // The form would drop a former price without a price.
@@ -103,7 +104,7 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
     /// <summary>Makes a history entry what a version without the field would have written.</summary>
     private async Task ForgetAsync(int id, long version, string name)
     {
-        var unknown = MemberSet.From(DetailMembers.All.Single(member => member.Name == name)).WithRequired().Except(MemberSet.First);
+        var unknown = MemberSet.From(ProductMembers.Get(name)).WithRequired().Except(MemberSet.First);
         await using var admin = catalogue.Scenario.OpenAdmin();
         var entry = await admin.ProductHistory.SingleAsync(entry => entry.ProductId == id && entry.Version == version);
         entry.Content = unknown.Copy(ProductContent.Empty, entry.Content);

@@ -167,7 +167,7 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
     {
         var digits = $"{Random.Shared.NextInt64(1_000_000_000, 9_000_000_000)}";
         var jar = await AddAsync("jar");
-        await ChangeAsync(jar, content => ProductRules.Sku.Write(content, "00" + digits));
+        await ChangeAsync(jar, content => ProductMembers.Sku.Write(content, "00" + digits));
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
         await ImportAsync(visitor, Encoding.UTF8.GetBytes($"SKU,Price\n{digits},4.50"));

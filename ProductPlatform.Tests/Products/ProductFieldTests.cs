@@ -5,7 +5,7 @@ using Admin.Importing.Fields;
 
 namespace ProductPlatform.Tests.Products;
 
-/// <summary>Follows each field of the list of fields through the platform. A new text field is tested without a change here.</summary>
+/// <summary>Follows each field of the list of fields through the platform. A new text or number is tested without a change here.</summary>
 public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     public static TheoryData<string> Names =>
@@ -16,9 +16,9 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
     public async Task A_field_is_edited_kept_recorded_undone_exported_imported_and_copied_to_Main(string name)
     {
         var field = ProductField.Content.Single(content => content.Name == name);
-        var first = CreateValue(name, 1);
-        var second = CreateValue(name, 2);
-        var third = CreateValue(name, 3);
+        var first = CreateValue(field, 1);
+        var second = CreateValue(field, 2);
+        var third = CreateValue(field, 3);
 
         var added = await catalogue.AddAsync(field is FormerPriceField ? [(name, first), ("price", "1")] : [(name, first)]);
         var form = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}");
@@ -41,7 +41,7 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
         await AssertStoredAsync(first);
 
         var export = await catalogue.Staff.Http.GetStringAsync("/admin/products/export?format=csv&columns=all");
-        await ImportSteps.ImportAsync(catalogue.Staff, Encoding.UTF8.GetBytes(export.Replace(first, third, StringComparison.Ordinal)));
+        await ImportSteps.ImportAsync(catalogue.Staff, Encoding.UTF8.GetBytes(EditExport(export, added.Id, name, third)));
         await AssertStoredAsync(third);
 
         async Task AssertStoredAsync(string expected)
@@ -52,14 +52,24 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
         }
     }
 
-    private static string CreateValue(string name, int number) =>
-        name switch
+    private static string CreateValue(ContentField field, int number) =>
+        field switch
         {
-            "price" or "formerPrice" => $"777{number}.50",
-            "featured" => $"555{number}",
-            "image" or "link" or "gallery" => $"https://example.com/{name}{number}",
-            _ => $"{name}-{number}",
+            AmountField => $"777{number}.50",
+            FeaturedField => $"555{number}",
+            NumberField => $"{number}",
+            ImageField or LinkField or GalleryField => $"https://example.com/{field.Name}{number}",
+            _ => $"{field.Name}-{number}",
         };
+
+    /// <summary>Returns the headings of an export and the line of one product, in which one cell is replaced.</summary>
+    private static string EditExport(string export, int id, string heading, string value)
+    {
+        var lines = export.Split("\r\n");
+        var cells = lines.Single(line => line.StartsWith($"{id},", StringComparison.Ordinal)).Split(',');
+        cells[lines[0].Split(',').IndexOf(heading)] = value;
+        return $"{lines[0]}\r\n{string.Join(',', cells)}";
+    }
 
     private async Task PutAsOldClientAsync(Product product)
     {

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Admin.Data.Products;
+using Admin.Importing.Fields;
 using AngleSharp.Html.Parser;
 using CsCheck;
 using DocumentFormat.OpenXml.Packaging;
@@ -16,7 +17,9 @@ namespace ProductPlatform.Tests.Spreadsheets;
 public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<DashboardFixture>
 {
     private const string Basic = "id,title,image,likes";
-    private const string All = $"{Basic},visible,description,price,link,sku,category,gallery,soldOut,featured,formerPrice,reserved";
+    private const string Released = $"{Basic},visible,description,price,link,sku,category,gallery,soldOut,featured,formerPrice,reserved";
+
+    private static readonly string All = Released + string.Concat(ProductField.Plain.Select(field => $",{field.Name}"));
 
     private readonly string _word = Guid.NewGuid().ToString("N");
 
@@ -87,7 +90,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
 
         var text = Encoding.UTF8.GetString(await ExportAsync(visitor, "csv"));
 
-        Assert.EndsWith(",/i,0,False,,,,,,,False,,,False\r\n", text, StringComparison.Ordinal);
+        Assert.EndsWith($",/i,0,False,,,,,,,False,,,False{new string(',', ProductField.Plain.Count)}\r\n", text, StringComparison.Ordinal);
         var page = await ImportSteps.PreviewAsync(visitor, text.Replace("0,False", "0,yes", StringComparison.Ordinal));
         Assert.Contains("Becomes visible", page, StringComparison.Ordinal);
     }

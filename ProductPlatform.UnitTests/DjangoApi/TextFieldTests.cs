@@ -9,14 +9,14 @@ public sealed class TextFieldTests
     public void Text_of_200_code_points_is_allowed()
     {
         var text = string.Concat(Enumerable.Repeat("😀", 200));
-        Assert.Equal(text, TextField.Read(new(FieldKind.Text, text), ProductRules.Title, out var errors));
+        Assert.Equal(text, TextField.Read(new(FieldKind.Text, text), ProductMembers.Title, out var errors));
         Assert.Empty(errors);
     }
 
     [Fact]
     public void Length_is_measured_after_trimming()
     {
-        TextField.Read(new(FieldKind.Text, new string(' ', 300) + "a"), ProductRules.Title, out var errors);
+        TextField.Read(new(FieldKind.Text, new string(' ', 300) + "a"), ProductMembers.Title, out var errors);
         Assert.Empty(errors);
     }
 
@@ -36,7 +36,7 @@ public sealed class TextFieldTests
     [Fact]
     public void A_number_is_used_as_text()
     {
-        Assert.Equal("12", TextField.Read(new(FieldKind.Number, "12"), ProductRules.Title, out var errors));
+        Assert.Equal("12", TextField.Read(new(FieldKind.Number, "12"), ProductMembers.Title, out var errors));
         Assert.Empty(errors);
     }
 
@@ -53,7 +53,7 @@ public sealed class TextFieldTests
 
     private static string[] Refuse(FieldValue value)
     {
-        TextField.Read(value, ProductRules.Title, out var errors);
+        TextField.Read(value, ProductMembers.Title, out var errors);
         return errors;
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Admin.Data.Users;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
@@ -39,8 +40,9 @@ public sealed partial class TranslationTests
         var (pages, scripts) = Services[service].ReadTranslations(language);
         var texts = Services[service].Texts;
         var auditPhrases = AuditPhrase.All.Select(phrase => phrase.English).Where(english => english.Any(char.IsLetter));
+        var labels = ProductMembers.Details.Select(member => member.Label);
 
-        AssertSame(service == "Admin.Api" ? texts.Concat(AccountRules()).Concat(auditPhrases) : texts, RemoveForms(pages));
+        AssertSame(service == "Admin.Api" ? texts.Concat(AccountRules()).Concat(auditPhrases).Concat(labels) : texts, RemoveForms(pages));
         AssertSame(Services[service].ScriptTexts, RemoveForms(scripts));
 
         // A key such as "likes|few" is a further plural form.

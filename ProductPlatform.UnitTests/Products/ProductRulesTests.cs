@@ -14,15 +14,15 @@ public sealed class ProductRulesTests
 
     private static readonly string[] Parts = ["a", " ", "\r", "\n", "\u001f", "\0", "🫖", "https://shop.example/", new('x', 99)];
 
-    public static TheoryData<string> TextFields => ["title", .. ProductRules.Details.Select(rule => rule.Name)];
+    public static TheoryData<string> TextFields => ["title", .. ProductMembers.Details.OfType<TextMember>().Select(member => member.Name)];
 
     [Fact]
     public void Each_text_of_the_details_has_a_rule() =>
         Assert.All(typeof(ProductDetails).GetProperties().Where(property => property.PropertyType == typeof(string)), property =>
         {
-            var rule = (DetailRule)ProductRules.Find(property.Name);
-            var details = rule.Write(Mug, "text").Details;
-            Assert.Equal(("text", "text"), (property.GetValue(details), rule.Read(details)));
+            var member = (TextMember)ProductMembers.Get(property.Name);
+            var content = member.Write(Mug, "text");
+            Assert.Equal(("text", "text"), (property.GetValue(content.Details), member.Read(content)));
         });
 
     [Theory]
@@ -53,7 +53,7 @@ public sealed class ProductRulesTests
     public void A_change_of_one_field_keeps_the_line_breaks_of_an_old_client_in_another()
     {
         var stored = Mug with { Title = "Blue\r\nmug" };
-        var changed = ProductRules.Category.Write(stored, "Cups");
+        var changed = ProductMembers.Category.Write(stored, "Cups");
 
         Assert.Equal(changed, CheckedContent.From(changed, stored).Content);
     }
@@ -68,7 +68,7 @@ public sealed class ProductRulesTests
     [InlineData("1e400", null)]
     [InlineData("19,90", null)]
     public void A_price_never_loses_digits(string text, string? expected) =>
-        Assert.Equal(expected, Prices.Parse(text)?.ToString("0.00", CultureInfo.InvariantCulture));
+        Assert.Equal(expected, NumberRule.Parse(text)?.ToString("0.00", CultureInfo.InvariantCulture));
 
     [Theory]
     [InlineData("0", null)]

@@ -10,7 +10,7 @@ using RabbitMQ.Client;
 namespace ProductPlatform.UnitTests.Wire;
 
 /// <summary>
-/// Tests that a member that a message or a history entry lacks keeps its value. A new text field is tested without a change here.
+/// Tests that a member that a message or a history entry lacks keeps its value. A new text or number is tested without a change here.
 /// </summary>
 public sealed class DetailMemberTests
 {
@@ -36,14 +36,6 @@ public sealed class DetailMemberTests
 
         Assert.Equal(MemberSet.Known, MemberSet.FindFilled(Full));
         Assert.Equal(Full, Apply(CreateBody(Full), Plain));
-    }
-
-    [Fact]
-    public void Members_keep_the_positions_that_databases_have_stored()
-    {
-        string[] released = ["description", "price", "link", "sku", "category", "gallery", "soldOut", "featured"];
-
-        Assert.Equal(released, DetailMembers.All.Take(released.Length).Select(member => member.Name));
     }
 
     [Fact]
@@ -134,13 +126,14 @@ public sealed class DetailMemberTests
         Assert.Equal(member.Copy(Full, Plain), entry.Content);
     }
 
-    private static MemberSet Find(string name) => MemberSet.From(DetailMembers.All.Single(member => member.Name == name));
+    private static MemberSet Find(string name) => MemberSet.From(ProductMembers.Get(name));
 
     private static ProductContent Fill(ProductContent content, ContentField field)
     {
         var text = field switch
         {
             AmountField or FeaturedField => "7",
+            NumberField => "1",
             FlagField => "yes",
             _ => $"https://example.com/{field.Name}",
         };

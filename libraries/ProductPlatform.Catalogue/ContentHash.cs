@@ -11,7 +11,9 @@ public static class ContentHash
     /// <summary>Covers what events contain. It leaves out empty members, so that a release with a further one gets the same result.</summary>
     public static string From(ProductContent product)
     {
-        var details = DetailMembers.From(product, MemberSet.FindFilled(product));
+        // The order of the keys is the same in every release; that of the declarations may not be.
+        var filled = MemberSet.FindFilled(product).Members.OrderBy(member => member.Key);
+        OrderedDictionary<string, object?> details = new(filled.Select(member => KeyValuePair.Create(member.Name, member.Format(product))));
         return From(
             JsonSerializer.SerializeToUtf8Bytes(
                 new

@@ -4,39 +4,42 @@ namespace ProductPlatform.Catalogue;
 /// The optional fields that a message or a history entry contains. Each field that it lacks keeps its value, because the writer may be
 /// a program or an earlier version that doesn't know the field.
 /// </summary>
-/// <param name="Bits">One bit for each position in <see cref="DetailMembers.All"/>. A later version can have set further ones.</param>
+/// <param name="Bits">One bit for each <see cref="DetailMember.Key"/>. A later version can have set further ones.</param>
 public readonly record struct MemberSet(long Bits)
 {
+    /// <summary>The columns that store a set are signed, and have 64 bits.</summary>
+    public const int MaxKey = 62;
+
     public static readonly MemberSet None = new(0);
 
     /// <summary>Description, price, link, SKU and category. Every <c>details</c> begins with them, and they count as one value.</summary>
-    public static readonly MemberSet First = new(0b0001_1111);
+    public static readonly MemberSet First = From(
+        ProductMembers.Description,
+        ProductMembers.Price,
+        ProductMembers.Link,
+        ProductMembers.Sku,
+        ProductMembers.Category
+    );
 
     /// <summary>The gallery, "sold out" and the place. The platform sends them together.</summary>
-    public static readonly MemberSet Display = new(0b1110_0000);
+    public static readonly MemberSet Display = From(ProductMembers.Gallery, ProductMembers.SoldOut, ProductMembers.Featured);
 
     /// <summary>The members that this version knows.</summary>
-    public static readonly MemberSet Known = new((1L << DetailMembers.All.Length) - 1);
+    public static readonly MemberSet Known = From(ProductMembers.Details);
 
     public bool IsEmpty => Bits == 0;
 
-    /// <summary>The known members of the set, in their order.</summary>
-    public IEnumerable<DetailMember> Members
-    {
-        get
-        {
-            var bits = Bits;
-            return DetailMembers.All.Where((_, position) => (bits & (1L << position)) != 0);
-        }
-    }
+    /// <summary>The known members of the set, in the order of their declarations.</summary>
+    public IEnumerable<DetailMember> Members => ProductMembers.Details.Where(Contains);
 
-    public static MemberSet From(DetailMember member) => new(1L << DetailMembers.All.IndexOf(member));
+    public static MemberSet From(params IEnumerable<DetailMember> members) =>
+        new(members.Aggregate(0L, (bits, member) => bits | GetBit(member)));
 
     /// <summary>Returns the members that have a value.</summary>
     public static MemberSet FindFilled(ProductContent content) =>
-        DetailMembers
-            .All.Where(member => member.Copy(content, ProductContent.Empty) != ProductContent.Empty)
-            .Aggregate(None, (filled, member) => filled.Union(From(member)));
+        From(ProductMembers.Details.Where(member => member.Copy(content, ProductContent.Empty) != ProductContent.Empty));
+
+    public bool Contains(DetailMember member) => (Bits & GetBit(member)) != 0;
 
     public MemberSet Union(MemberSet other) => new(Bits | other.Bits);
 
@@ -52,4 +55,10 @@ public readonly record struct MemberSet(long Bits)
     /// <summary>Returns <paramref name="target"/> with the values that these members have in <paramref name="source"/>.</summary>
     public ProductContent Copy(ProductContent source, ProductContent target) =>
         Members.Aggregate(target, (content, member) => member.Copy(source, content));
+
+    /// <summary>Returns the names and JSON values that these members have in <paramref name="content"/>.</summary>
+    public OrderedDictionary<string, object?> Format(ProductContent content) =>
+        new(Members.Select(member => KeyValuePair.Create(member.Name, member.Format(content))));
+
+    private static long GetBit(DetailMember member) => 1L << member.Key;
 }

@@ -4,7 +4,7 @@ namespace ProductPlatform.Catalogue;
 
 /// <summary>
 /// The optional fields of a product, which the Python services don't have. A missing value is null, never an empty text.
-/// Lengths are in Unicode code points. <see cref="DetailMembers"/> has their form in events.
+/// Lengths are in Unicode code points. <see cref="ProductMembers"/> declares their rules and names.
 /// </summary>
 public sealed record ProductDetails
 {

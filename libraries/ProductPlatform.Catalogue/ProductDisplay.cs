@@ -40,7 +40,7 @@ public enum Availability
     SoldOut,
 }
 
-/// <summary>The pictures of a product after its first one. Each follows <see cref="ProductRules.Image"/>. Equal lists are equal objects.</summary>
+/// <summary>The pictures of a product after its first one. Each follows <see cref="ProductMembers.Image"/>. Equal lists are equal objects.</summary>
 public sealed class Gallery(IEnumerable<string> pictures) : IReadOnlyList<string>, IEquatable<Gallery>
 {
     public const int MaxCount = 7;

@@ -1,7 +1,7 @@
 namespace ProductPlatform.Catalogue;
 
 /// <summary>What a text must satisfy to be stored.</summary>
-public class TextRule(int maxLength)
+public sealed class TextRule(int maxLength)
 {
     /// <summary>In Unicode code points.</summary>
     public int MaxLength => maxLength;
@@ -37,20 +37,4 @@ public class TextRule(int maxLength)
             [FieldFault.NotLink, ..] => "is not an http, https, mailto or tel address.",
             _ => "is not valid Unicode.",
         };
-}
-
-/// <summary>The rule of an optional text, and its place in <see cref="ProductDetails"/>.</summary>
-/// <param name="name">The name in JSON, forms and exports.</param>
-public sealed class DetailRule(
-    string name,
-    int maxLength,
-    Func<ProductDetails, string?> read,
-    Func<ProductDetails, string?, ProductDetails> write
-) : TextRule(maxLength)
-{
-    public string Name => name;
-
-    public string? Read(ProductDetails details) => read(details);
-
-    public ProductContent Write(ProductContent content, string? text) => content with { Details = write(content.Details, text) };
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore.Metadata;
+using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Keys;
 
@@ -59,6 +60,7 @@ public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbC
             key.Property(row => row.Name).HasMaxLength(200);
             key.Property(row => row.Xml).HasColumnType("text");
         });
+        modelBuilder.MapProductColumns();
         foreach (var property in modelBuilder.Model.GetEntityTypes().SelectMany(entity => entity.GetDeclaredProperties()))
         {
             if (property.FindAnnotation(RelationalAnnotationNames.ColumnName) is null)

@@ -84,7 +84,7 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) :
                 product.Image,
                 product.Likes,
                 Visible: isBasic ? null : product.HiddenAt is null,
-                Details: isBasic ? null : DetailMembers.From(product.Content, MemberSet.Known)
+                Details: isBasic ? null : MemberSet.Known.Format(product.Content)
             );
     }
 }

@@ -17,8 +17,8 @@ internal sealed record ProductInput(string Title, string Image, ulong Likes)
             throw new ApiException(ApiError.FromField("non_field_errors", sentence));
 
         string[] likesErrors = [];
-        var title = TextField.Read(data["title"], ProductRules.Title, out var titleErrors);
-        var image = TextField.Read(data["image"], ProductRules.Image, out var imageErrors);
+        var title = TextField.Read(data["title"], ProductMembers.Title, out var titleErrors);
+        var image = TextField.Read(data["image"], ProductMembers.Image, out var imageErrors);
         var likes = withLikes ? CountField.Read(data["likes"], data.IsForm, out likesErrors) : 0;
 
         var errors = new (string Field, string[] Errors)[] { ("title", titleErrors), ("image", imageErrors), ("likes", likesErrors) }

@@ -28,21 +28,18 @@ public abstract class ProductColumns
         init => Content = Content with { Image = value };
     }
 
-    [Column(TypeName = "text")]
     public string? Description
     {
         get => Details.Description;
         init => Details = Details with { Description = value };
     }
 
-    [Precision(Prices.Digits, Prices.Decimals)]
     public decimal? Price
     {
         get => Details.Price;
         init => Details = Details with { Price = value };
     }
 
-    [Precision(Prices.Digits, Prices.Decimals)]
     public decimal? FormerPrice
     {
         get => Details.FormerPrice;
@@ -71,14 +68,12 @@ public abstract class ProductColumns
         init => Details = Details with { Link = Link ?? value };
     }
 
-    [MaxLength(ProductDetails.MaxSkuLength)]
     public string? Sku
     {
         get => Details.Sku;
         init => Details = Details with { Sku = value };
     }
 
-    [MaxLength(ProductDetails.MaxCategoryLength)]
     public string? Category
     {
         get => Details.Category;
@@ -122,5 +117,24 @@ public abstract class ProductColumns
     {
         get => Content.Details;
         set => Content = Content with { Details = value };
+    }
+
+    /// <summary>The column of a text or a number without a property above. A query can use <c>(decimal?)product["Weight"]</c>.</summary>
+    public object? this[string name]
+    {
+        get =>
+            ProductMembers.Get(name) switch
+            {
+                TextMember text => text.Read(Content),
+                NumberMember number => number.Read(Content),
+                _ => throw new ArgumentException($"The field '{name}' is no text or number.", nameof(name)),
+            };
+        init =>
+            Content = ProductMembers.Get(name) switch
+            {
+                TextMember text => text.Write(Content, (string?)value),
+                NumberMember number => number.Write(Content, (decimal?)value),
+                _ => throw new ArgumentException($"The field '{name}' is no text or number.", nameof(name)),
+            };
     }
 }

@@ -76,7 +76,7 @@ internal static class DetailsReader
     private static JsonElement FindFirst(JsonElement details, string name)
     {
         var json = details.EnumerateObject().LastOrDefault(member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
-        var lacksLink = name == ProductRules.Link.Name && json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null;
+        var lacksLink = name == ProductMembers.Link.Name && json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null;
         return lacksLink && details.TryGetProperty("contactLink", out var contact) && contact.ValueKind == JsonValueKind.String
             ? contact
             : json;
@@ -86,7 +86,7 @@ internal static class DetailsReader
     {
         try
         {
-            return member.Read(json, values);
+            return member.Parse(json, values);
         }
         catch (FormatException exception)
         {

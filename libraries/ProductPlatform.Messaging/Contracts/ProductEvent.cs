@@ -43,8 +43,8 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
         var (members, values) = DetailsReader.Read(body);
         var content = values with
         {
-            Title = ReadText(body, "title", ProductRules.Title),
-            Image = ReadText(body, "image", ProductRules.Image),
+            Title = ReadText(body, "title", ProductMembers.Title),
+            Image = ReadText(body, "image", ProductMembers.Image),
         };
         return new ProductEvent(id, content, message.ReadVersion()) { Members = members, IsFromAdmin = IsOwn(message) };
     }

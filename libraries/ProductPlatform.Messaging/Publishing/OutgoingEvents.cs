@@ -111,7 +111,7 @@ public static class OutgoingEvents
 
     private static OrderedDictionary<string, object?> CreateDetails(ProductState product)
     {
-        var details = DetailMembers.From(product.Content, product.Members);
+        var details = product.Members.Format(product.Content);
         // An earlier worker refuses a mailto or tel link, and ignores an unknown member.
         if (ProductDetails.IsContactLink(product.Content.Details.Link))
         {

@@ -12,9 +12,9 @@ public sealed class TextAttribute : MaxLengthAttribute
     public TextAttribute(int length)
         : this(new TextRule(length)) { }
 
-    /// <param name="productRule">The name of a member of <see cref="ProductRules"/>.</param>
+    /// <param name="productRule">The name of a member of <see cref="ProductMembers"/>.</param>
     public TextAttribute(string productRule)
-        : this(ProductRules.Find(productRule)) { }
+        : this(ProductMembers.FindTextRule(productRule)) { }
 
     private TextAttribute(TextRule rule)
         : base(rule.MaxLength) => _rule = rule;

@@ -6,15 +6,23 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.V2;
 
+/// <summary>Validates a number that a request has as a text.</summary>
+/// <param name="member">The name of a declaration in <see cref="ProductMembers"/>.</param>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class PriceAttribute() : ValidationAttribute(Rule)
+internal sealed class NumberAttribute(string member) : ValidationAttribute
 {
-    private static readonly string Rule = string.Create(
-        CultureInfo.InvariantCulture,
-        $"Use a number such as 19.90, from 0 to {Prices.Max}, with up to {Prices.Decimals} decimal places."
-    );
+    private readonly NumberRule _rule = ((NumberMember)ProductMembers.Get(member)).Rule;
 
-    public override bool IsValid(object? value) => value is not string text || (Prices.Parse(text) is { } price && Prices.IsValid(price));
+    public override bool IsValid(object? value) =>
+        value is not string text || (NumberRule.Parse(text) is { } number && _rule.Check(number) is null);
+
+    public override string FormatErrorMessage(string name) =>
+        _rule.Decimals == 0
+            ? string.Create(CultureInfo.InvariantCulture, $"Use a whole number from 0 to {_rule.Max}.")
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"Use a number such as 19.90, from 0 to {_rule.Max}, with up to {_rule.Decimals} decimal places."
+            );
 }
 
 /// <summary>Reads a JSON string or number as text. Validation then reports a wrong number together with the errors of other fields.</summary>
