@@ -20,7 +20,4 @@ internal static class CellAddress
     }
 
     internal static int? FindRow(string address) => Numbers.ParsePositive(string.Concat(address.Where(char.IsAsciiDigit)));
-
-    internal static string GetColumnName(int column) =>
-        (column < Letters ? "" : GetColumnName(column / Letters - 1)) + (char)('A' + column % Letters);
 }

@@ -17,20 +17,9 @@ internal static class Downloads
         return Csv.WriteAsync(response.Body, columns, rows, response.HttpContext.RequestAborted);
     }
 
-    internal static async Task SendWorkbookAsync(
-        this HttpResponse response,
-        string sheet,
-        string[] columns,
-        IAsyncEnumerable<object[]> rows
-    )
+    internal static Task SendWorkbookAsync(this HttpResponse response, string sheet, string[] columns, IAsyncEnumerable<object[]> rows)
     {
-        var cancellationToken = response.HttpContext.RequestAborted;
-        // The XML is written synchronously, which a response doesn't support.
-        using var file = new MemoryStream();
-        await WorkbookWriter.WriteAsync(file, sheet, rows.Prepend([.. columns]), cancellationToken);
         response.ContentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-        response.ContentLength = file.Length;
-        file.Position = 0;
-        await file.CopyToAsync(response.Body, cancellationToken);
+        return WorkbookWriter.WriteAsync(response.Body, sheet, rows.Prepend([.. columns]), response.HttpContext.RequestAborted);
     }
 }
