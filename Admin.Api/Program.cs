@@ -1,11 +1,11 @@
 using Admin.Api;
 using Admin.Api.Dashboard;
 using Admin.Api.Dashboard.SignIn;
-using Admin.Api.Dashboard.Webhooks;
-using Admin.Api.Dashboard.WeeklyMail;
 using Admin.Api.PythonPair.Products;
 using Admin.Api.PythonPair.Users;
 using Admin.Api.V2;
+using Admin.Application.Webhooks;
+using Admin.Application.WeeklyMail;
 
 return await ApiHost.RunAsync(args, AddServices, Configure);
 

@@ -6,6 +6,9 @@ public static class Numbers
     public static string Format<TNumber>(TNumber number)
         where TNumber : IFormattable => number.ToString("#,0", PageCulture.Current);
 
+    /// <summary>Formats a share as a percentage with one decimal place; a dash for null.</summary>
+    public static string FormatRate(double? rate) => rate?.ToString("P1", PageCulture.Current) ?? "–";
+
     /// <summary>Parses digits, such as an ID, in every culture; null for 0 and for another text.</summary>
     public static int? ParsePositive(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;

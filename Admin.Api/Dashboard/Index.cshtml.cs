@@ -1,9 +1,9 @@
 using Admin.Api.Dashboard.Audit;
 using Admin.Api.Dashboard.Backups;
-using Admin.Api.Dashboard.Insights;
 using Admin.Api.Dashboard.Installation;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
+using Admin.Application.Insights;
 using Admin.Data.Insights;
 using Admin.Data.Seeding;
 using Admin.Data.Webhooks;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Admin.Api.Dashboard.Webhooks;
+using Admin.Application.Webhooks;
 using Admin.Data;
 using Admin.Data.Webhooks;
 using Microsoft.AspNetCore.Http;

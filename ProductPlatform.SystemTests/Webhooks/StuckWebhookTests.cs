@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Api.Dashboard.Webhooks;
+using Admin.Application.Webhooks;
 using Admin.Data.Webhooks;
 using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore;

@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.WeeklyMail;
+using Admin.Application.WeeklyMail;
 using Admin.Data.Insights;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;

@@ -1,6 +1,6 @@
 using System.Text;
-using Admin.Api.Dashboard.WeeklyMail;
 using Admin.Application.Mail;
+using Admin.Application.WeeklyMail;
 using CsCheck;
 using MailKit.Net.Smtp;
 using ProductPlatform.Fixtures.Typing;

@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Insights;
+using Admin.Application.Insights;
 using Admin.Data.Insights;
 
 namespace ProductPlatform.UnitTests.Visits;

@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Settings;
+using Admin.Application.Insights;
 using Admin.Data.Insights;
 using ProductPlatform.Catalogue;
 

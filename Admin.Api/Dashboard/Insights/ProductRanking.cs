@@ -33,6 +33,4 @@ internal static class ProductRanking
         var direction = order.IsDescending ? -1 : 1;
         return products.OrderBy(row => direction * column(row.Figures) ?? double.MaxValue);
     }
-
-    internal static string FormatRate(double? rate) => rate?.ToString("P1", PageCulture.Current) ?? "–";
 }

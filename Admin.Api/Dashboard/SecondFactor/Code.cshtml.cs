@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.SignIn;
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SecondFactor;

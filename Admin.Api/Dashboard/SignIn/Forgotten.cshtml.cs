@@ -1,3 +1,4 @@
+using Admin.Application.SignIn;
 using Admin.Importing.Fields;
 using Microsoft.AspNetCore.RateLimiting;
 
@@ -6,12 +7,12 @@ namespace Admin.Api.Dashboard.SignIn;
 /// <summary>Sends a link for a new password. The response is the same whether the account exists or not.</summary>
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class ForgottenModel(PasswordLinkQueue requests) : PageModel
+internal sealed class ForgottenModel(PasswordLinks links, PasswordLinkQueue requests) : PageModel
 {
     [BindProperty]
     public string? Username { get; set; }
 
-    internal bool IsAvailable => requests.IsAvailable(HttpContext);
+    internal bool IsAvailable => links.IsAvailable(HttpContext);
 
     internal string[] Command { get; } = ["change-password", "admin"];
 

@@ -1,3 +1,4 @@
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SignIn;

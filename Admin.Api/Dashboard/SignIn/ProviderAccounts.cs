@@ -1,3 +1,5 @@
+using Admin.Application.SignIn;
+
 namespace Admin.Api.Dashboard.SignIn;
 
 /// <summary>The reasons why a person whom the provider has identified can't sign in.</summary>

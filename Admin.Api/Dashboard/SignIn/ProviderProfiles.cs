@@ -1,3 +1,5 @@
+using Admin.Application.SignIn;
+
 namespace Admin.Api.Dashboard.SignIn;
 
 /// <summary>Copies a person's name and email address from the provider. The user name stays, because the history refers to it.</summary>

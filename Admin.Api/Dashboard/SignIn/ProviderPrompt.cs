@@ -1,3 +1,5 @@
+using Admin.Application.SignIn;
+
 namespace Admin.Api.Dashboard.SignIn;
 
 /// <summary>

@@ -1,3 +1,4 @@
+using Admin.Application.Webhooks;
 using Admin.Data.Webhooks;
 using Microsoft.AspNetCore.Mvc.Filters;
 

@@ -1,5 +1,6 @@
-using Admin.Api.Dashboard.Insights;
+using Admin.Application.Insights;
 using Admin.Application.Mail;
+using Admin.Application.WeeklyMail;
 using Admin.Data.Insights;
 using Admin.Data.Sending;
 using Microsoft.AspNetCore.RateLimiting;

@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using System.Web;
-using Admin.Api.Dashboard.SignIn;
+using Admin.Application.SignIn;
 using ProductPlatform.TestEnvironment;
 using static ProductPlatform.SystemTests.SignIn.Providers.ProviderFixture;
 

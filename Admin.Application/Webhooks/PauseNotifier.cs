@@ -1,12 +1,13 @@
 using Admin.Application.Mail;
 using Admin.Data.Sending;
 using Admin.Data.Webhooks;
+using Microsoft.Extensions.Configuration;
 using ProductPlatform.Database.Jobs;
 
-namespace Admin.Api.Dashboard.Webhooks;
+namespace Admin.Application.Webhooks;
 
 /// <summary>Mails the administrators when failures have paused an endpoint. It runs in Admin.Api, which has the mail server.</summary>
-internal sealed class PauseNotifier(IServiceProvider services, Mailer mailer, IConfiguration settings)
+public sealed class PauseNotifier(IServiceProvider services, Mailer mailer, IConfiguration settings)
     : PeriodicJob(services, "webhook-pauses", firstRun: TimeSpan.Zero, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);

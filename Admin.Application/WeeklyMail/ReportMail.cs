@@ -2,16 +2,16 @@ using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Admin.Application.Mail;
 using Admin.Data.Insights;
-using Microsoft.AspNetCore.Html;
 using MimeKit;
 using MimeKit.Text;
+using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.WeeklyMail;
+namespace Admin.Application.WeeklyMail;
 
 /// <summary>Writes a report as text and as HTML. Mail programs need tables and inline styles.</summary>
 /// <param name="dashboard">The scheme and host of the dashboard.</param>
 /// <param name="key">The key that unsubscribes; null for a user without a subscription.</param>
-internal sealed class ReportMail(WeeklyReport report, string dashboard, string? key)
+public sealed class ReportMail(WeeklyReport report, string dashboard, string? key)
 {
     private const string Start = """
         <!DOCTYPE html>
@@ -35,9 +35,11 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
         """<table role="presentation" width="100%" cellspacing="0" style="border-top:1px solid #dde3e9"><tr>""";
     private const string Picture = """<td width="68" style="padding:6px 0"><img src="{0}" alt="" width="56" style="display:block"></td>""";
 
+    private const string TextStart = """<td dir="auto" style="padding:8px 0">""";
+
     private const string LineEnd = """
-        <td dir="auto" style="padding:8px 0">{0}<div style="color:#56616e;font-size:14px">{1}</div></td>
-        <td align="right" style="font-size:18px;font-weight:bold;white-space:nowrap">{2}</td></tr></table>
+        <div style="color:#56616e;font-size:14px">{0}</div></td>
+        <td align="right" style="font-size:18px;font-weight:bold;white-space:nowrap">{1}</td></tr></table>
 
         """;
 
@@ -53,7 +55,7 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
 
     /// <param name="claim">Runs when the server is ready. The mail is sent only if it returns true.</param>
     /// <inheritdoc cref="Mailer.TrySendAsync" path="/returns"/>
-    internal Task<MailFailure?> TrySendAsync(Mailer mailer, User user, Func<Task<bool>> claim) =>
+    public Task<MailFailure?> TrySendAsync(Mailer mailer, User user, Func<Task<bool>> claim) =>
         mailer.TrySendAsync(user, $"{report.Title} ({report.Period})", WriteText(), message =>
         {
             message.Body = new MultipartAlternative
@@ -71,41 +73,39 @@ internal sealed class ReportMail(WeeklyReport report, string dashboard, string? 
             return claim();
         });
 
-    /// <summary>The builder encodes all arguments. Visitors choose the texts of searches and campaigns.</summary>
-    internal string WriteHtml()
+    public string WriteHtml()
     {
-        var html = new HtmlContentBuilder().AppendFormat(Start, Language.Current.Code, report.Title);
+        var html = new StringBuilder(Fill(Start, Language.Current.Code, report.Title));
         if (report is { Logo: { } source, Shop.Logo: { } logo })
         {
             var scale = Math.Min(MaxLogoWidth / logo.Width, MaxLogoHeight / logo.Height);
-            html.AppendFormat(Logo, source, (int)Math.Ceiling(logo.Width * scale), (int)Math.Ceiling(logo.Height * scale));
+            html.Append(Fill(Logo, source, (int)Math.Ceiling(logo.Width * scale), (int)Math.Ceiling(logo.Height * scale)));
         }
 
-        html.AppendFormat(Title, report.Title, report.Period);
+        html.Append(Fill(Title, report.Title, report.Period));
         foreach (var section in report.Sections)
         {
-            html.AppendFormat(Heading, section.Heading);
+            html.Append(Fill(Heading, section.Heading));
             foreach (var line in section.Lines)
             {
-                html.AppendHtml(LineStart);
+                html.Append(LineStart);
                 if (line.Picture is not null)
-                    html.AppendFormat(Picture, line.Picture);
-                html.AppendFormat(LineEnd, WriteHtml(line), line.Note, line.Value);
+                    html.Append(Fill(Picture, line.Picture));
+                html.Append(TextStart);
+                html.Append(line.Link is null ? Encoder.Encode(line.Text) : Fill(ProductLink, line.Text, line.Link));
+                html.Append(Fill(LineEnd, line.Note, line.Value));
             }
         }
 
         foreach (var (text, address) in ListLinks())
-            html.AppendFormat(Link, text, address, report.Shop.Accent ?? AccentColor.Default);
+            html.Append(Fill(Link, text, address, report.Shop.Accent ?? AccentColor.Default));
 
-        using var writer = new StringWriter();
-        html.AppendHtml("</div></body></html>").WriteTo(writer, Encoder);
-        return writer.ToString();
+        return html.Append("</div></body></html>").ToString();
     }
 
-    private static IHtmlContent WriteHtml(ReportLine line) =>
-        line.Link is null
-            ? new HtmlContentBuilder().Append(line.Text)
-            : new HtmlContentBuilder().AppendFormat(ProductLink, line.Text, line.Link);
+    /// <summary>Encodes all values. Visitors choose the texts of searches and campaigns.</summary>
+    private static string Fill(string template, params object[] values) =>
+        string.Format(CultureInfo.InvariantCulture, template, [.. values.Select(value => Encoder.Encode($"{value}"))]);
 
     private static string WriteText(ReportLine line) =>
         $"- {line.Text.ReplaceLineEndings(" ")}"

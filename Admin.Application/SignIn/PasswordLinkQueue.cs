@@ -1,23 +1,15 @@
-using System.Net;
 using System.Threading.Channels;
-using Admin.Application.Mail;
-using ProductPlatform.Mail;
 
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.SignIn;
 
 /// <summary>A request on the sign-in page for a new password.</summary>
 /// <param name="Name">The user name or the email address that was entered.</param>
 /// <param name="Page">The URL of the page that opens links.</param>
-internal sealed record PasswordLinkRequest(string Name, string Page, string Address, CultureInfo Language);
+public sealed record PasswordLinkRequest(string Name, string Page, string Address, CultureInfo Language);
 
 /// <summary>Sends password links in the background, so that the response time doesn't reveal whether an account exists.</summary>
-internal sealed partial class PasswordLinkQueue(
-    IServiceScopeFactory scopes,
-    Mailer mailer,
-    IHostEnvironment environment,
-    TimeProvider time,
-    ILogger<PasswordLinkQueue> logger
-) : BackgroundService
+public sealed partial class PasswordLinkQueue(IServiceScopeFactory scopes, TimeProvider time, ILogger<PasswordLinkQueue> logger)
+    : BackgroundService
 {
     private const int MaxWaiting = 100;
 
@@ -36,14 +28,7 @@ internal sealed partial class PasswordLinkQueue(
         _ => Log.Dropped(logger, MaxWaiting)
     );
 
-    /// <summary>
-    /// Whether users can get a link by mail. The link must not contain a host that the client has sent: a stranger could ask for a link to
-    /// another host, which would get the key. In Development, loopback hosts are allowed.
-    /// </summary>
-    internal bool IsAvailable(HttpContext context) =>
-        mailer.IsConfigured && (context.HasPublicAddress() || (environment.IsDevelopment() && IsLoopback(context.Request.Host.Host)));
-
-    internal void Add(PasswordLinkRequest request) => _waiting.Writer.TryWrite(request);
+    public void Add(PasswordLinkRequest request) => _waiting.Writer.TryWrite(request);
 
     /// <summary>Sends the waiting mails before the process ends.</summary>
     public override Task StopAsync(CancellationToken cancellationToken)
@@ -99,9 +84,6 @@ internal sealed partial class PasswordLinkQueue(
         }
     }
 
-    private static bool IsLoopback(string host) =>
-        host == "localhost" || (IPAddress.TryParse(host.Trim('[', ']'), out var address) && IPAddress.IsLoopback(address));
-
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Warning, "A request for a forgotten password was dropped, because {Count} others are waiting.")]
@@ -109,26 +91,5 @@ internal sealed partial class PasswordLinkQueue(
 
         [LoggerMessage(LogLevel.Error, "A link for a forgotten password was not sent.")]
         internal static partial void Failed(ILogger logger, Exception exception);
-    }
-}
-
-internal static class PasswordLinkExtensions
-{
-    internal static void AddPasswordLinks(this WebApplicationBuilder builder)
-    {
-        builder.Services.AddScoped<PasswordLinkSender>();
-        builder.Services.AddSingleton<PasswordLinkQueue>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<PasswordLinkQueue>());
-        var settings = builder.Configuration;
-        if (
-            !builder.Environment.IsDevelopment()
-            && settings[$"{SmtpOptions.SectionName}:{nameof(SmtpOptions.Host)}"] is { Length: > 0 }
-            && settings["Proxy:PublicAddress"] is null or ""
-        )
-        {
-            builder.Services.AddStartWarning(
-                "The dashboard sends no links for forgotten passwords, because it doesn't know its own address. Set Proxy:PublicAddress."
-            );
-        }
     }
 }

@@ -1,6 +1,6 @@
 using System.Drawing;
 
-namespace ProductPlatform.Web.Pages;
+namespace ProductPlatform.Catalogue;
 
 /// <summary>Finds readable shades of the shop's accent color. All colors have the form <c>#rrggbb</c>.</summary>
 public static class AccentColor

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using ProductPlatform.Text.Links;
 
-namespace Admin.Api.Dashboard.WeeklyMail;
+namespace Admin.Application.WeeklyMail;
 
 /// <summary>
 /// Writes a search, a source or a campaign for a mail. Any visitor can choose these texts, and the reader trusts the mail of her own shop.

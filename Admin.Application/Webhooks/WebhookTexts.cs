@@ -1,10 +1,10 @@
 using Admin.Data.Webhooks;
 
-namespace Admin.Api.Dashboard.Webhooks;
+namespace Admin.Application.Webhooks;
 
-internal static class WebhookTexts
+public static class WebhookTexts
 {
-    internal static string Describe(this WebhookAttempt attempt) =>
+    public static string Describe(this WebhookAttempt attempt) =>
         attempt switch
         {
             { SentAt: null } => T("Waiting. Reload this page in a few seconds."),
@@ -25,13 +25,5 @@ internal static class WebhookTexts
         };
 
     /// <summary>Returns the type of an event, with the ID of its product.</summary>
-    internal static string GetName(this WebhookAttempt attempt) => attempt.ProductId is { } id ? $"{attempt.Type} #{id}" : attempt.Type;
-
-    internal static void AddWebhook(
-        this AuditLog audit,
-        HttpContext context,
-        AuditPhrase phrase,
-        Webhook webhook,
-        params AuditText[] more
-    ) => audit.Add(context, AuditKind.SettingsChanged, AuditPhrase.Shop, phrase.With([webhook.Host, .. more]));
+    public static string GetName(this WebhookAttempt attempt) => attempt.ProductId is { } id ? $"{attempt.Type} #{id}" : attempt.Type;
 }

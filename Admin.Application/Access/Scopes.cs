@@ -1,13 +1,13 @@
-namespace Admin.Api.Access;
+namespace Admin.Application.Access;
 
-internal static class Scopes
+public static class Scopes
 {
-    internal const string ClaimType = "scope";
-    internal const string ReadProducts = "products:read";
-    internal const string WriteProducts = "products:write";
+    public const string ClaimType = "scope";
+    public const string ReadProducts = "products:read";
+    public const string WriteProducts = "products:write";
 
     /// <summary>All scopes, and the permissions that the token's owner needs to create and to use a token with them.</summary>
-    internal static readonly IReadOnlyList<Scope> All =
+    public static readonly IReadOnlyList<Scope> All =
     [
         new(ReadProducts, Translatable("Read all products, also hidden ones, and Insights"), [Permissions.ViewProducts]),
         new(
@@ -18,4 +18,4 @@ internal static class Scopes
     ];
 }
 
-internal sealed record Scope(string Name, string Label, string[] RequiredPermissions);
+public sealed record Scope(string Name, string Label, string[] RequiredPermissions);

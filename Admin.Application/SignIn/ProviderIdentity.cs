@@ -1,9 +1,11 @@
-namespace Admin.Api.Dashboard.SignIn;
+using System.Security.Claims;
+
+namespace Admin.Application.SignIn;
 
 /// <summary>A person whom the OpenID Connect provider has identified.</summary>
 /// <param name="Subject">The ID of the person, unique for the issuer.</param>
 /// <param name="Roles">The names of the groups to which the person belongs according to the provider.</param>
-internal sealed record ProviderIdentity(
+public sealed record ProviderIdentity(
     string Issuer,
     string Subject,
     string? Name,
@@ -12,15 +14,15 @@ internal sealed record ProviderIdentity(
     IReadOnlyList<string> Roles
 )
 {
-    internal const string IssuerClaim = "iss";
-    internal const string SubjectClaim = "sub";
+    public const string IssuerClaim = "iss";
+    public const string SubjectClaim = "sub";
 
     /// <summary>Whether the provider has left out the role claim because of its size. The person may have other roles then.</summary>
-    internal bool AreRolesOmitted { get; init; }
+    public bool AreRolesOmitted { get; init; }
 
-    internal string Label => Email ?? Name ?? Subject;
+    public string Label => Email ?? Name ?? Subject;
 
-    internal static ProviderIdentity From(ClaimsPrincipal person, ProviderOptions options)
+    public static ProviderIdentity From(ClaimsPrincipal person, ProviderOptions options)
     {
         var claims = new ProviderClaims(person);
         var email = person.FindFirstValue("email");

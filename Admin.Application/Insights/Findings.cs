@@ -2,22 +2,22 @@ using Admin.Data.Insights;
 using Admin.Languages;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Insights;
+namespace Admin.Application.Insights;
 
 /// <summary>A product with its figures and with what the shop offers for it.</summary>
-internal sealed record ObservedProduct(ProductFigures Product, string Image, bool IsHidden, bool IsSoldOut, bool HasButton, bool IsFeatured)
+public sealed record ObservedProduct(ProductFigures Product, string Image, bool IsHidden, bool IsSoldOut, bool HasButton, bool IsFeatured)
 {
     /// <summary>Whether the product can't be offered again after it is sold.</summary>
-    internal bool IsSinglePiece { get; init; }
+    public bool IsSinglePiece { get; init; }
 
     /// <summary>Few visitors ask about a reserved product, whatever its price is.</summary>
-    internal bool IsReserved { get; init; }
+    public bool IsReserved { get; init; }
 
-    internal Figures Figures => Product.Figures;
+    public Figures Figures => Product.Figures;
 
-    internal bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
+    public bool LacksButton => !IsHidden && !IsSoldOut && !HasButton;
 
-    internal static async Task<List<ObservedProduct>> ReadAsync(
+    public static async Task<List<ObservedProduct>> ReadAsync(
         AdminDbContext db,
         List<ProductFigures> rows,
         ShopIdentity shop,
@@ -42,14 +42,14 @@ internal sealed record ObservedProduct(ProductFigures Product, string Image, boo
 
 /// <summary>A sentence about something that stands out.</summary>
 /// <param name="Product">Null if the subject is the text of a search.</param>
-internal sealed record Finding(FindingKind Kind, string Subject, int? Product, long Count)
+public sealed record Finding(FindingKind Kind, string Subject, int? Product, long Count)
 {
-    internal double Rate { get; init; }
+    public double Rate { get; init; }
 
-    internal double OtherRate { get; init; }
+    public double OtherRate { get; init; }
 
     /// <summary>The English sentence, with the subject and then the <see cref="Figures"/> as its arguments.</summary>
-    internal string Sentence =>
+    public string Sentence =>
         Kind switch
         {
             FindingKind.NoButton => Translatable("{0} was opened {1} times, but has no button. Add a link."),
@@ -65,13 +65,13 @@ internal sealed record Finding(FindingKind Kind, string Subject, int? Product, l
             _ => Translatable("Visitors searched for “{0}” {1} times and found nothing. Add the product, or put the words into a title."),
         };
 
-    internal string[] Figures =>
+    public string[] Figures =>
         Kind is FindingKind.RarelyClicked or FindingKind.OftenClicked
-            ? [ProductRanking.FormatRate(Rate), ProductRanking.FormatRate(OtherRate)]
+            ? [Numbers.FormatRate(Rate), Numbers.FormatRate(OtherRate)]
             : [Numbers.Format(Count)];
 }
 
-internal enum FindingKind
+public enum FindingKind
 {
     NoButton,
     LikedButSoldOut,
@@ -83,10 +83,10 @@ internal enum FindingKind
 }
 
 /// <summary>Finds what an owner can act on. Each kind needs so many events that chance is an unlikely cause.</summary>
-internal static class Findings
+public static class Findings
 {
     /// <summary>The number of the most viewed products that the page passes in.</summary>
-    internal const int MaxCandidates = 100;
+    public const int MaxCandidates = 100;
 
     private const int MaxFindings = 3;
     private const int MinViews = 100;
@@ -97,7 +97,7 @@ internal static class Findings
 
     /// <param name="products">The most viewed first.</param>
     /// <param name="notFound">The most frequent first.</param>
-    internal static List<Finding> Find(IReadOnlyList<ObservedProduct> products, IReadOnlyList<SearchSum> notFound)
+    public static List<Finding> Find(IReadOnlyList<ObservedProduct> products, IReadOnlyList<SearchSum> notFound)
     {
         if (products.Sum(product => product.Figures.Views) < MinViews)
             return [];

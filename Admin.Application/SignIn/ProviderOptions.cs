@@ -1,11 +1,11 @@
 using System.ComponentModel.DataAnnotations;
 
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.SignIn;
 
 /// <summary>The OpenID Connect provider with which staff can sign in. Without <see cref="Authority"/> there is none.</summary>
-internal sealed class ProviderOptions : IValidatableObject
+public sealed class ProviderOptions : IValidatableObject
 {
-    internal const string SectionName = "OpenIdConnect";
+    public const string SectionName = "OpenIdConnect";
 
     private const string AnyDomain = "*";
 
@@ -35,16 +35,16 @@ internal sealed class ProviderOptions : IValidatableObject
     /// <summary>The domains whose people get <see cref="DefaultRole"/>, separated by commas, or <c>*</c> for all.</summary>
     public string? AllowedDomains { get; set; }
 
-    internal bool HasDefaultRoleWithoutDomains => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
+    public bool HasDefaultRoleWithoutDomains => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
 
     private string[] Domains => (AllowedDomains ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    internal bool IsConfigured => !string.IsNullOrWhiteSpace(Authority);
+    public bool IsConfigured => !string.IsNullOrWhiteSpace(Authority);
 
-    internal string DisplayName => string.IsNullOrWhiteSpace(Name) ? new Uri(Authority!).Host : Name;
+    public string DisplayName => string.IsNullOrWhiteSpace(Name) ? new Uri(Authority!).Host : Name;
 
     /// <summary>Returns the roles of a person.</summary>
-    internal IReadOnlyList<string> FindRoles(ProviderClaims person)
+    public IReadOnlyList<string> FindRoles(ProviderClaims person)
     {
         var found = person.FindValues(RoleClaim).ToHashSet(StringComparer.Ordinal);
         var roles = Roles

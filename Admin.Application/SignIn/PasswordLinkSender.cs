@@ -1,9 +1,9 @@
 using Admin.Application.Mail;
 using Admin.Data.Shop;
 
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.SignIn;
 
-internal sealed partial class PasswordLinkSender(
+public sealed partial class PasswordLinkSender(
     AdminDbContext db,
     UserManager<User> users,
     AccountLinks links,

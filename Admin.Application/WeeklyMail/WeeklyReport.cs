@@ -1,33 +1,32 @@
-using Admin.Api.Dashboard.Insights;
+using Admin.Application.Insights;
 using Admin.Data.Insights;
 using Admin.Languages;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.WeeklyMail;
+namespace Admin.Application.WeeklyMail;
 
-internal sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null)
+public sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null)
 {
     /// <summary>The page of the product in the shop.</summary>
-    internal string? Link { get; init; }
+    public string? Link { get; init; }
 }
 
-internal sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> Lines);
+public sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> Lines);
 
 /// <summary>What the weekly mail says, in the current language.</summary>
 /// <param name="HasActivity">Whether a visitor has arrived, or has viewed, liked or clicked a product.</param>
-internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyList<ReportSection> Sections, bool HasActivity)
+public sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyList<ReportSection> Sections, bool HasActivity)
 {
     private const int Listed = 5;
 
     /// <summary>The address of the shop's logo.</summary>
-    internal string? Logo { get; private init; }
+    public string? Logo { get; private init; }
 
-    internal string Period =>
-        T("{0} to {1}", Times.Date(Week.From.ToDateTime(TimeOnly.MinValue)), Times.Date(Week.To.ToDateTime(TimeOnly.MinValue)));
+    public string Period => T("{0} to {1}", Week.From.ToString("d", PageCulture.Current), Week.To.ToString("d", PageCulture.Current));
 
-    internal string Title => T("Your week at {0}", Shop.Name);
+    public string Title => T("Your week at {0}", Shop.Name);
 
-    internal static async Task<WeeklyReport> ReadAsync(
+    public static async Task<WeeklyReport> ReadAsync(
         AdminDbContext db,
         StorefrontOptions storefront,
         DayRange week,

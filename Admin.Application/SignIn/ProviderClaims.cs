@@ -1,36 +1,39 @@
-namespace Admin.Api.Dashboard.SignIn;
+using System.Security.Claims;
+using System.Text.Json;
+
+namespace Admin.Application.SignIn;
 
 /// <summary>Reads the claims whose form differs between providers.</summary>
-internal sealed class ProviderClaims(ClaimsPrincipal person)
+public sealed class ProviderClaims(ClaimsPrincipal person)
 {
     /// <summary>The tenant of all personal Microsoft accounts.</summary>
     private const string ConsumerTenant = "9188040d-6c67-4c5b-b112-36a304b66dad";
 
     /// <summary>Microsoft Entra ID sends <c>xms_edov</c> instead of the standard claim.</summary>
-    internal bool IsEmailVerified => IsTrue("email_verified") || IsTrue("xms_edov");
+    public bool IsEmailVerified => IsTrue("email_verified") || IsTrue("xms_edov");
 
     /// <summary>Whether anybody can register such an account, also with the address of a company.</summary>
-    internal bool IsPersonalAccount =>
+    public bool IsPersonalAccount =>
         (IsGoogle(person.FindFirstValue("iss")) && HostedDomain is null) || person.HasClaim(NamesMicrosoftConsumers);
 
     /// <summary>The domain of the person's organization or verified address; null if the provider confirms neither.</summary>
-    internal string? VerifiedDomain =>
+    public string? VerifiedDomain =>
         HostedDomain ?? (IsEmailVerified && person.FindFirstValue("email")?.Split('@') is [_, var domain] ? domain : null);
 
     /// <summary>The domain of a Google Workspace organization.</summary>
     private string? HostedDomain => person.FindFirstValue("hd") is { Length: > 0 } domain ? domain : null;
 
-    internal static bool IsGoogle(string? issuer) => issuer?.TrimEnd('/') is "https://accounts.google.com" or "accounts.google.com";
+    public static bool IsGoogle(string? issuer) => issuer?.TrimEnd('/') is "https://accounts.google.com" or "accounts.google.com";
 
     /// <summary>Whether the provider has left out a claim that is too long, as Microsoft Entra ID does above 200 groups.</summary>
-    internal bool IsOmitted(string name) =>
+    public bool IsOmitted(string name) =>
         !FindValues(name).Any() && (FindValues($"_claim_names.{name}").Any() || (name == "groups" && IsTrue("hasgroups")));
 
     /// <summary>Returns the values of a claim, or those at a path in a JSON claim. Names can contain dots themselves.</summary>
-    internal IEnumerable<string> FindValues(string path) => person.Claims.SelectMany(claim => FindValues(claim.Type, claim.Value, path));
+    public IEnumerable<string> FindValues(string path) => person.Claims.SelectMany(claim => FindValues(claim.Type, claim.Value, path));
 
     /// <summary>Returns the items of an array, or the single value, as text.</summary>
-    internal static IEnumerable<string> ToValues(JsonElement json) =>
+    public static IEnumerable<string> ToValues(JsonElement json) =>
         json.ValueKind switch
         {
             JsonValueKind.Array => json.EnumerateArray().SelectMany(ToValues),

@@ -1,10 +1,10 @@
 using Admin.Data.Insights;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Api.Dashboard.Insights;
+namespace Admin.Application.Insights;
 
 /// <summary>What the overview shows of the past seven days, and what stands out in the past thirty.</summary>
-internal sealed record WeekInsights(
+public sealed record WeekInsights(
     Figures Total,
     Trend Views,
     Trend Clicks,
@@ -13,14 +13,14 @@ internal sealed record WeekInsights(
     IReadOnlyList<Finding> Notable
 )
 {
-    internal const int Days = 7;
+    public const int Days = 7;
 
     /// <summary>A small shop has too few visits in a week for anything to stand out.</summary>
     private const int NotableDays = 30;
     private const int Listed = 5;
 
     /// <returns>Null if the shop doesn't count visits.</returns>
-    internal static async Task<WeekInsights?> ReadAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task<WeekInsights?> ReadAsync(AdminDbContext db, TimeProvider time, CancellationToken cancellationToken)
     {
         var shop = (await StoredShop.ReadAsync(db, cancellationToken)).Identity;
         if (!shop.CountsVisits)
@@ -40,7 +40,7 @@ internal sealed record WeekInsights(
         );
     }
 
-    internal static async Task<List<Finding>> FindNotableAsync(
+    public static async Task<List<Finding>> FindNotableAsync(
         AdminDbContext db,
         ShopIdentity shop,
         DateOnly lastDay,

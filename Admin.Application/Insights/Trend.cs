@@ -1,18 +1,18 @@
 using Admin.Languages;
 
-namespace Admin.Api.Dashboard.Insights;
+namespace Admin.Application.Insights;
 
 /// <summary>The sums of two periods of equal length, rendered by <c>_Trend</c>.</summary>
 /// <param name="FirstDay">The day on which the counting began; null if nothing was counted yet.</param>
-internal sealed record Trend(long Value, long Before, ComparedPeriods Periods, DateOnly? FirstDay)
+public sealed record Trend(long Value, long Before, ComparedPeriods Periods, DateOnly? FirstDay)
 {
-    internal string? Tone =>
+    public string? Tone =>
         Value == Before || Before == 0 ? null
         : Value > Before ? "good"
         : "bad";
 
     /// <summary>The change, such as "+12%"; null if the period before has nothing to compare with.</summary>
-    internal string? Change
+    public string? Change
     {
         get
         {
@@ -29,7 +29,7 @@ internal sealed record Trend(long Value, long Before, ComparedPeriods Periods, D
         }
     }
 
-    internal string Explanation
+    public string Explanation
     {
         get
         {

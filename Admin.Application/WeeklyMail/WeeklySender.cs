@@ -1,9 +1,11 @@
 using Admin.Application.Mail;
 using Admin.Data.Sending;
+using Admin.Languages;
+using Microsoft.Extensions.Configuration;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Jobs;
 
-namespace Admin.Api.Dashboard.WeeklyMail;
+namespace Admin.Application.WeeklyMail;
 
 /// <summary>Sends the mails of the last week that are still due. It runs in Admin.Api, which has the mail server and the translations.</summary>
 internal sealed class WeeklySender(
@@ -32,7 +34,7 @@ internal sealed class WeeklySender(
         {
             var claim = new WeekClaim(db, subscription, week.To);
             CultureInfo.CurrentUICulture = (Language.Find(subscription.Language) ?? Language.English).Culture;
-            PageCulture.Current = ViewerCulture.Find(subscription.Culture) ?? CultureInfo.CurrentUICulture;
+            PageCulture.Current = Cultures.Find(subscription.Culture) ?? CultureInfo.CurrentUICulture;
             var report = await WeeklyReport.ReadAsync(db, storefront.Value, week, calendar.GetToday(time), cancellationToken);
             if (!report.HasActivity || !await MayReceiveAsync(db, user, cancellationToken))
             {
@@ -56,9 +58,9 @@ internal sealed class WeeklySender(
         && (await UserRights.ReadAsync(db, user, cancellationToken)).Can(Permissions.ViewProducts);
 }
 
-internal static class WeeklyMailExtensions
+public static class WeeklyMailExtensions
 {
-    internal static void AddWeeklyMail(this WebApplicationBuilder builder)
+    public static void AddWeeklyMail(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<SendingOptions>(SendingOptions.SectionName);
         builder.Services.AddScoped<WeeklySubscriptions>();

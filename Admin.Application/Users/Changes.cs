@@ -1,10 +1,10 @@
-namespace Admin.Api.Dashboard.Shared;
+namespace Admin.Application.Users;
 
 /// <summary>Updates a collection and changes only the items that differ.</summary>
-internal static class Changes
+public static class Changes
 {
     /// <summary>Updates <paramref name="current"/> by the names of its items, and describes the added and removed ones.</summary>
-    internal static IEnumerable<AuditText> Apply<T>(
+    public static IEnumerable<AuditText> Apply<T>(
         ICollection<T> current,
         IReadOnlyCollection<string> wanted,
         Func<T, string> name,
