@@ -17,7 +17,7 @@ static void AddServices(WebApplicationBuilder builder)
     builder.AddRateLimits();
     builder.AddDashboard();
     builder.AddWeeklyMail();
-    builder.Services.AddHostedService<PauseNotifier>();
+    builder.AddWebhookOperations();
     builder.AddProducts();
 }
 

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace Admin.Api.Access;
@@ -17,9 +18,9 @@ internal sealed class DeviceCookie(IDataProtectionProvider protection)
 
     private readonly ITimeLimitedDataProtector _protector = protection.CreateProtector(nameof(DeviceCookie)).ToTimeLimitedDataProtector();
 
-    /// <summary>Returns the ID of the browser if this user has signed in with it; otherwise null.</summary>
-    internal string? Find(HttpContext context, int userId) =>
-        Read(context) is { } device && device.Users.Contains(userId) ? device.Id : null;
+    /// <summary>Describes the client of a request, with the users who have signed in with its browser.</summary>
+    internal SignInClient Describe(HttpContext context) =>
+        new(ClientAddress.From(context), context.Request.Headers.UserAgent.ToString(), Read(context));
 
     internal int? LastUser(HttpContext context) => Read(context)?.Users[^1];
 
@@ -41,7 +42,7 @@ internal sealed class DeviceCookie(IDataProtectionProvider protection)
         );
     }
 
-    private Device? Read(HttpContext context)
+    private KnownDevice? Read(HttpContext context)
     {
         if (context.Request.Cookies[Name] is not { Length: > 0 } cookie)
             return null;
@@ -49,7 +50,7 @@ internal sealed class DeviceCookie(IDataProtectionProvider protection)
         try
         {
             var parts = _protector.Unprotect(cookie).Split('.');
-            return new Device(parts[0], [.. parts.Skip(1).Select(user => int.Parse(user, CultureInfo.InvariantCulture))]);
+            return new KnownDevice(parts[0], [.. parts.Skip(1).Select(user => int.Parse(user, CultureInfo.InvariantCulture))]);
         }
         catch (CryptographicException)
         {
@@ -57,6 +58,4 @@ internal sealed class DeviceCookie(IDataProtectionProvider protection)
             return null;
         }
     }
-
-    private sealed record Device(string Id, int[] Users);
 }

@@ -1,17 +1,15 @@
 using Admin.Api.Dashboard.Settings;
-using Admin.Api.Dashboard.SignIn;
-using Admin.Data.Sending;
+using Admin.Api.Dashboard.Users;
 
 namespace Admin.Api.Dashboard;
 
 /// <summary>The account of the signed-in user, who needs no permission for it.</summary>
 internal sealed class AccountModel(
     AdminDbContext db,
-    WeeklySubscriptions subscriptions,
+    OwnAccountOperations own,
     UserManager<User> users,
     Sessions sessions,
-    ProviderLogins logins,
-    AuditLog audit
+    ProviderLogins logins
 ) : PageModel
 {
     internal User Account { get; private set; } = null!;
@@ -47,39 +45,13 @@ internal sealed class AccountModel(
     /// <summary>Ends one session of the user; without an ID, all sessions except this one.</summary>
     public async Task<IActionResult> OnPostRevokeAsync(string? session, CancellationToken cancellationToken)
     {
-        await OnGetAsync(cancellationToken);
-        var ended = await db.InTransactionAsync(
-            async token =>
-            {
-                var count = 0;
-                foreach (var open in Open.Where(open => session is null ? open.Id != User.Session() : open.Id == session))
-                    count += await sessions.EndAsync(open.Id, token);
-                if (count > 0)
-                {
-                    audit.Add(
-                        HttpContext,
-                        AuditKind.SessionsRevoked,
-                        AuditText.FromUser(Account.Label),
-                        AuditText.FromList(AuditPhrase.SessionsEnded.With(count), AuditPhrase.ByUser)
-                    );
-                }
-
-                await db.SaveChangesAsync(token);
-                return count;
-            },
-            cancellationToken
-        );
-        TempData.Add(
-            ended > 0
-                ? Flash.Done(Counted(ended, "The session was ended.", "{0} sessions were ended."))
-                : Flash.Warn(T("That session has already ended."))
-        );
+        TempData.Add(AccessFlashes.SessionsEnded(await own.EndSessionsAsync(this.Actor, session, User.Session(), cancellationToken)));
         return RedirectToPage();
     }
 
-    public async Task<IActionResult> OnPostDisconnectAsync(string? issuer, string? subject)
+    public async Task<IActionResult> OnPostDisconnectAsync(string? issuer, string? subject, CancellationToken cancellationToken)
     {
-        TempData.Add(await logins.DisconnectAsync(HttpContext, User.Id(), issuer, subject));
+        TempData.Add(AccessFlashes.Disconnected(await own.DisconnectAsync(this.Actor, issuer, subject, User.Session(), cancellationToken)));
         return RedirectToPage();
     }
 
@@ -98,25 +70,18 @@ internal sealed class AccountModel(
             return Page();
         }
 
-        List<AuditText> changes = [];
-        Store(Preference.LanguageCookie, AuditPhrase.Language, Language.Find(language)?.Code);
-        Store(Preference.ChosenZoneCookie, AuditPhrase.TimeZone, Preference.FindZone(zone)?.Id);
-        if (changes.Count > 0)
-            await audit.WriteAsync(HttpContext, AuditKind.SettingsChanged, AuditText.FromUser(User.Name()), AuditText.FromList(changes));
+        var before = new UserSettings(Request.Cookies[Preference.LanguageCookie], Request.Cookies[Preference.ChosenZoneCookie]);
+        var after = new UserSettings(Language.Find(language)?.Code, Preference.FindZone(zone)?.Id);
+        if (after.Language != before.Language)
+            Preference.Store(Response, Preference.LanguageCookie, after.Language);
+        if (after.Zone != before.Zone)
+            Preference.Store(Response, Preference.ChosenZoneCookie, after.Zone);
+
         // The message and the weekly mail are in the chosen language.
         CultureInfo.CurrentUICulture = (Language.Find(language) ?? AcceptLanguage.Choose(Request)).Culture;
-        await subscriptions.SetLanguageAsync(User.Id(), Language.Current.Code, HttpContext.RequestAborted);
+        await own.ChangeSettingsAsync(this.Actor, before, after);
         TempData.Add(Flash.Done(T("Your settings were saved.")));
         return RedirectToPage();
-
-        void Store(string cookie, AuditPhrase name, string? value)
-        {
-            if (Request.Cookies[cookie] == value)
-                return;
-
-            Preference.Store(Response, cookie, value);
-            changes.Add(AuditPhrase.Labeled.With(name, value is null ? AuditPhrase.BrowserDefault : value));
-        }
     }
 
     private SavedField[] ListSaved()

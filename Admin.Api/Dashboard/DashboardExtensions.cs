@@ -6,11 +6,10 @@ using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.SignIn;
+using Admin.Application.DeadLetters;
 using Admin.Application.Mail;
-using Admin.Data.DeadLetters;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Messaging;
 
 namespace Admin.Api.Dashboard;
 
@@ -35,10 +34,9 @@ internal static class DashboardExtensions
                 mvc.Filters.Add<InvalidFilterHandler>();
                 mvc.Filters.Add<ForbiddenFilter>();
             });
-        builder.AddDeadLetters();
+        builder.AddDeadLetterOperations();
         builder.Services.AddSingleton<DeadLetterLists>();
         builder.Services.AddScoped<OverviewHealth>();
-        builder.Services.AddScoped<Replays>();
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);
         builder.Services.AddSingleton<BackupStatusFile>();
@@ -68,7 +66,7 @@ internal static class DashboardExtensions
                     [
                         SessionCookie.Name,
                         DeviceCookie.Name,
-                        CodePrompt.Cookie,
+                        BrowserSignIn.PendingCookie,
                         ProviderPrompt.Cookie,
                         OwnCookies.Antiforgery,
                         FlashCookie,

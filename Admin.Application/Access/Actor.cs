@@ -17,4 +17,4 @@ public sealed record Actor(int Id, string Name, string? Address, UserRights Righ
 }
 
 /// <summary>The actor may not do this. The operation has saved nothing.</summary>
-public sealed class ForbiddenException() : Exception("The caller lacks a permission for this operation.");
+public sealed class ForbiddenException(string message = "The caller lacks a permission for this operation.") : Exception(message);

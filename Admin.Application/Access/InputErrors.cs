@@ -12,6 +12,8 @@ public sealed class InputErrors
 
     public bool IsEmpty => _errors.Count == 0;
 
+    public bool Has(string field) => _errors.Exists(error => error.Field == field);
+
     public InputErrors Add(string field, string message)
     {
         _errors.Add((field, message));

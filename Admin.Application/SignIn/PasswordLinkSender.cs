@@ -3,7 +3,7 @@ using Admin.Data.Shop;
 
 namespace Admin.Application.SignIn;
 
-public sealed partial class PasswordLinkSender(
+internal sealed partial class PasswordLinkSender(
     AdminDbContext db,
     UserManager<User> users,
     AccountLinks links,

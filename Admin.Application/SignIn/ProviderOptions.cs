@@ -35,16 +35,16 @@ public sealed class ProviderOptions : IValidatableObject
     /// <summary>The domains whose people get <see cref="DefaultRole"/>, separated by commas, or <c>*</c> for all.</summary>
     public string? AllowedDomains { get; set; }
 
-    public bool HasDefaultRoleWithoutDomains => IsConfigured && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
+    public bool HasDefaultRoleWithoutDomains() => IsConfigured() && !string.IsNullOrWhiteSpace(DefaultRole) && Domains.Length == 0;
 
     private string[] Domains => (AllowedDomains ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    public bool IsConfigured => !string.IsNullOrWhiteSpace(Authority);
+    public bool IsConfigured() => !string.IsNullOrWhiteSpace(Authority);
 
-    public string DisplayName => string.IsNullOrWhiteSpace(Name) ? new Uri(Authority!).Host : Name;
+    public string GetDisplayName() => string.IsNullOrWhiteSpace(Name) ? new Uri(Authority!).Host : Name;
 
     /// <summary>Returns the roles of a person.</summary>
-    public IReadOnlyList<string> FindRoles(ProviderClaims person)
+    internal IReadOnlyList<string> FindRoles(ProviderClaims person)
     {
         var found = person.FindValues(RoleClaim).ToHashSet(StringComparer.Ordinal);
         var roles = Roles
@@ -65,9 +65,9 @@ public sealed class ProviderOptions : IValidatableObject
     {
         foreach (var wrong in Domains.Where(domain => domain != AnyDomain && Uri.CheckHostName(domain) != UriHostNameType.Dns))
             yield return new ValidationResult($"{SectionName}:{nameof(AllowedDomains)}: '{wrong}' is not a domain such as example.com.");
-        if (IsConfigured && !Uri.TryCreate(Authority, UriKind.Absolute, out _))
+        if (IsConfigured() && !Uri.TryCreate(Authority, UriKind.Absolute, out _))
             yield return new ValidationResult($"{SectionName}:{nameof(Authority)} must be a URL such as https://login.example.com.");
-        if (IsConfigured && string.IsNullOrWhiteSpace(ClientId))
+        if (IsConfigured() && string.IsNullOrWhiteSpace(ClientId))
             yield return new ValidationResult($"{SectionName}:{nameof(ClientId)} is missing. The provider shows it after a registration.");
     }
 }

@@ -1,10 +1,10 @@
 namespace Admin.Application.Users;
 
 /// <summary>Updates a collection and changes only the items that differ.</summary>
-public static class Changes
+internal static class Changes
 {
     /// <summary>Updates <paramref name="current"/> by the names of its items, and describes the added and removed ones.</summary>
-    public static IEnumerable<AuditText> Apply<T>(
+    internal static IEnumerable<AuditText> Apply<T>(
         ICollection<T> current,
         IReadOnlyCollection<string> wanted,
         Func<T, string> name,

@@ -7,7 +7,7 @@ using ProductPlatform.Database.Jobs;
 namespace Admin.Application.Webhooks;
 
 /// <summary>Mails the administrators when failures have paused an endpoint. It runs in Admin.Api, which has the mail server.</summary>
-public sealed class PauseNotifier(IServiceProvider services, Mailer mailer, IConfiguration settings)
+internal sealed class PauseNotifier(IServiceProvider services, Mailer mailer, IConfiguration settings)
     : PeriodicJob(services, "webhook-pauses", firstRun: TimeSpan.Zero, Interval)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);

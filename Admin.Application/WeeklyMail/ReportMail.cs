@@ -11,7 +11,7 @@ namespace Admin.Application.WeeklyMail;
 /// <summary>Writes a report as text and as HTML. Mail programs need tables and inline styles.</summary>
 /// <param name="dashboard">The scheme and host of the dashboard.</param>
 /// <param name="key">The key that unsubscribes; null for a user without a subscription.</param>
-public sealed class ReportMail(WeeklyReport report, string dashboard, string? key)
+internal sealed class ReportMail(WeeklyReport report, string dashboard, string? key)
 {
     private const string Start = """
         <!DOCTYPE html>
@@ -55,7 +55,7 @@ public sealed class ReportMail(WeeklyReport report, string dashboard, string? ke
 
     /// <param name="claim">Runs when the server is ready. The mail is sent only if it returns true.</param>
     /// <inheritdoc cref="Mailer.TrySendAsync" path="/returns"/>
-    public Task<MailFailure?> TrySendAsync(Mailer mailer, User user, Func<Task<bool>> claim) =>
+    internal Task<MailFailure?> TrySendAsync(Mailer mailer, User user, Func<Task<bool>> claim) =>
         mailer.TrySendAsync(user, $"{report.Title} ({report.Period})", WriteText(), message =>
         {
             message.Body = new MultipartAlternative
@@ -73,7 +73,7 @@ public sealed class ReportMail(WeeklyReport report, string dashboard, string? ke
             return claim();
         });
 
-    public string WriteHtml()
+    internal string WriteHtml()
     {
         var html = new StringBuilder(Fill(Start, Language.Current.Code, report.Title));
         if (report is { Logo: { } source, Shop.Logo: { } logo })

@@ -5,28 +5,28 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.WeeklyMail;
 
-public sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null)
+internal sealed record ReportLine(string Text, string Value = "", string Note = "", string? Picture = null)
 {
     /// <summary>The page of the product in the shop.</summary>
-    public string? Link { get; init; }
+    internal string? Link { get; init; }
 }
 
-public sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> Lines);
+internal sealed record ReportSection(string Heading, IReadOnlyList<ReportLine> Lines);
 
 /// <summary>What the weekly mail says, in the current language.</summary>
 /// <param name="HasActivity">Whether a visitor has arrived, or has viewed, liked or clicked a product.</param>
-public sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyList<ReportSection> Sections, bool HasActivity)
+internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyList<ReportSection> Sections, bool HasActivity)
 {
     private const int Listed = 5;
 
     /// <summary>The address of the shop's logo.</summary>
-    public string? Logo { get; private init; }
+    internal string? Logo { get; private init; }
 
-    public string Period => T("{0} to {1}", Week.From.ToString("d", PageCulture.Current), Week.To.ToString("d", PageCulture.Current));
+    internal string Period => T("{0} to {1}", Week.From.ToString("d", PageCulture.Current), Week.To.ToString("d", PageCulture.Current));
 
-    public string Title => T("Your week at {0}", Shop.Name);
+    internal string Title => T("Your week at {0}", Shop.Name);
 
-    public static async Task<WeeklyReport> ReadAsync(
+    internal static async Task<WeeklyReport> ReadAsync(
         AdminDbContext db,
         StorefrontOptions storefront,
         DayRange week,

@@ -64,6 +64,7 @@ public static class WeeklyMailExtensions
     {
         builder.AddSettings<SendingOptions>(SendingOptions.SectionName);
         builder.Services.AddScoped<WeeklySubscriptions>();
+        builder.Services.AddScoped<WeeklyMailOperations>();
         builder.Services.AddHostedService<WeeklySender>();
     }
 }

@@ -6,6 +6,11 @@ public sealed record UserRights(bool IsSuperuser, IReadOnlySet<string> Permissio
 {
     public bool Includes(UserRights others) => IsSuperuser || (!others.IsSuperuser && others.Permissions.All(Permissions.Contains));
 
+    public static UserRights From(IEnumerable<string> permissions) => new(false, permissions.ToHashSet(StringComparer.Ordinal));
+
+    /// <summary>Returns the rights that a group gives. Its permissions must be loaded.</summary>
+    public static UserRights From(Group group) => From(group.Permissions.Select(grant => grant.Permission));
+
     /// <summary>Returns the rights of a user whose permissions, groups and group permissions are loaded.</summary>
     public static UserRights From(User user)
     {

@@ -64,6 +64,11 @@ public sealed class Webhook
     internal Guid? Claim { get; set; }
     internal DateTime? ClaimedUntil { get; set; }
 
+    /// <summary>Returns the last attempt of the event for which the later ones wait; null if none does.</summary>
+    /// <param name="attempts">The newest first.</param>
+    public WebhookAttempt? FindBlocking(IEnumerable<WebhookAttempt> attempts) =>
+        Failures > 0 && !IsHeld ? attempts.FirstOrDefault(attempt => attempt.SentAt is not null && attempt.MessageId == FailedId) : null;
+
     public bool Wants(string type) => Events.Split(' ').Contains(type);
 
     public bool IsDue(DateTime now) => !IsPaused && !IsHeld && (RetryAt is null || RetryAt <= now);

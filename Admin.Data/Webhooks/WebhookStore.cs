@@ -82,6 +82,10 @@ public sealed class WebhookStore(AdminDbContext db, TimeProvider time)
         return new WebhookBacklog(count, await times.MinAsync(cancellationToken) ?? webhook.ResetAt);
     }
 
+    /// <summary>Returns the kept attempts and the waiting requests of an endpoint, the newest first.</summary>
+    public Task<List<WebhookAttempt>> ListAttemptsAsync(int id, CancellationToken cancellationToken) =>
+        db.WebhookAttempts.AsNoTracking().Where(row => row.WebhookId == id).OrderByDescending(row => row.Id).ToListAsync(cancellationToken);
+
     /// <summary>Returns the last attempt that has failed; null if there is none.</summary>
     public Task<WebhookAttempt?> FindLastFailureAsync(Webhook webhook, CancellationToken cancellationToken) =>
         db

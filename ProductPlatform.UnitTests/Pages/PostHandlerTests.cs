@@ -1,7 +1,8 @@
 using System.Reflection;
 using Admin.Api;
 using Admin.Api.Dashboard.Repetitions;
-using Admin.Api.Dashboard.SignIn;
+using Admin.Application.DeadLetters;
+using Admin.Application.SignIn;
 using Admin.Data.Products;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 
@@ -65,7 +66,7 @@ public sealed class PostHandlerTests
         var inTransaction = Handlers.FindAll(handler =>
             !handler.IsDefined(typeof(SafeToRepeatAttribute)) && !handler.IsDefined(typeof(WithoutTransactionAttribute))
         );
-        Type[] committing = [typeof(ProductCreator), typeof(CredentialCheck)];
+        Type[] committing = [typeof(ProductCreator), typeof(SignInOperations), typeof(CredentialOperations), typeof(DeadLetterOperations)];
 
         Assert.Contains("Products.Bulk.ChangeSelectedModel.OnPostAsync", inTransaction.Select(GetName));
         Assert.DoesNotContain(inTransaction, handler =>

@@ -1,8 +1,8 @@
-using Admin.Api.Dashboard.Users;
+using Admin.Application.Access;
+using Admin.Application.Users;
 using Admin.Data.Auth;
 using Admin.Data.Users;
 using CsCheck;
-using Microsoft.AspNetCore.Mvc.ModelBinding;
 using ProductPlatform.Fixtures.Typing;
 
 namespace ProductPlatform.UnitTests.Users;
@@ -16,17 +16,24 @@ public sealed class TypedAccountPropertyTests
             .With(address => address.InAnyForm().Typeset().Pasted())
             .ForAll(address =>
             {
-                var form = CreateForm(address.Entered);
+                var errors = new InputErrors();
 
-                Assert.True(form.Check(new ModelStateDictionary()));
-                Assert.Equal(address.Meant, form.Email);
+                Assert.Equal(address.Meant, Check(address.Entered, errors).Email);
+                Assert.True(errors.IsEmpty);
             });
 
     [Fact]
     public void An_email_address_with_a_slip_is_refused() =>
         Addresses
             .Mail.SelectMany(address => Gen.OneOf(address + ",", address + ">", "mailto:" + address, address.Replace('.', ',')))
-            .ForAll(address => Assert.False(CreateForm(address).Check(new ModelStateDictionary())));
+            .ForAll(address =>
+            {
+                var errors = new InputErrors();
+
+                Check(address, errors);
+
+                Assert.True(errors.Has("email"));
+            });
 
     [Fact]
     public void The_name_of_a_user_is_no_password_in_any_form() =>
@@ -47,11 +54,5 @@ public sealed class TypedAccountPropertyTests
             .With(codes => Gen.Select(codes, Gen.OneOf("", " ", "-"), (code, gap) => code.Insert(3, gap)).Typeset().AsEntered())
             .ForAll(code => Assert.Equal(code.Meant.ToUpperInvariant(), SecondFactors.Normalize(code.Entered)));
 
-    private static UserForm CreateForm(string email) =>
-        new()
-        {
-            Username = "kaethe",
-            Name = "Käthe Groß",
-            Email = email,
-        };
+    private static UserDetails Check(string email, InputErrors errors) => new UserDetails("kaethe", "Käthe Groß", email).Check(errors);
 }

@@ -1,3 +1,4 @@
+using Admin.Application.DeadLetters;
 using ProductPlatform.Messaging.DeadLetters;
 
 namespace Admin.Api.Dashboard.DeadLetters;
@@ -8,7 +9,7 @@ namespace Admin.Api.Dashboard.DeadLetters;
 /// </summary>
 internal sealed class DeadLetterLists(DeadLetterStore box)
 {
-    private readonly Dictionary<string, SharedRead> _queues = IndexModel.Queues.ToDictionary(
+    private readonly Dictionary<string, SharedRead> _queues = DeadLetterSelection.Queues.ToDictionary(
         queue => queue,
         queue => new SharedRead(token => box.ListAsync(queue, 0, int.MaxValue, token))
     );

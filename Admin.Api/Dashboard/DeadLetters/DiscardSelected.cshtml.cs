@@ -1,21 +1,20 @@
+using Admin.Application.DeadLetters;
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Messaging.Contracts;
-using ProductPlatform.Messaging.DeadLetters;
 
 namespace Admin.Api.Dashboard.DeadLetters;
 
 /// <summary>Discards the selected dead letters after the user has confirmed their number.</summary>
 [Authorize(Policy = Permissions.DeleteDeadLetters)]
-internal sealed class DiscardSelectedModel(DeadLetterLists lists, DeadLetterStore box, AuditLog audit) : PageModel
+internal sealed class DiscardSelectedModel(DeadLetterLists lists, DeadLetterOperations letters) : PageModel
 {
-    internal DeadLetterSelection Selection { get; private set; } = new();
+    internal SelectionForm Selection { get; private set; } = new();
     internal int Count { get; private set; }
 
     public RedirectToPageResult OnGet() => RedirectToPage("/DeadLetters/Index");
 
     /// <param name="sure">The number of dead letters that the user has confirmed; null before the confirmation.</param>
     [WithoutTransaction]
-    public async Task<IActionResult> OnPostAsync([FromForm] DeadLetterSelection selection, int? sure, CancellationToken cancellationToken)
+    public async Task<IActionResult> OnPostAsync([FromForm] SelectionForm selection, int? sure, CancellationToken cancellationToken)
     {
         if (!selection.IsValid)
             return NotFound();
@@ -24,7 +23,7 @@ internal sealed class DiscardSelectedModel(DeadLetterLists lists, DeadLetterStor
         var list = RedirectToPage("/DeadLetters/Index", new { queue = selection.Queue });
         try
         {
-            var filter = selection.CreateFilter();
+            var filter = selection.ToSelection().CreateFilter();
             Count = (await lists.GetAsync(selection.Queue, cancellationToken)).Letters.Count(letter => filter(letter));
             if (Count == 0)
             {
@@ -40,14 +39,7 @@ internal sealed class DiscardSelectedModel(DeadLetterLists lists, DeadLetterStor
             if (sure is not { } agreed || Count > agreed)
                 return Page();
 
-            var left = agreed;
-            var discarded = await audit.RunAsync(
-                HttpContext,
-                AuditKind.DeadLetterDiscarded,
-                AuditPhrase.Labeled.With(Topology.DeadQueue(selection.Queue), selection.Describe()),
-                () => box.DiscardAsync(selection.Queue, letter => left > 0 && filter(letter) && left-- > 0, CancellationToken.None),
-                DeadLetterSelection.Describe
-            );
+            var discarded = await letters.DiscardAsync(this.Actor, selection.ToSelection(), agreed);
             TempData.Add(Flash.Done(Counted(discarded, "One message was discarded.", "{0} messages were discarded.")));
         }
         catch (BrokerUnavailableException exception)

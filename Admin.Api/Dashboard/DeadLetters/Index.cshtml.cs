@@ -1,4 +1,4 @@
-using Admin.Data.DeadLetters;
+using Admin.Application.DeadLetters;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
@@ -6,13 +6,9 @@ using ProductPlatform.Messaging.DeadLetters;
 namespace Admin.Api.Dashboard.DeadLetters;
 
 [Authorize(Policy = Permissions.ViewDeadLetters)]
-internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, QueueDepth depth, Replays replays, AuditLog audit) : PageModel
+internal sealed class IndexModel(DeadLetterLists lists, QueueDepth depth, DeadLetterOperations letters) : PageModel
 {
     private const int PageSize = 50;
-
-    internal static readonly string[] Queues = [Topology.AdminQueue, Topology.MainQueue];
-
-    private static readonly TimeSpan OutcomesWithin = TimeSpan.FromSeconds(10);
 
     [BindProperty(SupportsGet = true)]
     public string Queue { get; set; } = Topology.AdminQueue;
@@ -29,7 +25,7 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellationToken)
     {
-        if (!Queues.Contains(Queue))
+        if (!DeadLetterSelection.Queues.Contains(Queue))
             return NotFound();
 
         Search = Request.Query.Text("q");
@@ -38,7 +34,7 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
             Counts = await CountAsync(cancellationToken);
             // Without a queue in the URL, show the first one that has dead letters.
             if (!Request.Query.ContainsKey("queue"))
-                Queue = Array.Find(Queues, queue => Counts[queue] > 0) ?? Queue;
+                Queue = DeadLetterSelection.Queues.FirstOrDefault(queue => Counts[queue] > 0, Queue);
             var list = await lists.GetAsync(Queue, cancellationToken);
             Counts[Queue] = list.Total;
             var found = list.Letters.Where(letter => letter.Matches(Search)).ToList();
@@ -57,13 +53,13 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
     private async Task<Dictionary<string, long>> CountAsync(CancellationToken cancellationToken)
     {
         Dictionary<string, long> counts = [];
-        foreach (var queue in Queues)
+        foreach (var queue in DeadLetterSelection.Queues)
             counts[queue] = await depth.CountWaitingAsync(Topology.DeadQueue(queue), cancellationToken);
         return counts;
     }
 
     [WithoutTransaction]
-    public async Task<IActionResult> OnPostReplayAsync([FromForm] DeadLetterSelection selection, CancellationToken cancellationToken)
+    public async Task<IActionResult> OnPostReplayAsync([FromForm] SelectionForm selection)
     {
         if (!User.Can(Permissions.ChangeDeadLetters))
             return Forbid();
@@ -79,18 +75,8 @@ internal sealed class IndexModel(DeadLetterLists lists, DeadLetterStore box, Que
 
         try
         {
-            var report = await audit.RunAsync(
-                HttpContext,
-                AuditKind.DeadLetterReplayed,
-                AuditPhrase.Labeled.With(Topology.DeadQueue(selection.Queue), selection.Describe()),
-                () => box.ReplayAsync(selection.Queue, selection.CreateFilter(), OutcomesWithin, CancellationToken.None),
-                done => DeadLetterSelection.Describe(done.Letters.Count)
-            );
-            if (report.Letters.Count > 0)
-            {
-                var id = await replays.AddAsync(selection.Queue, User.Name(), report, CancellationToken.None);
+            if (await letters.ReplayAsync(this.Actor, selection.ToSelection()) is { } id)
                 return RedirectToPage("/DeadLetters/Replay", new { id });
-            }
 
             TempData.Add(Flash.Warn(T("Nothing was replayed: the messages are no longer among the failed ones.")));
         }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net.Mime;
 using System.Text.Unicode;
+using Admin.Application.DeadLetters;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.DeadLetters;
 
@@ -23,7 +24,7 @@ internal sealed class LetterModel(DeadLetterStore box) : PageModel
 
     public async Task<IActionResult> OnGetAsync(string queue, string id, CancellationToken cancellationToken)
     {
-        if (!IndexModel.Queues.Contains(queue) || string.IsNullOrEmpty(id))
+        if (!DeadLetterSelection.Queues.Contains(queue) || string.IsNullOrEmpty(id))
             return NotFound();
 
         try

@@ -1,7 +1,7 @@
 namespace Admin.Api.Dashboard.Groups;
 
 [Authorize(Policy = Permissions.DeleteGroups)]
-internal sealed class DeleteModel(AdminDbContext db, AuditLog audit) : GroupPage
+internal sealed class DeleteModel(AdminDbContext db, GroupOperations groups) : GroupPage
 {
     public async Task<IActionResult> OnGetAsync([FromRoute] int id, CancellationToken cancellationToken) =>
         !await LoadAsync(db, id, cancellationToken) ? NotFound()
@@ -10,13 +10,10 @@ internal sealed class DeleteModel(AdminDbContext db, AuditLog audit) : GroupPage
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
-        if (await OnGetAsync(id, cancellationToken) is var result and not PageResult)
-            return result;
+        if (await groups.DeleteAsync(this.Actor, id, cancellationToken) is not { } deleted)
+            return NotFound();
 
-        db.Groups.Remove(Group);
-        audit.Add(HttpContext, AuditKind.GroupDeleted, AuditText.FromGroup(Group.Name), AuditPhrase.Members.With(Members));
-        await db.SaveChangesAsync(cancellationToken);
-        TempData.Add(Flash.Done(T("The role {0} was deleted."), Group.Name));
+        TempData.Add(Flash.Done(T("The role {0} was deleted."), deleted.Name));
         return RedirectToPage("/Groups/Index");
     }
 }

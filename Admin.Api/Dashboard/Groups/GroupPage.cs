@@ -10,13 +10,16 @@ internal abstract class GroupPage : PageModel
 
     protected async Task<bool> LoadAsync(AdminDbContext db, int id, CancellationToken cancellationToken)
     {
-        var group = await db.Groups.Include(found => found.Permissions).SingleOrDefaultAsync(found => found.Id == id, cancellationToken);
+        var group = await db
+            .Groups.AsNoTracking()
+            .Include(found => found.Permissions)
+            .SingleOrDefaultAsync(found => found.Id == id, cancellationToken);
         if (group is null)
             return false;
 
         Group = group;
         Members = await db.Users.CountAsync(user => user.Groups.Any(found => found.Id == id), cancellationToken);
-        OutranksViewer = !GroupForm.CanBeGrantedBy(User, group.Permissions.Select(grant => grant.Permission));
+        OutranksViewer = this.Actor.IsOutrankedBy(UserRights.From(group));
         return true;
     }
 }

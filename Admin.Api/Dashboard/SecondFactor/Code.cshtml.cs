@@ -8,10 +8,9 @@ namespace Admin.Api.Dashboard.SecondFactor;
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class CodeModel(
-    CodePrompt prompt,
     PendingSignIns pendingSignIns,
-    CredentialCheck credentials,
-    PasswordSignIn signIn,
+    SignInOperations signIn,
+    BrowserSignIn browser,
     ProviderSignIn providerSignIn,
     IOptions<ProviderOptions> provider
 ) : PageModel
@@ -30,6 +29,8 @@ internal sealed class CodeModel(
 
     internal string[] Command => ["remove-second-factor", Account.UserName ?? Account.Email!];
 
+    private string? PendingKey => Request.Cookies[BrowserSignIn.PendingCookie];
+
     public async Task<IActionResult> OnGetAsync() => await LoadAsync() is null ? StartAgain() : Page();
 
     [SafeToRepeat]
@@ -38,27 +39,22 @@ internal sealed class CodeModel(
         if (await LoadAsync() is not { } pending)
             return StartAgain();
 
-        var proof = SignInProof.Password;
-        var result = await credentials.ApplyWithCodeAsync(HttpContext, Account, Code, async (_, kind) =>
-        {
-            proof = kind;
-            return await pendingSignIns.EndAsync(pending, cancellationToken) ? IdentityResult.Success : IdentityResult.Failed();
-        });
+        var result = await signIn.WithCodeAsync(browser.Describe(HttpContext), PendingKey!, Code, cancellationToken);
         // After a refusal, the user types another code into an empty field.
         ModelState.Clear();
-        if (!ModelState.Accept(result))
-            return result.Errors.Any() ? Page() : StartAgain();
+        if (ModelState.Accept(result) is not { } ticket)
+            return result.Errors.IsEmpty ? StartAgain() : Page();
 
-        CodePrompt.Clear(HttpContext);
-        await signIn.StartAsync(HttpContext, Account, proof, cancellationToken);
-        if (provider.Value.IsConfigured)
+        Response.Cookies.Delete(BrowserSignIn.PendingCookie);
+        var next = await browser.StoreAsync(HttpContext, ticket, Addresses.OrRoot(Next));
+        if (provider.Value.IsConfigured())
             await providerSignIn.ConnectAsync(HttpContext, pending.ConnectsProvider);
-        return LocalRedirect(Addresses.OrRoot(Next));
+        return LocalRedirect(next);
     }
 
     private async Task<PendingSignIn?> LoadAsync()
     {
-        var pending = await prompt.FindAsync(HttpContext);
+        var pending = PendingKey is { Length: > 0 } key ? await pendingSignIns.FindAsync(key, HttpContext.RequestAborted) : null;
         Account = pending?.User!;
         return pending;
     }

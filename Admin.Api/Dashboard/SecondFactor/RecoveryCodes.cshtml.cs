@@ -1,36 +1,20 @@
-using Admin.Api.Dashboard.SignIn;
+using Admin.Application.SignIn;
 
 namespace Admin.Api.Dashboard.SecondFactor;
 
 /// <summary>Replaces the recovery codes, and shows the new ones once.</summary>
-internal sealed class RecoveryCodesModel(
-    AdminDbContext db,
-    Accounts accounts,
-    CredentialCheck credentials,
-    SecondFactors factors,
-    Sessions sessions,
-    AuditLog audit
-) : SecondFactorPage(db, accounts, credentials)
+internal sealed class RecoveryCodesModel(CredentialOperations credentials, DeviceCookie devices) : SecondFactorPage(credentials, devices)
 {
     /// <summary>The new codes after they were saved; otherwise null.</summary>
     internal IReadOnlyList<string>? Codes { get; private set; }
 
-    protected override bool IsAvailable => Account.HasSecondFactor;
+    protected override bool IsAvailable => State.CanRenewCodes;
 
     [WithoutTransaction]
     public async Task OnPostAsync(CancellationToken cancellationToken)
     {
-        if (await TryChangeAsync(user => SaveAsync(user, cancellationToken)))
+        Codes = ModelState.Accept(await Credentials.RenewRecoveryCodesAsync(this.Actor, Proof, cancellationToken));
+        if (Codes is not null)
             ShowCodesOnce();
-        else
-            Codes = null;
-    }
-
-    private async Task<IdentityResult> SaveAsync(User user, CancellationToken cancellationToken)
-    {
-        audit.Add(HttpContext, AuditKind.UserChanged, AuditText.FromUser(user.Label), AuditPhrase.RecoveryCodesRenewed);
-        await sessions.EndRecoveryAsync(User.Session(), cancellationToken);
-        Codes = await factors.RenewRecoveryCodesAsync(user);
-        return Codes is null ? Conflict() : IdentityResult.Success;
     }
 }

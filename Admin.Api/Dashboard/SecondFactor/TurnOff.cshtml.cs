@@ -1,35 +1,18 @@
-using Admin.Api.Dashboard.SignIn;
+using Admin.Application.SignIn;
 
 namespace Admin.Api.Dashboard.SecondFactor;
 
-internal sealed class TurnOffModel(
-    AdminDbContext db,
-    Accounts accounts,
-    CredentialCheck credentials,
-    SecondFactors factors,
-    Sessions sessions,
-    AuditLog audit,
-    IOptions<SignInLimits> settings
-) : SecondFactorPage(db, accounts, credentials)
+internal sealed class TurnOffModel(CredentialOperations credentials, DeviceCookie devices) : SecondFactorPage(credentials, devices)
 {
-    protected override bool IsAvailable => Account.HasSecondFactor && !settings.Value.RequireSecondFactor;
+    protected override bool IsAvailable => State.CanTurnOff;
 
     [WithoutTransaction]
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
-        if (!await TryChangeAsync(user => RemoveAsync(user, cancellationToken)))
+        if (!ModelState.Accept(await Credentials.TurnOffSecondFactorAsync(this.Actor, Proof, cancellationToken)))
             return Page();
 
         TempData.Add(Flash.Done(T("Two-factor authentication is off. Your other sessions have ended.")));
         return RedirectToPage("/Account");
-    }
-
-    private async Task<IdentityResult> RemoveAsync(User user, CancellationToken cancellationToken)
-    {
-        audit.Add(HttpContext, AuditKind.UserChanged, AuditText.FromUser(user.Label), AuditPhrase.SecondFactorRemoved);
-        var result = await factors.RemoveAsync(user, cancellationToken);
-        if (result.Succeeded)
-            await sessions.EndOthersAsync(User.Session(), user, cancellationToken);
-        return result;
     }
 }

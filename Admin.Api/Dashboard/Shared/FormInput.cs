@@ -12,6 +12,10 @@ internal static class FormInput
         return errors.IsEmpty;
     }
 
+    /// <summary>Shows the errors of an operation in the form. Returns what it has saved; otherwise null.</summary>
+    internal static TValue? Accept<TValue>(this ModelStateDictionary state, OperationResult<TValue> result)
+        where TValue : class => state.Accept(result.Errors) ? result.Value : null;
+
     /// <inheritdoc cref="InputErrors.CheckText"/>
     internal static string? CheckText(
         this ModelStateDictionary state,

@@ -1,3 +1,4 @@
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 
@@ -16,11 +17,10 @@ internal static class DashboardAccess
     {
         // PostConfigure, because the setup of Razor Pages replaces the list of conventions.
         builder.Services.PostConfigure<RazorPagesOptions>(pages => pages.Conventions.AuthorizeFolder("/", Staff));
-        builder.Services.AddScoped<PasswordSignIn>();
-        builder.Services.AddScoped<CredentialCheck>();
-        builder.Services.AddScoped<CodePrompt>();
+        builder.AddUserOperations();
+        builder.AddSignInOperations();
         builder.AddPasswordLinks();
-        builder.Services.AddActivatedSingleton<SignInMetrics>();
+        builder.Services.AddScoped<BrowserSignIn>();
         builder.Services.AddSingleton<DeviceCookie>();
         var authentication = builder
             .Services.AddAuthentication(schemes => schemes.DefaultChallengeScheme = schemes.DefaultForbidScheme = Scheme)

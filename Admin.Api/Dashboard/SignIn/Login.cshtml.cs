@@ -6,8 +6,8 @@ namespace Admin.Api.Dashboard.SignIn;
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
 internal sealed class LoginModel(
-    PasswordSignIn signIn,
-    CodePrompt codePrompt,
+    SignInOperations signIn,
+    BrowserSignIn browser,
     ProviderSignIn providerSignIn,
     IOptions<ProviderOptions> provider,
     IOptions<SignInLimits> limits
@@ -27,7 +27,7 @@ internal sealed class LoginModel(
     public bool Connect { get; set; }
     internal bool Ended { get; private set; }
 
-    internal string? Provider => provider.Value.IsConfigured ? provider.Value.DisplayName : null;
+    internal string? Provider => provider.Value.IsConfigured() ? provider.Value.GetDisplayName() : null;
 
     internal PendingLogin? PendingLogin => Provider is null ? null : providerSignIn.FindPending(HttpContext);
 
@@ -50,20 +50,12 @@ internal sealed class LoginModel(
     {
         // The message is the same for every mistake, also for an empty field.
         ModelState.Clear();
-        var name = Username?.Trim() ?? "";
-        if (
-            name.Length is > 0 and <= Admin.Data.Users.User.EmailLength
-            && Password is { Length: > 0 and <= NewPassword.MaxLength }
-            && await signIn.CheckAsync(HttpContext, name, Password) is { } user
-        )
+        if (await signIn.WithPasswordAsync(browser.Describe(HttpContext), Username, Password, Connect, cancellationToken) is { } ticket)
         {
-            if (user.HasSecondFactor)
-                return LocalRedirect(await codePrompt.StartAsync(HttpContext, user, Destination, Connect));
-
-            await signIn.StartAsync(HttpContext, user, SignInProof.Password, cancellationToken);
-            if (Provider is not null)
+            var next = await browser.StoreAsync(HttpContext, ticket, Destination);
+            if (Provider is not null && !ticket.NeedsCode)
                 await providerSignIn.ConnectAsync(HttpContext, Connect);
-            return LocalRedirect(Destination);
+            return LocalRedirect(next);
         }
 
         ModelState.AddModelError("", T("Wrong user name or password."));

@@ -1,16 +1,10 @@
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SignIn;
 
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class PasswordModel(
-    AdminDbContext db,
-    Accounts accounts,
-    PasswordHashing passwords,
-    CredentialCheck credentials,
-    Sessions sessions,
-    AuditLog audit
-) : PageModel
+internal sealed class PasswordModel(AdminDbContext db, CredentialOperations credentials, DeviceCookie devices) : PageModel
 {
     [BindProperty]
     public string? Current { get; set; }
@@ -28,26 +22,8 @@ internal sealed class PasswordModel(
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         await OnGetAsync(cancellationToken);
-        var account = await db.Users.AsNoTracking().SingleAsync(user => user.Id == User.Id(), cancellationToken);
-        if (AsksForCurrent && await credentials.FindPasswordErrorAsync(HttpContext, account, Current) is { } error)
-            ModelState.AddModelError("current", error);
-        if (!New.Check(ModelState) || !ModelState.IsValid)
-            return Page();
-
-        var hash = await passwords.HashAsync(New.Password!, cancellationToken);
-        var result = await accounts.ApplyAsync(
-            async () =>
-            {
-                var changed = await db.Users.SingleAsync(user => user.Id == User.Id(), cancellationToken);
-                audit.Add(HttpContext, AuditKind.PasswordChanged, AuditText.FromUser(changed.Label), AuditPhrase.ByUser);
-                var set = await accounts.SetPasswordAsync(changed, New.Password!, hash);
-                if (set.Succeeded)
-                    await sessions.EndOthersAsync(User.Session(), changed, cancellationToken);
-                return set;
-            },
-            cancellationToken
-        );
-        if (!ModelState.Accept(result))
+        var proof = new IdentityProof(devices.Describe(HttpContext), User.Session(), Current);
+        if (!ModelState.Accept(await credentials.ChangePasswordAsync(this.Actor, proof, New, cancellationToken)))
             return Page();
 
         TempData.Add(Flash.Done(T("Your password was changed. Your other sessions have ended.")));

@@ -1,6 +1,5 @@
 using System.Net;
 using Admin.Application.Mail;
-using Admin.Application.SignIn;
 using ProductPlatform.Mail;
 
 namespace Admin.Api.Dashboard.SignIn;
@@ -23,9 +22,6 @@ internal static class PasswordLinkExtensions
 {
     internal static void AddPasswordLinks(this WebApplicationBuilder builder)
     {
-        builder.Services.AddScoped<PasswordLinkSender>();
-        builder.Services.AddSingleton<PasswordLinkQueue>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<PasswordLinkQueue>());
         builder.Services.AddSingleton<PasswordLinks>();
         var settings = builder.Configuration;
         if (

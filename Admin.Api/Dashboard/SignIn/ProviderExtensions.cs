@@ -22,17 +22,15 @@ internal static class ProviderExtensions
         builder
             .AddSettings<ProviderOptions>(ProviderOptions.SectionName)
             .Validate(
-                provider => !provider.IsConfigured || isDevelopment || provider.Authority!.StartsWith("https://", StringComparison.Ordinal),
+                provider =>
+                    !provider.IsConfigured() || isDevelopment || provider.Authority!.StartsWith("https://", StringComparison.Ordinal),
                 $"{ProviderOptions.SectionName}:{nameof(ProviderOptions.Authority)} must start with https://, except in Development."
             );
-        builder.Services.AddScoped<ProviderAccounts>();
-        builder.Services.AddScoped<ProviderLogins>();
-        builder.Services.AddScoped<ProviderProfiles>();
         builder.Services.AddScoped<ProviderSignIn>();
         if (string.IsNullOrWhiteSpace(builder.Configuration[$"{ProviderOptions.SectionName}:{nameof(ProviderOptions.Authority)}"]))
             return;
 
-        if (builder.Configuration.GetSection(ProviderOptions.SectionName).Get<ProviderOptions>() is { HasDefaultRoleWithoutDomains: true })
+        if (builder.Configuration.GetSection(ProviderOptions.SectionName).Get<ProviderOptions>()?.HasDefaultRoleWithoutDomains() == true)
         {
             builder.Services.AddStartWarning(
                 "OpenIdConnect:DefaultRole has no effect without OpenIdConnect:AllowedDomains. "

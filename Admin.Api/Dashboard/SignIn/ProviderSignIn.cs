@@ -9,12 +9,9 @@ namespace Admin.Api.Dashboard.SignIn;
 
 /// <summary>Signs users in to the dashboard with the OpenID Connect provider. Messages are shown on the sign-in page.</summary>
 internal sealed partial class ProviderSignIn(
-    ProviderAccounts accounts,
-    ProviderLogins logins,
-    PasswordSignIn signIn,
+    ProviderOperations provider,
+    BrowserSignIn browser,
     IOptions<ProviderOptions> options,
-    AuditLog audit,
-    SignInMetrics metrics,
     ITempDataDictionaryFactory data,
     TimeProvider time,
     ILogger<ProviderSignIn> logger
@@ -22,7 +19,7 @@ internal sealed partial class ProviderSignIn(
 {
     internal const string Scheme = "provider";
 
-    private string Provider => options.Value.DisplayName;
+    private string Provider => options.Value.GetDisplayName();
 
     /// <summary>Redirects to the provider. Returns false if the provider can't be used.</summary>
     internal async Task<bool> TryStartAsync(HttpContext context, string destination)
@@ -56,34 +53,25 @@ internal sealed partial class ProviderSignIn(
     internal async Task CompleteAsync(TicketReceivedContext context)
     {
         context.HandleResponse();
-        var (http, address) = (context.HttpContext, ClientAddress.From(context.HttpContext));
+        var http = context.HttpContext;
         var identity = ProviderIdentity.From(context.Principal!, options.Value);
         if (identity.AreRolesOmitted)
             Log.RolesOmitted(logger, options.Value.RoleClaim, identity.Subject);
-        var (user, refusal) = await accounts.FindOrAddAsync(identity, address, http.RequestAborted);
-        if (refusal is null)
+        var outcome = await provider.SignInAsync(browser.Describe(http), identity, http.RequestAborted);
+        if (outcome.Refusal is not { } refusal)
         {
-            await signIn.StartAsync(http, user!, SignInProof.Provider, http.RequestAborted, identity.Issuer);
+            var next = await browser.StoreAsync(http, outcome.Ticket!, context.ReturnUri ?? Addresses.Root);
             ProviderPrompt.Clear(http);
-            http.Response.Redirect(context.ReturnUri ?? Addresses.Root);
+            http.Response.Redirect(next);
             return;
         }
 
         var claims = string.Join(", ", context.Principal!.Claims.Select(claim => claim.Type).Distinct().Order(StringComparer.Ordinal));
-        Log.Refused(logger, identity.Subject, refusal.Value, claims);
+        Log.Refused(logger, identity.Subject, refusal, claims);
         ProviderPrompt.Require(http);
-        metrics.Refused(refusal.Value);
-        await audit.WriteAsync(
-            AuditKind.SignInRefused,
-            identity.Label,
-            address,
-            AuditText.FromUser(identity.Label),
-            AuditText.FromList(refusal.Value.ToString(), AuditPhrase.ProviderPerson.With(identity.Subject, identity.Issuer)),
-            CancellationToken.None
-        );
         if (refusal is ProviderRefusal.NotConnected)
-            PendingLogin.Store(data.GetTempData(http), user!, identity, time.GetUtcNow());
-        Show(http, Flash.Warn(Explain(refusal.Value, identity.Label)));
+            PendingLogin.Store(data.GetTempData(http), outcome.Account!, identity, time.GetUtcNow());
+        Show(http, Flash.Warn(Explain(refusal, identity.Label)));
         RedirectToLogin(http, context.ReturnUri);
     }
 
@@ -113,10 +101,9 @@ internal sealed partial class ProviderSignIn(
         if (!isChosen)
             return;
 
-        var (user, address) = (context.User.Id(), ClientAddress.From(context));
+        var actor = context.Actor;
         var isConnected =
-            pending?.UserId == user
-            && (await logins.ConnectAsync(user, pending.Issuer, pending.Subject, address, context.RequestAborted)).Succeeded;
+            pending?.UserId == actor.Id && await provider.ConnectAsync(actor, pending.Issuer, pending.Subject, context.RequestAborted);
         Show(
             context,
             isConnected

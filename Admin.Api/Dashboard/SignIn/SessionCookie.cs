@@ -1,3 +1,4 @@
+using Admin.Application.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Diagnostics;
@@ -103,8 +104,8 @@ internal static class SessionCookie
         }
 
         await http
-            .RequestServices.GetRequiredService<AuditLog>()
-            .WriteAsync(http, AuditKind.AccessRefused, $"{http.Request.Method} {http.Request.Path}");
+            .RequestServices.GetRequiredService<SignInOperations>()
+            .RecordRefusedAccessAsync(http.Actor, $"{http.Request.Method} {http.Request.Path}");
         context.Response.StatusCode = StatusCodes.Status403Forbidden;
     }
 }

@@ -1,8 +1,7 @@
 namespace Admin.Api.Dashboard.Tokens;
 
 [Authorize(Policy = Permissions.ViewTokens)]
-internal sealed class IndexModel(AdminDbContext db, ApiTokens tokens, AuditLog audit, IOptions<ApiOptions> api, TimeProvider time)
-    : PageModel
+internal sealed class IndexModel(AdminDbContext db, TokenOperations tokens, IOptions<ApiOptions> api, TimeProvider time) : PageModel
 {
     internal const int MaxShown = 500;
 
@@ -35,14 +34,9 @@ internal sealed class IndexModel(AdminDbContext db, ApiTokens tokens, AuditLog a
 
     public async Task<IActionResult> OnPostRevokeAsync(int id, CancellationToken cancellationToken)
     {
-        if (!User.Can(Permissions.DeleteTokens))
-            return Forbid();
-        if (await db.ApiTokens.SingleOrDefaultAsync(found => found.Id == id, cancellationToken) is not { } token)
+        if (await tokens.RevokeAsync(this.Actor, id, cancellationToken) is not { } token)
             return NotFound();
 
-        tokens.Revoke(token);
-        audit.Add(HttpContext, AuditKind.TokenRevoked, AuditPhrase.Token.With(token.Name));
-        await db.SaveChangesAsync(cancellationToken);
         TempData.Add(Flash.Done(T("The token {0} was revoked."), token.Name));
         return RedirectToPage();
     }

@@ -12,6 +12,6 @@ internal abstract class AccountPage : PageModel
             return NotFound();
 
         Account = user;
-        return User.Rights().Includes(await UserRights.ReadAsync(db, user, cancellationToken)) ? null : Forbid();
+        return this.Actor.IsOutrankedBy(await UserRights.ReadAsync(db, user, cancellationToken)) ? Forbid() : null;
     }
 }

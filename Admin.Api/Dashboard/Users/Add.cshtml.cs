@@ -2,14 +2,7 @@ namespace Admin.Api.Dashboard.Users;
 
 /// <summary>Adds a user with a role and creates an invitation, or sets the password.</summary>
 [Authorize(Policy = Permissions.AddUsers)]
-internal sealed class AddModel(
-    AdminDbContext db,
-    Accounts accounts,
-    AccountLinks links,
-    PasswordHashing passwords,
-    AuditLog audit,
-    TimeProvider time
-) : PageModel
+internal sealed class AddModel(AdminDbContext db, UserOperations users) : PageModel
 {
     [BindProperty]
     public UserForm Form { get; set; } = new();
@@ -33,49 +26,19 @@ internal sealed class AddModel(
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         await LoadAsync(cancellationToken);
-        if (Role is not null && !Roles.Any(role => role.Id == Role))
-            return Forbid();
-
         if (string.IsNullOrWhiteSpace(Form.Username))
             Form.Username = Admin.Data.Users.User.ToUserName(Form.Email);
-        Form.Check(ModelState);
-        if (!New.IsEmpty)
-            New.Check(ModelState);
-        var password = New.IsEmpty ? null : New.Password;
         if (!ModelState.IsValid)
-        {
-            // Also show the errors that only the database and the password rules find, such as a name that is taken.
-            var errors = await accounts.FindErrorsAsync(Make(), password, cancellationToken);
-            ModelState.Accept(IdentityResult.Failed([.. errors.Where(error => ModelState[error.Code] is not { Errors.Count: > 0 })]));
             return Page();
-        }
 
-        var hash = password is null ? null : await passwords.HashAsync(password, cancellationToken);
-        User added = null!;
-        var result = await accounts.ApplyAsync(
-            async () =>
-            {
-                added = Make();
-                var role = Role is null ? null : await db.Groups.SingleAsync(group => group.Id == Role, cancellationToken);
-                if (role is not null)
-                    added.Groups.Add(role);
-                audit.Add(
-                    HttpContext,
-                    AuditKind.UserAdded,
-                    AuditText.FromUser(added.Label),
-                    role is null ? null : AuditPhrase.AsRole.With(AuditText.FromRole(role.Name))
-                );
-                return await accounts.CreateAsync(added, password, cancellationToken, hash);
-            },
-            cancellationToken
-        );
-        if (!ModelState.Accept(result))
+        var result = await users.AddAsync(this.Actor, Form.ToDetails(), Role, New, cancellationToken);
+        if (ModelState.Accept(result) is not var (added, linkKey))
             return Page();
 
         var address = Url.Page("/Users/Change", new { id = added.Id });
         TempData.Add(Flash.Done(T("The user {0} was added."), added.Label, address));
-        if (Role is not null && password is null)
-            return await LinkModel.CreateAsync(this, links, added, cancellationToken);
+        if (linkKey is not null)
+            return LinkModel.Show(this, added.Id, linkKey);
 
         return User.Can(Permissions.ViewUsers) ? LocalRedirect(address!) : RedirectToPage("/Index");
     }
@@ -86,16 +49,6 @@ internal sealed class AddModel(
             return;
 
         var groups = await db.Groups.AsNoTracking().Include(group => group.Permissions).ToListAsync(cancellationToken);
-        Roles = Shared.Roles.FindGrantable(groups, User);
+        Roles = Application.Users.Roles.FindGrantable(groups, this.Actor);
     }
-
-    private User Make() =>
-        new()
-        {
-            Name = Form.Name ?? "",
-            UserName = Form.Username,
-            Email = Form.Email,
-            IsStaff = Role is not null,
-            DateJoined = time.GetUtcNow().UtcDateTime,
-        };
 }

@@ -1,17 +1,14 @@
-using Admin.Api.Dashboard.SignIn;
-
 namespace Admin.Api.Dashboard.Users;
 
 [Authorize(Policy = Permissions.ViewUsers)]
 internal sealed class ChangeModel(
     AdminDbContext db,
-    UserManager<User> users,
-    Accounts accounts,
-    IdentityErrorDescriber errors,
+    UserOperations users,
+    UserAccessOperations access,
+    ILookupNormalizer normalizer,
     Sessions sessions,
     SignInFailures failures,
-    ProviderLogins logins,
-    AuditLog audit
+    ProviderLogins logins
 ) : PageModel
 {
     [BindProperty]
@@ -40,50 +37,24 @@ internal sealed class ChangeModel(
     internal bool MayChange { get; private set; }
     internal bool OutranksViewer { get; private set; }
 
-    private IQueryable<User> UsersWithRights =>
-        db.Users.Include(user => user.Groups).ThenInclude(group => group.Permissions).Include(user => user.Permissions).AsSplitQuery();
-
     public async Task<IActionResult> OnGetAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
         if (!await LoadAsync(id, cancellationToken))
-            return this.Missing("/Users/Index", T("A user with ID {0} doesn't exist. Perhaps it was deleted.", id));
+            return Missing(id);
 
         (Form, Rights, Stamp) = (UserForm.From(Account), RightsForm.From(Account), Account.ConcurrencyStamp);
-        FormMerge.Show(ViewData, ListSaved());
+        FormMerge.Show(ViewData, ListSaved(Account));
         return Page();
     }
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, CancellationToken cancellationToken)
     {
-        if (User.Can(Permissions.ChangeUsers))
-            await db.LockUserAsync(id, cancellationToken);
-        if (!await LoadAsync(id, cancellationToken))
-            return this.Missing("/Users/Index", T("A user with ID {0} doesn't exist. Perhaps it was deleted.", id));
-        if (!MayChange)
-            return Forbid();
-
-        var merge = FormMerge.From(this, ListSaved());
-        Form.Merge(merge);
-        Rights.Merge(merge);
-        if (merge.HasShownValues)
-            Stamp = Account.ConcurrencyStamp;
-        // This precedes the role, so that the boxes still show the saved rights.
-        if (merge.ReportConflicts())
-            return Page();
-
-        Rights.ApplyRole(Roles.Find(Account));
-        var groups = Groups.Where(group => Rights.Groups.Contains(group.Id)).ToList();
-        if (!Rights.CanBeGrantedBy(User, groups))
-            return Forbid();
-        if (Rights.Permissions.Except(Permissions.All.Select(permission => permission.Name)).Any())
-            ModelState.AddModelError("", T("One of the permissions does not exist."));
-        if (!Form.Check(ModelState, Account))
-            return Page();
-        if (!ModelState.Accept(await accounts.ApplyAsync(() => SaveAsync(id, cancellationToken), cancellationToken)))
-            return Page();
+        var result = await users.ChangeAsync(this.Actor, id, Merge, cancellationToken);
+        if (ModelState.Accept(result) is not { } changed)
+            return await LoadAsync(id, cancellationToken) ? Page() : Missing(id);
 
         var address = Url.Page("/Users/Change", new { id });
-        TempData.Add(Flash.Done(T("The user {0} was changed."), Form.Username ?? Account.Label, address));
+        TempData.Add(Flash.Done(T("The user {0} was changed."), changed.Label, address));
         if (!Rights.IsStaff && Rights.Permissions.Count + Rights.Groups.Count > 0)
             TempData.Add(Flash.Warn(T("This user has permissions but can't sign in, because Staff is off.")));
         return then == "stay" ? LocalRedirect(address!) : RedirectToPage("/Users/Index");
@@ -91,45 +62,18 @@ internal sealed class ChangeModel(
 
     public async Task<IActionResult> OnPostRevokeAsync([FromRoute] int id, string? session, CancellationToken cancellationToken)
     {
-        if (await LoadForChangeAsync(id, cancellationToken) is { } refusal)
-            return refusal;
+        if (await access.EndSessionsAsync(this.Actor, id, session, cancellationToken) is not { } ended)
+            return NotFound();
 
-        var ended = await db.InTransactionAsync(
-            async token =>
-            {
-                var count =
-                    session is null ? await sessions.EndAllAsync(id, token)
-                    : Open.Any(open => open.Id == session) ? await sessions.EndAsync(session, token)
-                    : 0;
-                audit.Add(HttpContext, AuditKind.SessionsRevoked, AuditText.FromUser(Account.Label), AuditPhrase.SessionsEnded.With(count));
-                await db.SaveChangesAsync(token);
-                return count;
-            },
-            cancellationToken
-        );
-        TempData.Add(
-            ended > 0
-                ? Flash.Done(Counted(ended, "The session was ended.", "{0} sessions were ended."))
-                : Flash.Warn(T("That session has already ended."))
-        );
+        TempData.Add(AccessFlashes.SessionsEnded(ended));
         return RedirectToPage(new { id });
     }
 
-    /// <summary>Deletes the failed sign-ins from all addresses and browsers.</summary>
     public async Task<IActionResult> OnPostUnlockAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
-        if (await LoadForChangeAsync(id, cancellationToken) is { } refusal)
-            return refusal;
+        if (!await access.UnlockAsync(this.Actor, id, cancellationToken))
+            return NotFound();
 
-        await db.InTransactionAsync(
-            async token =>
-            {
-                await failures.ResetAllAsync(users.NormalizeName(Account.Label)!, token);
-                audit.Add(HttpContext, AuditKind.UserChanged, AuditText.FromUser(Account.Label), AuditPhrase.SignInUnlocked);
-                return await db.SaveChangesAsync(token);
-            },
-            cancellationToken
-        );
         TempData.Add(Flash.Done(T("The user can sign in again.")));
         return RedirectToPage(new { id });
     }
@@ -141,44 +85,41 @@ internal sealed class ChangeModel(
         CancellationToken cancellationToken
     )
     {
-        if (await LoadForChangeAsync(id, cancellationToken) is { } refusal)
-            return refusal;
+        if (await access.DisconnectAsync(this.Actor, id, issuer, subject, User.Session(), cancellationToken) is not { } wasConnected)
+            return NotFound();
 
-        TempData.Add(await logins.DisconnectAsync(HttpContext, id, issuer, subject));
+        TempData.Add(AccessFlashes.Disconnected(wasConnected));
         return RedirectToPage(new { id });
     }
 
-    private SavedField[] ListSaved() => [.. UserForm.ListSaved(Account), .. RightsForm.ListSaved(Account)];
+    private static SavedField[] ListSaved(User user) => [.. UserForm.ListSaved(user), .. RightsForm.ListSaved(user)];
 
-    private async Task<IdentityResult> SaveAsync(int id, CancellationToken cancellationToken)
+    private UserEdit? Merge(User stored)
     {
-        var user = await UsersWithRights.SingleAsync(found => found.Id == id, cancellationToken);
-        if (user.ConcurrencyStamp != Stamp)
-            return IdentityResult.Failed(errors.ConcurrencyFailure());
+        var merge = FormMerge.From(this, ListSaved(stored));
+        Form.Merge(merge);
+        Rights.Merge(merge);
+        if (merge.HasShownValues)
+            Stamp = stored.ConcurrencyStamp;
+        // This precedes the role, so that the boxes still show the saved rights.
+        if (merge.ReportConflicts() || !ModelState.IsValid)
+            return null;
 
-        var groups = await db.Groups.Where(group => Rights.Groups.Contains(group.Id)).ToListAsync(cancellationToken);
-        var before = (user.UserName, user.Name, user.Email);
-        (user.UserName, user.Name, user.Email) = (Form.Username, Form.Name!, Form.Email);
-        var details = Rights.ApplyTo(user, groups);
-        if (before != (user.UserName, user.Name, user.Email))
-            details.Insert(0, AuditPhrase.Was.With(AuditText.FromList(before.UserName ?? "", before.Name, before.Email ?? "")));
-        audit.Add(HttpContext, AuditKind.UserChanged, AuditText.FromUser(user.Label), AuditText.FromList(details));
-        return await accounts.UpdateAsync(user, cancellationToken);
+        Rights.ApplyRole(Roles.Find(stored));
+        return new UserEdit(Form.ToDetails(), Rights.ToRights(), Stamp);
     }
 
-    private async Task<IActionResult?> LoadForChangeAsync(int id, CancellationToken cancellationToken) =>
-        !await LoadAsync(id, cancellationToken) ? NotFound()
-        : !MayChange ? Forbid()
-        : null;
+    private RedirectToPageResult Missing(int id) =>
+        this.Missing("/Users/Index", T("A user with ID {0} doesn't exist. Perhaps it was deleted.", id));
 
     private async Task<bool> LoadAsync(int id, CancellationToken cancellationToken)
     {
-        var user = await UsersWithRights.AsNoTracking().SingleOrDefaultAsync(found => found.Id == id, cancellationToken);
+        var user = await db.Users.WithRights().AsNoTracking().SingleOrDefaultAsync(found => found.Id == id, cancellationToken);
         if (user is null)
             return false;
 
         Account = user;
-        OutranksViewer = !User.Rights().Includes(UserRights.From(user));
+        OutranksViewer = this.Actor.IsOutrankedBy(UserRights.From(user));
         MayChange = User.Can(Permissions.ChangeUsers) && !OutranksViewer;
         Groups = await db
             .Groups.AsNoTracking()
@@ -187,7 +128,7 @@ internal sealed class ChangeModel(
             .ToListAsync(cancellationToken);
         Open = await sessions.ListAsync(user, cancellationToken);
         Logins = await logins.ListAsync(id, cancellationToken);
-        SignIns = await failures.GetStateAsync(users.NormalizeName(user.Label)!, cancellationToken);
+        SignIns = await failures.GetStateAsync(normalizer.NormalizeName(user.Label), cancellationToken);
         return true;
     }
 }

@@ -1,7 +1,7 @@
 namespace Admin.Api.Dashboard.Users;
 
 [Authorize(Policy = Permissions.DeleteUsers)]
-internal sealed class DeleteModel(AdminDbContext db, UserManager<User> users, Accounts accounts, AuditLog audit) : AccountPage
+internal sealed class DeleteModel(AdminDbContext db, UserOperations users) : AccountPage
 {
     internal int Sessions { get; private set; }
     internal int Tokens { get; private set; }
@@ -21,22 +21,10 @@ internal sealed class DeleteModel(AdminDbContext db, UserManager<User> users, Ac
 
     public async Task<IActionResult> OnPostAsync([FromRoute] int id, CancellationToken cancellationToken)
     {
-        if (await OnGetAsync(id, cancellationToken) is var refusal and not PageResult)
-            return refusal;
+        if (ModelState.Accept(await users.DeleteAsync(this.Actor, id, cancellationToken)) is not { } deleted)
+            return await OnGetAsync(id, cancellationToken);
 
-        var result = await accounts.ApplyAsync(
-            async () =>
-            {
-                var user = await db.Users.SingleAsync(found => found.Id == id, cancellationToken);
-                audit.Add(HttpContext, AuditKind.UserDeleted, AuditText.FromUser(user.Label), $"{user.Name}, {user.Email}");
-                return await users.DeleteAsync(user);
-            },
-            cancellationToken
-        );
-        if (!ModelState.Accept(result))
-            return Page();
-
-        TempData.Add(Flash.Done(T("The user {0} was deleted."), Account.Label));
+        TempData.Add(Flash.Done(T("The user {0} was deleted."), deleted.Label));
         return RedirectToPage("/Users/Index");
     }
 }

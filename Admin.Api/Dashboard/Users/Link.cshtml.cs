@@ -1,11 +1,10 @@
 using Admin.Application.Mail;
-using Admin.Data.Shop;
 
 namespace Admin.Api.Dashboard.Users;
 
 /// <summary>Creates a link with which another user chooses a password: an invitation, or help after a forgotten password.</summary>
 [Authorize(Policy = Permissions.ChangeUsers)]
-internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer mailer, ShopStore shop) : AccountPage
+internal sealed class LinkModel(AdminDbContext db, UserAccessOperations access, AccountLinks links, Mailer mailer) : AccountPage
 {
     private const string NewKey = "link";
 
@@ -34,10 +33,8 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
     {
         if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
-        if (!CanSignIn)
-            return Page();
 
-        return await CreateAsync(this, links, Account, cancellationToken);
+        return await access.CreateLinkAsync(this.Actor, id, cancellationToken) is { } key ? Show(this, id, key) : Page();
     }
 
     /// <summary>Sends a new link. If that fails, the page shows the link again, with the reason.</summary>
@@ -46,39 +43,29 @@ internal sealed class LinkModel(AdminDbContext db, AccountLinks links, Mailer ma
     {
         if (await LoadOtherAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
-        if (!CanSend || key is null || await links.FindAsync(key, cancellationToken) is not { } link || link.UserId != id)
+        if (key is null)
             return RedirectToPage(new { id });
 
         Key = key;
-        var member = await db
-            .Users.AsNoTracking()
-            .Include(user => user.Groups)
-            .SingleOrDefaultAsync(user => user.Id == id, cancellationToken);
-        var invitation = new Invitation(
-            (await shop.ReadAsync(cancellationToken)).Name,
-            User.DisplayName(),
-            Roles.Describe(member ?? Account)
-        );
-        if (await mailer.TrySendInvitationAsync(Account, Address!, invitation) is { } failure)
+        var (isSent, failure) = await access.SendLinkAsync(this.Actor, id, key, Address!, User.DisplayName(), cancellationToken);
+        if (failure is not null)
         {
             ModelState.AddModelError("", T("The link was not sent. {0} Copy it, and send it yourself.", failure.Reason));
             return Page();
         }
 
+        if (!isSent)
+            return RedirectToPage(new { id });
+
         TempData.Add(Flash.Done(T("The link was sent to {0}."), Account.Email));
         return RedirectToPage("/Users/Index");
     }
 
-    /// <summary>Creates a link and shows it on this page.</summary>
-    internal static async Task<IActionResult> CreateAsync(
-        PageModel page,
-        AccountLinks links,
-        User user,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Redirects to this page, which then shows a new link.</summary>
+    internal static RedirectToPageResult Show(PageModel page, int id, string key)
     {
-        page.TempData[NewKey] = await links.CreateAsync(user, page.User.Name(), ClientAddress.From(page.HttpContext), cancellationToken);
-        return page.RedirectToPage("/Users/Link", new { id = user.Id });
+        page.TempData[NewKey] = key;
+        return page.RedirectToPage("/Users/Link", new { id });
     }
 
     /// <summary>Users change their own password on another page, which asks for the current one.</summary>

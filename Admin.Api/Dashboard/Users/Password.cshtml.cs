@@ -2,8 +2,7 @@ namespace Admin.Api.Dashboard.Users;
 
 /// <summary>Sets the password of another user. Users change their own on another page, which asks for the current one.</summary>
 [Authorize(Policy = Permissions.ChangeUsers)]
-internal sealed class PasswordModel(AdminDbContext db, Accounts accounts, Sessions sessions, PasswordHashing passwords, AuditLog audit)
-    : AccountPage
+internal sealed class PasswordModel(AdminDbContext db, UserAccessOperations access) : AccountPage
 {
     [BindProperty]
     public NewPassword New { get; set; } = new();
@@ -15,21 +14,7 @@ internal sealed class PasswordModel(AdminDbContext db, Accounts accounts, Sessio
     {
         if (await OnGetAsync(id, cancellationToken) is var elsewhere and not PageResult)
             return elsewhere;
-        if (!New.Check(ModelState))
-            return Page();
-
-        var hash = await passwords.HashAsync(New.Password!, cancellationToken);
-        var result = await accounts.ApplyAsync(
-            async () =>
-            {
-                var user = await db.Users.SingleAsync(found => found.Id == id, cancellationToken);
-                audit.Add(HttpContext, AuditKind.PasswordChanged, AuditText.FromUser(user.Label));
-                await sessions.EndAllAsync(id, cancellationToken);
-                return await accounts.SetPasswordAsync(user, New.Password!, hash);
-            },
-            cancellationToken
-        );
-        if (!ModelState.Accept(result))
+        if (ModelState.Accept(await access.SetPasswordAsync(this.Actor, id, New, cancellationToken)) is null)
             return Page();
 
         var address = Url.Page("/Users/Change", new { id });

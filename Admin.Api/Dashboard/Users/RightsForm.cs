@@ -81,39 +81,5 @@ internal sealed class RightsForm
         Permissions = merge.GetTicked("permission", Permissions);
     }
 
-    internal bool CanBeGrantedBy(ClaimsPrincipal giver, IReadOnlyCollection<Group> groups)
-    {
-        var granted = groups.SelectMany(group => group.Permissions).Select(grant => grant.Permission).Concat(Permissions);
-        return giver.Rights().Includes(new UserRights(IsSuperuser, granted.ToHashSet(StringComparer.Ordinal)));
-    }
-
-    internal List<AuditText> ApplyTo(User user, IReadOnlyCollection<Group> groups)
-    {
-        var changes = new List<AuditText>();
-        void Flag(bool before, bool after, AuditPhrase set, AuditPhrase cleared)
-        {
-            if (before != after)
-                changes.Add(after ? set : cleared);
-        }
-
-        Flag(user.IsActive, IsActive, AuditPhrase.NowActive, AuditPhrase.NoLongerActive);
-        Flag(user.IsStaff, IsStaff, AuditPhrase.NowStaff, AuditPhrase.NoLongerStaff);
-        Flag(user.IsSuperuser, IsSuperuser, AuditPhrase.NowSuperuser, AuditPhrase.NoLongerSuperuser);
-        user.IsActive = IsActive;
-        user.IsStaff = IsStaff;
-        user.IsSuperuser = IsSuperuser;
-
-        var byName = groups.ToDictionary(group => group.Name);
-        changes.AddRange(Changes.Apply(user.Groups, byName.Keys, group => group.Name, name => byName[name], AuditText.FromGroup));
-        changes.AddRange(
-            Changes.Apply(
-                user.Permissions,
-                Permissions,
-                grant => grant.Permission,
-                name => new() { Permission = name },
-                AuditText.FromPermission
-            )
-        );
-        return changes;
-    }
+    internal AssignedRights ToRights() => new(IsActive, IsStaff, IsSuperuser, Groups, Permissions);
 }

@@ -1,11 +1,11 @@
-using Admin.Data.Sending;
+using Admin.Application.Webhooks;
 using Admin.Data.Webhooks;
 
 namespace Admin.Api.Dashboard.Webhooks;
 
 [Authorize(Policy = Permissions.ChangeWebhooks)]
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(AdminDbContext db, WebhookStore store, AuditLog audit, TimeProvider time) : PageModel
+internal sealed class IndexModel(AdminDbContext db, WebhookStore store, WebhookOperations webhooks) : PageModel
 {
     internal List<(Webhook Webhook, WebhookBacklog Backlog)> Rows { get; } = [];
 
@@ -17,15 +17,7 @@ internal sealed class IndexModel(AdminDbContext db, WebhookStore store, AuditLog
 
     public async Task<IActionResult> OnPostAllowAsync(CancellationToken cancellationToken)
     {
-        await db.InTransactionAsync(
-            async token =>
-            {
-                await SendingHold.EndAsync(db, time, token);
-                audit.Add(HttpContext, AuditKind.SettingsChanged, AuditPhrase.Shop, AuditPhrase.SendingAllowed);
-                return await db.SaveChangesAsync(token);
-            },
-            cancellationToken
-        );
+        await webhooks.AllowSendingAsync(this.Actor, cancellationToken);
         TempData.Add(Flash.Done(T("Webhooks and weekly mails are on again.")));
         return LocalRedirect(Request.FormPage() ?? Addresses.Root);
     }

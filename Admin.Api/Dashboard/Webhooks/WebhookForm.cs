@@ -1,7 +1,5 @@
+using Admin.Application.Webhooks;
 using Admin.Data.Webhooks;
-using Admin.Importing.Fields;
-using Microsoft.AspNetCore.Mvc.ModelBinding;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Webhooks;
 
@@ -31,28 +29,5 @@ internal sealed class WebhookForm
         Redirects = merge.GetFlag("redirects", Redirects ?? webhook.AcceptsRedirects);
     }
 
-    /// <summary>Adds the errors of the fields. Admin.Worker checks whether the host is public, each time that it connects.</summary>
-    internal bool Check(ModelStateDictionary state)
-    {
-        Url = state.CheckText("url", T("Address of the receiver"), PastedText.Clean(Url ?? ""), Webhook.MaxUrlLength);
-        if (state.IsValid && !IsAddress(Url!))
-            state.AddModelError("url", T("Enter an address such as https://example.com/hooks, without a user name or a password."));
-
-        Events = [.. WebhookTypes.Optional.Intersect(Events)];
-        if (Events.Count == 0)
-            state.AddModelError("", T("Choose at least one event."));
-        return state.IsValid;
-    }
-
-    private static bool IsAddress(string text)
-    {
-        try
-        {
-            return new Uri(text) is { Scheme: "http" or "https", UserInfo: "", Port: > 0, IdnHost.Length: > 0 and < 254 };
-        }
-        catch (UriFormatException)
-        {
-            return false;
-        }
-    }
+    internal WebhookSettings ToSettings() => new(Url ?? "", Events, AcceptsRedirects: Redirects == true);
 }

@@ -1,23 +1,13 @@
-using Admin.Application.Insights;
-using Admin.Application.Mail;
 using Admin.Application.WeeklyMail;
-using Admin.Data.Insights;
 using Admin.Data.Sending;
 using Microsoft.AspNetCore.RateLimiting;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
 
 /// <summary>Previews and sends the mail of the past seven days, and turns the weekly one on or off.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class IndexModel(
-    AdminDbContext db,
-    WeeklySubscriptions subscriptions,
-    Mailer mailer,
-    IOptions<StorefrontOptions> storefront,
-    TimeProvider time
-) : PageModel
+internal sealed class IndexModel(WeeklyMailOperations mail) : PageModel
 {
     /// <summary>Only the user gets links to this host, so it may be the one that her browser has named.</summary>
     private string Dashboard => AbsoluteUrl.Create(Request, Request.PathBase + "/").TrimEnd('/');
@@ -26,7 +16,7 @@ internal sealed class IndexModel(
     {
         SecurityHeaders.Allow(HttpContext, "style-src-attr 'unsafe-inline'");
         Response.Headers.CacheControl = "no-store";
-        return Content((await CreateMailAsync(cancellationToken)).WriteHtml(), "text/html; charset=utf-8");
+        return Content(await mail.PreviewAsync(this.Actor, Dashboard, cancellationToken), "text/html; charset=utf-8");
     }
 
     public async Task<IActionResult> OnPostAsync(bool on, CancellationToken cancellationToken)
@@ -34,12 +24,7 @@ internal sealed class IndexModel(
         if (Dashboard.Length > WeeklySubscription.MaxAddressLength)
             return BadRequest();
 
-        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
-        await (
-            on
-                ? subscriptions.AddAsync(CreateSubscription(calendar), cancellationToken)
-                : subscriptions.RemoveAsync(User.Id(), cancellationToken)
-        );
+        await (on ? mail.SubscribeAsync(this.Actor, Dashboard, cancellationToken) : mail.UnsubscribeAsync(this.Actor, cancellationToken));
         return Return(Flash.Done(on ? T("You get the mail on Mondays.") : T("You no longer get the weekly mail.")));
     }
 
@@ -47,37 +32,11 @@ internal sealed class IndexModel(
     [WithoutTransaction]
     public async Task<IActionResult> OnPostSendAsync(bool test, CancellationToken cancellationToken)
     {
-        var user = await db.Users.AsNoTracking().SingleAsync(row => row.Id == User.Id(), cancellationToken);
-        if (!mailer.IsConfigured || !user.CanReceiveMail)
+        var (recipient, failure) = await mail.SendNowAsync(this.Actor, Dashboard, test, cancellationToken);
+        if (recipient is null)
             return Return(Flash.Warn(T("Nothing was sent yet.")));
 
-        var failure = test
-            ? await mailer.TrySendAsync(user, T("Test mail"), T("The dashboard at {0} can send mail to you.", Dashboard))
-            : await (await CreateMailAsync(cancellationToken)).TrySendAsync(mailer, user, () => Task.FromResult(true));
-        return Return(failure is null ? Flash.Done(T("The mail was sent to {0}."), user.Email) : Flash.Fail(failure.Reason));
-    }
-
-    private WeeklySubscription CreateSubscription(ShopCalendar calendar) =>
-        new()
-        {
-            UserId = User.Id(),
-            Language = Language.Current.Code,
-            Culture = PageCulture.Current.Name,
-            Dashboard = Dashboard,
-            DoneUntil = WeeklySubscription.GetLastWeek(calendar, time).To,
-        };
-
-    private async Task<ReportMail> CreateMailAsync(CancellationToken cancellationToken)
-    {
-        var today = (await ShopCalendar.ReadAsync(db, cancellationToken)).GetToday(time);
-        var report = await WeeklyReport.ReadAsync(
-            db,
-            storefront.Value,
-            DayRange.EndingOn(today, WeekInsights.Days),
-            today,
-            cancellationToken
-        );
-        return new ReportMail(report, Dashboard, (await subscriptions.FindAsync(User.Id(), cancellationToken))?.Key);
+        return Return(failure is null ? Flash.Done(T("The mail was sent to {0}."), recipient) : Flash.Fail(failure.Reason));
     }
 
     /// <summary>An error is at the top of the page, and a success is in view everywhere.</summary>

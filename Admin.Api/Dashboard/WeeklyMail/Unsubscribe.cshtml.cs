@@ -1,3 +1,4 @@
+using Admin.Application.WeeklyMail;
 using Admin.Data.Sending;
 
 namespace Admin.Api.Dashboard.WeeklyMail;
@@ -8,7 +9,7 @@ namespace Admin.Api.Dashboard.WeeklyMail;
 /// </summary>
 [AllowAnonymous]
 [IgnoreAntiforgeryToken]
-internal sealed class UnsubscribeModel(WeeklySubscriptions subscriptions) : PageModel
+internal sealed class UnsubscribeModel(WeeklySubscriptions subscriptions, WeeklyMailOperations mail) : PageModel
 {
     internal bool IsKnown { get; private set; }
 
@@ -19,5 +20,5 @@ internal sealed class UnsubscribeModel(WeeklySubscriptions subscriptions) : Page
 
     [SafeToRepeat]
     public async Task OnPostAsync([FromQuery] string? key, CancellationToken cancellationToken) =>
-        HasEnded = await subscriptions.RemoveByKeyAsync(key, cancellationToken);
+        HasEnded = await mail.UnsubscribeByKeyAsync(key, cancellationToken);
 }

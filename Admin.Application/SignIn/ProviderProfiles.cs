@@ -1,9 +1,7 @@
-using Admin.Application.SignIn;
-
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.SignIn;
 
 /// <summary>Copies a person's name and email address from the provider. The user name stays, because the history refers to it.</summary>
-internal sealed partial class ProviderProfiles(AdminDbContext db, Accounts accounts, AuditLog audit, ILogger<ProviderProfiles> logger)
+public sealed partial class ProviderProfiles(AdminDbContext db, Accounts accounts, AuditLog audit, ILogger<ProviderProfiles> logger)
 {
     internal async Task UpdateAsync(int id, ProviderIdentity identity, string address, CancellationToken cancellationToken)
     {

@@ -1,10 +1,10 @@
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.Users;
 
 /// <summary>Connects accounts with the persons at OpenID Connect providers who can sign in to them.</summary>
-internal sealed class ProviderLogins(AdminDbContext db, Accounts accounts, UserManager<User> users, Sessions sessions, AuditLog audit)
+public sealed class ProviderLogins(AdminDbContext db, Accounts accounts, UserManager<User> users, Sessions sessions, AuditLog audit)
 {
     /// <summary>Returns the persons who can sign in to an account.</summary>
-    internal Task<List<IdentityUserLogin<int>>> ListAsync(int id, CancellationToken cancellationToken) =>
+    public Task<List<IdentityUserLogin<int>>> ListAsync(int id, CancellationToken cancellationToken) =>
         db.Set<IdentityUserLogin<int>>().AsNoTracking().Where(login => login.UserId == id).ToListAsync(cancellationToken);
 
     /// <summary>Whether an account is connected with a person at a provider. It can have only one for each provider.</summary>
@@ -16,7 +16,7 @@ internal sealed class ProviderLogins(AdminDbContext db, Accounts accounts, UserM
         int id,
         string issuer,
         string subject,
-        string address,
+        string? address,
         CancellationToken cancellationToken
     ) =>
         accounts.ApplyAsync(
@@ -40,10 +40,17 @@ internal sealed class ProviderLogins(AdminDbContext db, Accounts accounts, UserM
             cancellationToken
         );
 
-    /// <summary>Disconnects an account from a person at a provider. Ends all sessions of the user except the one of this request.</summary>
-    internal async Task<Flash> DisconnectAsync(HttpContext context, int id, string? issuer, string? subject)
+    /// <summary>Disconnects an account from a person at a provider, and ends the other sessions of its user.</summary>
+    /// <returns>False if they weren't connected.</returns>
+    internal async Task<bool> DisconnectAsync(
+        Actor actor,
+        int id,
+        string? issuer,
+        string? subject,
+        string currentSession,
+        CancellationToken cancellationToken
+    )
     {
-        var cancellationToken = context.RequestAborted;
         var result = await accounts.ApplyAsync(
             async () =>
             {
@@ -56,16 +63,14 @@ internal sealed class ProviderLogins(AdminDbContext db, Accounts accounts, UserM
 
                 db.Remove(login);
                 var user = await db.Users.SingleAsync(found => found.Id == id, cancellationToken);
-                audit.Add(context, AuditKind.UserChanged, AuditText.FromUser(user.Label), AuditPhrase.Disconnected.With(subject, issuer));
+                audit.Add(actor, AuditKind.UserChanged, AuditText.FromUser(user.Label), AuditPhrase.Disconnected.With(subject, issuer));
                 var changed = await users.UpdateSecurityStampAsync(user);
                 if (changed.Succeeded)
-                    await sessions.EndOthersAsync(context.User.Session(), user, cancellationToken);
+                    await sessions.EndOthersAsync(currentSession, user, cancellationToken);
                 return changed;
             },
             cancellationToken
         );
-        return result.Succeeded
-            ? Flash.Done(T("The account was disconnected. Its other sessions have ended."))
-            : Flash.Warn(T("The account is already disconnected."));
+        return result.Succeeded;
     }
 }

@@ -1,9 +1,9 @@
-using Admin.Application.SignIn;
+using Admin.Application.Users;
 
-namespace Admin.Api.Dashboard.SignIn;
+namespace Admin.Application.SignIn;
 
 /// <summary>The reasons why a person whom the provider has identified can't sign in.</summary>
-internal enum ProviderRefusal
+public enum ProviderRefusal
 {
     /// <summary>The provider sent no email address, which a new account needs.</summary>
     NoEmail,
@@ -24,7 +24,7 @@ internal enum ProviderRefusal
 }
 
 /// <summary>Finds and adds the accounts of users who sign in with the OpenID Connect provider.</summary>
-internal sealed partial class ProviderAccounts(
+public sealed partial class ProviderAccounts(
     AdminDbContext db,
     Accounts accounts,
     UserManager<User> users,
