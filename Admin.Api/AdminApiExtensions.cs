@@ -1,7 +1,7 @@
 using Admin.Api.OpenApi;
 using Admin.Api.V2;
 using Admin.Application;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data.Consistency;
 using ProductPlatform.Processes;
 
@@ -30,7 +30,7 @@ internal static class AdminApiExtensions
     internal static void AddPicturesAndApi(this WebApplicationBuilder builder)
     {
         builder.AddPictures();
-        builder.AddPictureCopying();
+        builder.AddPictureDownloads();
         builder.AddApiV2();
         builder.AddApiDescription();
         builder.AddApiAccess();

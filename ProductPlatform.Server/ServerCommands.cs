@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Operating;
 using ProductPlatform.Server.Platform;
 using Command = System.CommandLine.Command;
@@ -56,7 +56,7 @@ internal static class ServerCommands
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
                 (_, token) => NightlyBackup.RunAsync(InstalledPlatform.OpenRunning(), token)
             ),
-            CopyCommands.Create(),
+            OffSiteCommands.Create(),
             RestoreCommand.Create(),
             CreateConfirmLive(),
             CreateUpgrade(),

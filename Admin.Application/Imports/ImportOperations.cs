@@ -1,4 +1,4 @@
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data.Uploads;
 using Admin.Importing.Planning;
 using Admin.Languages;
@@ -32,7 +32,7 @@ public sealed class ImportOperations(
     KnownProductsReader catalogue,
     ProductImporter importer,
     StoredUploads uploads,
-    CopyOrders copies,
+    DownloadOrders copies,
     AuditLog audit
 )
 {
@@ -84,10 +84,10 @@ public sealed class ImportOperations(
             plan = await PlanAsync(actor, request.Table, request.Existing, token);
             var hasPreview = request.Table.Settings.HasPreview;
             var isConfirmed = !hasPreview || request.Confirms(plan);
-            var isComplete = plan.Drafts.Any() && (plan.Wrong == 0 || request.SkipsWrongRows);
+            var isComplete = plan.Products.Any() && (plan.Wrong == 0 || request.SkipsWrongRows);
             // If a complete plan isn't saved, a product has changed at the last moment.
             isOutdated = hasPreview && (!isConfirmed || isComplete);
-            return isConfirmed && isComplete ? [.. plan.Drafts] : null;
+            return isConfirmed && isComplete ? [.. plan.Products] : null;
         }
     }
 
@@ -129,6 +129,6 @@ public sealed class ImportOperations(
             .ProductHistory.Where(entry => entry.ChangedAt == result.At && entry.Actor == actor.Name)
             .Select(entry => entry.ProductId)
             .ToListAsync(CancellationToken.None);
-        return await copies.AddAsync(actor, saved.Concat(plan.Drafts.Select(draft => draft.Id).OfType<int>()), CancellationToken.None);
+        return await copies.AddAsync(actor, saved.Concat(plan.Products.Select(draft => draft.Id).OfType<int>()), CancellationToken.None);
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Admin.Application.Pictures;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data.Pictures;
 using Admin.Importing.Fields;
 using Admin.Importing.Planning;
@@ -9,7 +9,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Imports;
 
-public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, CopyOrders copies)
+public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, DownloadOrders copies)
 {
     /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
     private const int ValuesPerQuery = 500;

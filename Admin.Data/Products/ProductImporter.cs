@@ -103,11 +103,11 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     private async Task<int?> ChangeAsync(ImportedProduct[] drafts, ProductJournal journal, CancellationToken cancellationToken)
     {
         var products = await db.LockProductsAsync(Array.ConvertAll(drafts, draft => draft.Id!.Value), cancellationToken);
-        var pairs = products.Zip(drafts, (product, draft) => (Product: product, Draft: draft)).ToList();
-        if (products.Count < drafts.Length || pairs.Exists(pair => pair.Draft.Condition?.Invoke(pair.Product.ToSnapshot()) == false))
+        var pairs = products.Zip(drafts, (product, draft) => (Product: product, After: draft)).ToList();
+        if (products.Count < drafts.Length || pairs.Exists(pair => pair.After.Condition?.Invoke(pair.Product.ToSnapshot()) == false))
             return null;
 
-        var changed = pairs.FindAll(pair => pair.Draft.Changes(pair.Product.ToSnapshot()));
+        var changed = pairs.FindAll(pair => pair.After.Changes(pair.Product.ToSnapshot()));
         foreach (var (product, draft) in changed)
             journal.Update(product, draft.ApplyTo(product.Content), draft.IsHidden);
 

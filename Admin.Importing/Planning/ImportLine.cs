@@ -21,7 +21,7 @@ public enum RowOutcome
 
 /// <summary>What an import does with one filled row.</summary>
 /// <param name="Draft">The product to add or to change. It's incomplete for rows that aren't imported.</param>
-public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct Draft)
+public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct After)
 {
     /// <summary>The current product; null for a new one.</summary>
     public ProductSnapshot? Before { get; init; }
@@ -38,9 +38,9 @@ public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct 
 
     public bool IsImported => Outcome is RowOutcome.Added or RowOutcome.Changed or RowOutcome.Unchanged;
 
-    public bool BecomesVisible => IsImported && Before is { IsHidden: true } && Draft.IsHidden == false;
+    public bool BecomesVisible => IsImported && Before is { IsHidden: true } && After.IsHidden == false;
 
-    public bool BecomesHidden => IsImported && Before is { IsHidden: false } && Draft.IsHidden == true;
+    public bool BecomesHidden => IsImported && Before is { IsHidden: false } && After.IsHidden == true;
 
     /// <summary>What an outdated file would take back without the user's intent.</summary>
     public IEnumerable<string> FindReversals()
@@ -48,9 +48,9 @@ public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct 
         if (!IsImported || Before?.Content is not { } before)
             yield break;
 
-        if (Draft.Content.Display.GetAvailability() < before.Display.GetAvailability())
+        if (After.Content.Display.GetAvailability() < before.Display.GetAvailability())
             yield return T("Offered again");
-        if (before.Details.GetPricing().IsReduced is var wasReduced && wasReduced != Draft.Content.Details.GetPricing().IsReduced)
+        if (before.Details.GetPricing().IsReduced is var wasReduced && wasReduced != After.Content.Details.GetPricing().IsReduced)
             yield return wasReduced ? T("Sale ends") : T("Sale starts");
     }
 
@@ -58,8 +58,8 @@ public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct 
         Outcome switch
         {
             RowOutcome.Added => T("Add"),
-            RowOutcome.Changed => T("Change #{0}", Draft.Id),
-            RowOutcome.Unchanged => T("#{0} unchanged", Draft.Id),
+            RowOutcome.Changed => T("Change #{0}", After.Id),
+            RowOutcome.Unchanged => T("#{0} unchanged", After.Id),
             _ => T("Skip"),
         };
 

@@ -22,8 +22,8 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
     public IReadOnlyList<Question> Questions { get; init; } = [];
 
     /// <summary>In the order in which new products are added.</summary>
-    public IEnumerable<ImportedProduct> Drafts =>
-        Table.Products.Join(Lines.Where(line => line.IsImported), row => row.Number, line => line.Number, (_, line) => line.Draft);
+    public IEnumerable<ImportedProduct> Products =>
+        Table.Products.Join(Lines.Where(line => line.IsImported), row => row.Number, line => line.Number, (_, line) => line.After);
 
     /// <summary>Whether the user must choose the column with the titles. A file that changes products by their SKUs needs none.</summary>
     public bool NeedsTitles => !Table.HasTitles && Existing == 0;
@@ -41,9 +41,9 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
 
     public int Warned => Lines.Count(line => line.Warnings.Count > 0);
 
-    public int SoldOut => Drafts.Count(draft => draft.Content.Display.SoldOut);
+    public int SoldOut => Products.Count(draft => draft.Content.Display.SoldOut);
 
-    public int Featured => Drafts.Count(draft => draft.Content.Display.Featured is not null);
+    public int Featured => Products.Count(draft => draft.Content.Display.Featured is not null);
 
     public int Count(RowOutcome outcome) => Lines.Count(line => line.Outcome == outcome);
 
@@ -60,13 +60,13 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
         hash.AppendData(BitConverter.GetBytes(Originals));
         foreach (var line in Lines.Where(line => line.Outcome is RowOutcome.Added or RowOutcome.Changed))
         {
-            var (before, after) = (line.Before?.Content, line.Draft.Content);
+            var (before, after) = (line.Before?.Content, line.After.Content);
             object?[] values =
             [
                 line.Number,
-                line.Draft.Id,
-                line.Draft.IsHidden,
-                before is null ? line.Draft.InitialLikes : null,
+                line.After.Id,
+                line.After.IsHidden,
+                before is null ? line.After.InitialLikes : null,
                 .. ProductValue.ReduceToChanges(before ?? ProductContent.Empty, after),
             ];
             hash.AppendData(JsonSerializer.SerializeToUtf8Bytes(values));

@@ -4,7 +4,7 @@ namespace Main.Api.Likes;
 
 /// <param name="Stamp">The value of the cookie that confirms the cached hearts; null if the browser is no visitor.</param>
 /// <param name="Count">The number of those products that are in the shop.</param>
-internal sealed record HeartCopy(string? Stamp, IReadOnlyCollection<int> Products, int Count);
+internal sealed record CachedHearts(string? Stamp, IReadOnlyCollection<int> Products, int Count);
 
 /// <summary>Provides the hearts that a browser adds to the shared pages.</summary>
 internal static class HeartEndpoints
@@ -15,17 +15,17 @@ internal static class HeartEndpoints
         app.MapGetAndHead("/hearts.css", GetStylesAsync).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<HeartCopy>> GetCopyAsync(HttpContext context, Hearts hearts)
+    private static async Task<Ok<CachedHearts>> GetCopyAsync(HttpContext context, Hearts hearts)
     {
         var products = await ReadAsync(context, hearts);
         if (HeartCookies.MayHaveLikes(context))
         {
             var inShop = await hearts.ListAsync(context);
-            return TypedResults.Ok(new HeartCopy(HeartCookies.MarkCopy(context.Response), products, inShop.Count));
+            return TypedResults.Ok(new CachedHearts(HeartCookies.MarkCopy(context.Response), products, inShop.Count));
         }
 
         HeartCookies.DiscardCopy(context);
-        return TypedResults.Ok(new HeartCopy(null, products, 0));
+        return TypedResults.Ok(new CachedHearts(null, products, 0));
     }
 
     /// <summary>For a visitor who has turned off JavaScript: fills the hearts of this shared page, and makes the server render the next ones.</summary>

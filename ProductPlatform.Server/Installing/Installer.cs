@@ -1,5 +1,5 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
@@ -69,7 +69,7 @@ internal static class Installer
         }
         else if (Release.Current is null)
         {
-            CopySetup.BeginNewShop();
+            OffSiteSetup.BeginNewShop();
         }
 
         Progress.Step("Preparing the databases");
@@ -181,7 +181,7 @@ internal static class Installer
               Shop       {site.Shop}{DescribeAliases(site.ShopAliases)}
               Dashboard  {site.Dashboard}/admin{DescribeAliases(site.AdminAliases)}
               Status     sudo productplatform status
-              Copies     {(CopySettings.Find()?.Keys.Repository ?? CopyAdvice)}
+              Copies     {(OffSiteSettings.Find()?.Keys.Repository ?? CopyAdvice)}
               Alerts     {DescribeAlerts(platform.Settings, site.Email)}
               Steps      {site.Dashboard}/admin/help/server
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using Command = System.CommandLine.Command;
 
@@ -33,7 +33,7 @@ internal static class RestoreCommand
             async (parse, token) =>
             {
                 var download = parse.GetValue(from) is { } repository
-                    ? await CopyDownload.RunAsync(RepositoryAddress.Parse(repository), parse.GetValue(copy), token)
+                    ? await OffSiteDownload.RunAsync(RepositoryAddress.Parse(repository), parse.GetValue(copy), token)
                     : null;
                 Progress.Step("Verifying the backup");
                 var backup = download?.Backup ?? await Backup.OpenAsync(parse.GetValue(folder)!, token);

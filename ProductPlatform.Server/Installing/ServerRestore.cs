@@ -1,5 +1,5 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 
@@ -10,7 +10,7 @@ internal static class ServerRestore
 {
     /// <param name="backup">A backup that is verified.</param>
     /// <param name="download">The copy from which the backup comes, if any.</param>
-    public static async Task RunAsync(Backup backup, CopyDownload? download, RestoreOptions options, CancellationToken cancellationToken)
+    public static async Task RunAsync(Backup backup, OffSiteDownload? download, RestoreOptions options, CancellationToken cancellationToken)
     {
         var isInstalled = Release.Current is not null;
         var found = await RecoverServersAsync(isInstalled, options, cancellationToken);
@@ -78,7 +78,7 @@ internal static class ServerRestore
         }
 
         // The copy tells the repository what this server was restored from.
-        if (CopySettings.Find() is { } copies && (copies.WaitsFor is not null || copies.Keys.Repository == download?.Keys.Repository))
+        if (OffSiteSettings.Find() is { } copies && (copies.WaitsFor is not null || copies.Keys.Repository == download?.Keys.Repository))
             await ContinueCopiesAsync(platform, cancellationToken);
 
         Progress.End();
@@ -99,14 +99,14 @@ internal static class ServerRestore
 
     private static async Task SearchPicturesAsync(
         InstalledPlatform platform,
-        CopyDownload? download,
+        OffSiteDownload? download,
         PictureSearch search,
         CancellationToken cancellationToken
     )
     {
         await search.TakeFromFolderAsync(platform.Options.BackupFolder, cancellationToken);
-        if ((download?.Keys ?? CopySettings.Find()?.Keys) is { } keys)
-            await CopiedPictures.SearchAsync(new CopyRepository(keys), search, platform.Options.BackupFolder, cancellationToken);
+        if ((download?.Keys ?? OffSiteSettings.Find()?.Keys) is { } keys)
+            await OffSitePictures.SearchAsync(new OffSiteRepository(keys), search, platform.Options.BackupFolder, cancellationToken);
     }
 
     private static async Task<RestoreTarget> FindTargetAsync(
@@ -142,7 +142,7 @@ internal static class ServerRestore
         Progress.Step("Continuing the copies");
         try
         {
-            await Copier.RunAsync(platform, await ServerBackup.CreateAsync(platform, cancellationToken), prunes: false, cancellationToken);
+            await OffSiteUpload.RunAsync(platform, await ServerBackup.CreateAsync(platform, cancellationToken), prunes: false, cancellationToken);
         }
         catch (OperationException exception)
         {

@@ -42,7 +42,7 @@ internal static class Paths
     public const string Replaced = $"{State}/replaced.json";
 
     /// <summary>Where the copies go, with the keys.</summary>
-    public const string CopySettings = $"{Configuration}/copies.json";
+    public const string OffSiteSettings = $"{Configuration}/copies.json";
 
     /// <summary>Has the time of the next search for a successor. It is missing after a boot.</summary>
     public const string SuccessorCheck = $"{Runtime}/successor-check";

@@ -1,4 +1,4 @@
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Servers;
 

@@ -1,5 +1,5 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.Server.Monitoring;
 
@@ -28,7 +28,7 @@ internal static class BackupFindings
     {
         try
         {
-            return DescribeCopy(CopySettings.Find(), CopyStatus.Read(), options, now);
+            return DescribeCopy(OffSiteSettings.Find(), OffSiteStatus.Read(), options, now);
         }
         catch (OperationException exception)
         {
@@ -37,7 +37,7 @@ internal static class BackupFindings
     }
 
     /// <summary>A missing copy is only a note, because the owner may have another way. A copy that is set up must work.</summary>
-    public static Finding DescribeCopy(CopySettings? settings, CopyStatus status, ServerOptions options, DateTimeOffset now)
+    public static Finding DescribeCopy(OffSiteSettings? settings, OffSiteStatus status, ServerOptions options, DateTimeOffset now)
     {
         const string subject = "Copy";
         if (settings is { WaitsFor: { } host })

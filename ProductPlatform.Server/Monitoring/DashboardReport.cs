@@ -1,4 +1,4 @@
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
@@ -26,7 +26,7 @@ internal static class DashboardReport
         if (held is null)
             return;
 
-        var copies = CopyStatus.Read();
+        var copies = OffSiteStatus.Read();
         var report = new
         {
             Time = TimeProvider.System.GetUtcNow(),

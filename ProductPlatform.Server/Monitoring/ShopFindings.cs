@@ -1,4 +1,4 @@
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.Server.Monitoring;
 

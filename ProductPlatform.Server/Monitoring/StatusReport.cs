@@ -1,6 +1,6 @@
 using ProductPlatform.Mail;
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;

@@ -1,5 +1,5 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Servers;
 
@@ -11,11 +11,11 @@ internal static class LiveConfirmation
     public static async Task RunAsync(bool skipsDns, CancellationToken cancellationToken)
     {
         var platform = InstalledPlatform.OpenRunning();
-        var settings = CopySettings.Find();
+        var settings = OffSiteSettings.Find();
         if (settings is { WaitsFor: { } host } && host != platform.Site.Host)
             throw new OperationException($"This server has a trial of {host} under another name, so it can't be the live shop.");
 
-        var series = CopySeries.Open(platform.Site.Host);
+        var series = OffSiteSeries.Open(platform.Site.Host);
         var copies = await ListAsync(settings, cancellationToken);
         var succession = new Succession(copies);
         var successor = LiveShop.ReadSuccessor() ?? succession.FindSuccessor(series);
@@ -47,17 +47,17 @@ internal static class LiveConfirmation
 
         Progress.Step("Making a backup and a copy, from which the other server learns it");
         var backup = await ServerBackup.CreateIfWholeAsync(platform, cancellationToken);
-        await Copier.RunAsync(platform, backup, prunes: false, cancellationToken);
+        await OffSiteUpload.RunAsync(platform, backup, prunes: false, cancellationToken);
         Progress.End();
         Console.WriteLine("Turn off the other server.");
     }
 
     /// <summary>A repository that fails must not keep the live shop silent. The copy reports it afterward.</summary>
-    private static async Task<List<Copy>> ListAsync(CopySettings? settings, CancellationToken cancellationToken)
+    private static async Task<List<OffSiteBackup>> ListAsync(OffSiteSettings? settings, CancellationToken cancellationToken)
     {
         try
         {
-            return settings is null ? [] : await new CopyRepository(settings.Keys).ListAsync(cancellationToken);
+            return settings is null ? [] : await new OffSiteRepository(settings.Keys).ListAsync(cancellationToken);
         }
         catch (ResticException)
         {

@@ -1,5 +1,5 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Operating;
@@ -48,7 +48,7 @@ internal static class NightlyBackup
         {
             // This has a status of its own, so its failure doesn't count as one of the backup.
             if (backup is not null)
-                await Copier.RunAsync(platform, backup, prunes: mayDelete, cancellationToken);
+                await OffSiteUpload.RunAsync(platform, backup, prunes: mayDelete, cancellationToken);
         }
     }
 
@@ -64,7 +64,7 @@ internal static class NightlyBackup
                 .WithArguments(["-c", "eval \"$COPY_COMMAND\"", "sh", backup.Folder])
                 .WithEnvironmentVariables(variables => variables.Set("COPY_COMMAND", command))
                 .RunAsync(timeout.Token);
-            (CopyStatus.Read() with { LastCommand = backup.Time }).Save();
+            (OffSiteStatus.Read() with { LastCommand = backup.Time }).Save();
         }
         catch (OperationException exception)
         {

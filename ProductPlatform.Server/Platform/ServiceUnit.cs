@@ -66,7 +66,7 @@ internal sealed record ServiceUnit(Release Release, IReadOnlyDictionary<string, 
     private string SendingLines =>
         $"""
             Environment=Sending__HoldFile={Paths.Replaced}
-            ExecStartPre=-+/bin/sh -c 'test -e {Paths.SuccessorCheck} || test ! -e {Paths.CopySettings} || exec {Release.Launcher} {SuccessorCommand}'
+            ExecStartPre=-+/bin/sh -c 'test -e {Paths.SuccessorCheck} || test ! -e {Paths.OffSiteSettings} || exec {Release.Launcher} {SuccessorCommand}'
 
             """;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.IO.Compression;
 using System.Security.Cryptography;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.TestEnvironment;
 using SavedBackup = ProductPlatform.Operations.Backups.Backup;
 
@@ -15,15 +15,15 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
 
     // restic doesn't count back from a time in the future.
     private static readonly DateTimeOffset Today = new(2026, 3, 20, 3, 0, 0, TimeSpan.Zero);
-    private static readonly CopySeries Shop = new("shop.example-1");
+    private static readonly OffSiteSeries Shop = new("shop.example-1");
     private static readonly CancellationToken None = CancellationToken.None;
 
     private readonly TemporaryData _data = new();
     private readonly byte[] _photo = RandomNumberGenerator.GetBytes(PhotoBytes);
 
-    private CopyKeys Keys => new(Path.Combine(_data.Folder, "my copies"), "Ofen-und-Glasur", new Dictionary<string, string>());
+    private OffSiteKeys Keys => new(Path.Combine(_data.Folder, "my copies"), "Ofen-und-Glasur", new Dictionary<string, string>());
 
-    private CopyRepository Copies => new(Keys, _data.Folder);
+    private OffSiteRepository Copies => new(Keys, _data.Folder);
 
     public async Task InitializeAsync()
     {
@@ -44,8 +44,8 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
         await Copies.AddAsync(backup, Shop, None);
         await File.WriteAllTextAsync(backup.GetPath("pictures/vase.webp"), "damaged");
 
-        var copy = CopyChoice.Choose(await Copies.ListAsync(None), id: null);
-        var fetched = await CopyDownload.FetchAsync(Copies, copy, Path.GetDirectoryName(backup.Folder)!, None);
+        var copy = OffSiteChoice.Choose(await Copies.ListAsync(None), id: null);
+        var fetched = await OffSiteDownload.FetchAsync(Copies, copy, Path.GetDirectoryName(backup.Folder)!, None);
 
         Assert.InRange(ListFiles().Sum(file => file.Length), PhotoBytes, PhotoBytes * 1.1);
         Assert.Equal((backup, "1.3.0+0123abc", "1.3.0+0123abc"), (fetched, fetched.Version, copy.Version));
@@ -56,7 +56,7 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
     public async Task A_server_keeps_recent_and_monthly_copies_and_all_those_of_other_servers()
     {
         foreach (var days in (int[])[41, 40])
-            await Copies.AddAsync(CreateBackup(days), new CopySeries("shop.example-lost"), None);
+            await Copies.AddAsync(CreateBackup(days), new OffSiteSeries("shop.example-lost"), None);
         foreach (var days in (int[])[60, 31, 30, 15, 13, 0])
             await Copies.AddAsync(CreateBackup(days), Shop, None);
 
@@ -71,7 +71,7 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
         var start = new ProcessStartInfo("restic", ["backup", "--stdin", "--quiet", "--no-cache", $"--repo={Keys.Repository}"])
         {
             RedirectStandardInput = true,
-            Environment = { [CopyKeys.PasswordVariable] = Keys.Password },
+            Environment = { [OffSiteKeys.PasswordVariable] = Keys.Password },
         };
         using var other = Process.Start(start)!;
         await Eventually.IsTrueAsync(() => Task.FromResult(ListFiles("locks").Any(file => file.Name.Length == 64)), "restic has its lock");
@@ -90,7 +90,7 @@ public sealed class CopyRepositoryTests : IAsyncLifetime, IDisposable
     {
         await Copies.AddAsync(CreateBackup(daysAgo: 0), Shop, None);
         await Copies.ReadBackAsync(Shop, None);
-        var stranger = new CopyRepository(Keys with { Password = "Ofen-und-Ton" }, _data.Folder);
+        var stranger = new OffSiteRepository(Keys with { Password = "Ofen-und-Ton" }, _data.Folder);
         var largest = ListFiles("data").MaxBy(file => file.Length)!;
         largest.IsReadOnly = false;
         await File.WriteAllBytesAsync(largest.FullName, new byte[largest.Length]);

@@ -3,7 +3,7 @@ using Admin.Data.Products;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
@@ -74,12 +74,12 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
     public async Task A_restore_takes_missing_pictures_from_earlier_backups_and_copies_and_names_the_others()
     {
         Requires.Program("restic");
-        var keys = new CopyKeys(Path.Combine(_platform.Files.Folder, "copies"), "Ofen-und-Glasur", new Dictionary<string, string>());
-        var copies = new CopyRepository(keys, _platform.Files.Folder);
+        var keys = new OffSiteKeys(Path.Combine(_platform.Files.Folder, "copies"), "Ofen-und-Glasur", new Dictionary<string, string>());
+        var copies = new OffSiteRepository(keys, _platform.Files.Folder);
         await copies.CreateAsync(None);
         await AddProductAsync("Copied", 'a');
         var copied = await _platform.BackUpAsync();
-        await copies.AddAsync(copied, new CopySeries("lost"), None);
+        await copies.AddAsync(copied, new OffSiteSeries("lost"), None);
         Directory.Delete(copied.Folder, recursive: true);
         await AddProductAsync("Saved", 'b', isInGallery: true);
         var damagedProduct = await AddProductAsync("Damaged", 'c', isInGallery: true);
@@ -88,13 +88,13 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
             await File.WriteAllTextAsync(local.GetPath($"pictures/{Name(damaged)}.webp"), "damaged");
         Directory.Delete(_platform.PictureFolder, recursive: true);
         var latest = await _platform.BackUpAsync();
-        await copies.AddAsync(latest, new CopySeries("lost"), None);
+        await copies.AddAsync(latest, new OffSiteSeries("lost"), None);
 
         await using var other = await Scenario.CreateAsync();
         await using var target = new ScenarioPlatform(other);
         var restoration = new Operations.Backups.Restoration(target, latest, TextWriter.Null)
         {
-            SearchPicturesAsync = (search, token) => CopiedPictures.SearchAsync(copies, search, target.BackupFolder, token),
+            SearchPicturesAsync = (search, token) => OffSitePictures.SearchAsync(copies, search, target.BackupFolder, token),
         };
         await restoration.RunAsync(None);
 

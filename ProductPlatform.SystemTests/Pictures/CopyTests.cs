@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data;
 using Admin.Data.Pictures;
 using Admin.Data.Products;
@@ -23,7 +23,7 @@ public sealed class CopyTests : IAsyncLifetime
     private PictureHost _host = null!;
     private Visitor _staff = null!;
 
-    private CopyOptions Copying => _dashboard.App.Services.GetRequiredService<IOptions<CopyOptions>>().Value;
+    private DownloadOptions Copying => _dashboard.App.Services.GetRequiredService<IOptions<DownloadOptions>>().Value;
 
     public async Task InitializeAsync()
     {
@@ -35,7 +35,7 @@ public sealed class CopyTests : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        Copying.AllowedHosts = new CopyOptions().AllowedHosts;
+        Copying.AllowedHosts = new DownloadOptions().AllowedHosts;
         _staff.Dispose();
         await _dashboard.DisposeAsync();
         await _host.DisposeAsync();
@@ -134,8 +134,8 @@ public sealed class CopyTests : IAsyncLifetime
         {
             // The running service sees the order only after the commit, when it is already taken.
             var db = services.GetRequiredService<AdminDbContext>();
-            var past = new FakeTimeProvider(DateTimeOffset.UtcNow - PictureCopies.Lease);
-            var killed = new PictureCopies(db, past);
+            var past = new FakeTimeProvider(DateTimeOffset.UtcNow - DownloadQueue.Lease);
+            var killed = new DownloadQueue(db, past);
             await db.InTransactionAsync(
                 async token =>
                 {
@@ -168,14 +168,14 @@ public sealed class CopyTests : IAsyncLifetime
     public async Task A_download_has_a_deadline()
     {
         using var downloader = new PictureDownloader(
-            Options.Create(new CopyOptions { AllowedHosts = "127.0.0.0/8", Timeout = TimeSpan.FromSeconds(1) })
+            Options.Create(new DownloadOptions { AllowedHosts = "127.0.0.0/8", Timeout = TimeSpan.FromSeconds(1) })
         );
 
-        var failure = await Assert.ThrowsAsync<CopyException>(() =>
+        var failure = await Assert.ThrowsAsync<DownloadException>(() =>
             downloader.DownloadAsync(new Uri(_host.GetAddress("held/9.png")), Stream.Null, default)
         );
 
-        Assert.Equal(CopyFault.TimedOut, failure.Fault);
+        Assert.Equal(DownloadFault.TimedOut, failure.Fault);
     }
 
     private async Task OrderAsync(int id) => Assert.Equal(302, await _staff.PostStatusAsync(Copies, ("id", $"{id}")));

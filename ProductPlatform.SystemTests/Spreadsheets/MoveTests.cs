@@ -1,5 +1,5 @@
 using Admin.Application.Pictures;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -90,12 +90,12 @@ public sealed class MoveTests : IAsyncLifetime
     {
         internal const string Address = "https://second.example";
 
-        private readonly CopyOptions _copying;
+        private readonly DownloadOptions _copying;
         private readonly StorefrontOptions _shop;
 
         internal SecondShopSettings(IServiceProvider services)
         {
-            _copying = services.GetRequiredService<IOptions<CopyOptions>>().Value;
+            _copying = services.GetRequiredService<IOptions<DownloadOptions>>().Value;
             _shop = services.GetRequiredService<IOptions<StorefrontOptions>>().Value;
             _copying.AllowedHosts = "localhost,127.0.0.1";
             _shop.Address = Address;
@@ -103,7 +103,7 @@ public sealed class MoveTests : IAsyncLifetime
 
         public void Dispose()
         {
-            _copying.AllowedHosts = new CopyOptions().AllowedHosts;
+            _copying.AllowedHosts = new DownloadOptions().AllowedHosts;
             _shop.Address = null;
         }
     }

@@ -74,7 +74,7 @@ public sealed partial class HttpCacheTests(MainApiFixture main) : IClassFixture<
                 Assert.Empty(await ReadHeartsAsync(visitor, language));
                 using var like = await visitor.Http.PostAsync($"/products/{product}/like", null);
                 Assert.Equal([$"{product}"], await ReadHeartsAsync(visitor, language));
-                Assert.Equal([product], (await visitor.Http.GetFromJsonAsync<HeartCopy>("/hearts"))!.Products);
+                Assert.Equal([product], (await visitor.Http.GetFromJsonAsync<CachedHearts>("/hearts"))!.Products);
                 Assert.Empty(await ReadHeartsAsync(visitor, language));
                 Assert.Equal([$"{product}"], await ReadHeartsAsync(visitor, language, "/likes"));
                 using var unlike = await visitor.Http.PostAsync($"/products/{product}/unlike", null);

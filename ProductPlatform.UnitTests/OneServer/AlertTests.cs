@@ -1,7 +1,7 @@
 using ProductPlatform.Server.Backups;
-using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Servers;
 using ProductPlatform.Server.Settings;
 
@@ -11,7 +11,7 @@ namespace ProductPlatform.UnitTests.OneServer;
 public sealed class AlertTests
 {
     private static readonly DateTimeOffset Start = new(2026, 12, 1, 3, 0, 0, TimeSpan.Zero);
-    private static readonly CopySettings Copies = new(new CopyKeys("/mnt/copies", "password", new Dictionary<string, string>()));
+    private static readonly OffSiteSettings Copies = new(new OffSiteKeys("/mnt/copies", "password", new Dictionary<string, string>()));
 
     [Fact]
     public void Lasting_bad_health_sends_one_mail_after_five_minutes() => Assert.Equal([15], Run(Alert.Outage, minute => minute >= 10));
@@ -102,7 +102,7 @@ public sealed class AlertTests
     [InlineData(1, 6, "The bucket is full.", "PROBLEM")]
     public void A_copy_is_a_problem_if_it_is_old_unchecked_or_has_failed(int? hours, int? checkDays, string? problem, string level)
     {
-        var status = new CopyStatus
+        var status = new OffSiteStatus
         {
             LastCopy = Start - (hours * TimeSpan.FromHours(1)),
             LastCheck = Start - (checkDays * TimeSpan.FromDays(1)),
@@ -119,7 +119,7 @@ public sealed class AlertTests
     [Fact]
     public void A_failed_check_of_the_copies_is_reported_with_its_reason()
     {
-        var status = new CopyStatus { IsDamaged = true, Problem = "(restic: pack 6d03a1f2 does not exist)" };
+        var status = new OffSiteStatus { IsDamaged = true, Problem = "(restic: pack 6d03a1f2 does not exist)" };
 
         Assert.Contains(status.Problem, BackupFindings.DescribeCopy(Copies, status, new(), Start).ToString(), StringComparison.Ordinal);
     }
@@ -127,7 +127,7 @@ public sealed class AlertTests
     [Fact]
     public void A_server_without_a_copy_in_another_place_gets_a_note_and_no_problem()
     {
-        var recent = new CopyStatus { LastCopy = Start };
+        var recent = new OffSiteStatus { LastCopy = Start };
         Finding[] findings =
         [
             BackupFindings.DescribeCopy(settings: null, new(), new(), Start),

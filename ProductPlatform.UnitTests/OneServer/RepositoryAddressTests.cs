@@ -1,7 +1,7 @@
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Operations;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.UnitTests.OneServer;
 

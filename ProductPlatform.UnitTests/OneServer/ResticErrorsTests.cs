@@ -1,5 +1,5 @@
 using System.Text.Json;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.UnitTests.OneServer;
 

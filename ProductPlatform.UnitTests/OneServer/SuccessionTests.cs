@@ -1,7 +1,7 @@
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
 using ProductPlatform.Operations.Backups;
-using ProductPlatform.Server.Copies;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
@@ -48,15 +48,15 @@ public sealed class SuccessionTests
     {
         var succession = new Succession([Old("a", 0), Old("b", 1, continues: "a"), Old("c", 2, continues: "b"), Old("a", 3)]);
 
-        Assert.Equal("c", succession.FindSuccessor(new CopySeries("a"))?.Series);
-        Assert.Null(succession.FindSuccessor(new CopySeries("c") { Continues = "b" }));
-        Assert.Null(succession.FindSuccessor(new CopySeries("a") { LiveSince = Day(4), Overruled = ["b", "c"] }));
+        Assert.Equal("c", succession.FindSuccessor(new OffSiteSeries("a"))?.Series);
+        Assert.Null(succession.FindSuccessor(new OffSiteSeries("c") { Continues = "b" }));
+        Assert.Null(succession.FindSuccessor(new OffSiteSeries("a") { LiveSince = Day(4), Overruled = ["b", "c"] }));
     }
 
     [Fact]
     public void A_replaced_server_of_version_1_3_that_goes_on_deleting_its_old_copies_does_not_silence_its_successor()
     {
-        var live = new CopySeries("c") { Continues = "b", LiveSince = Day(10) };
+        var live = new OffSiteSeries("c") { Continues = "b", LiveSince = Day(10) };
 
         Assert.Null(new Succession([Old("a", 0), Old("b", 20, continues: "a")]).FindSuccessor(live));
     }
@@ -66,13 +66,13 @@ public sealed class SuccessionTests
     {
         var succession = new Succession([Old("a", 0), Old("b", 1, continues: "a")]);
 
-        Assert.Equal("b", succession.FindSuccessor(new CopySeries("a") { Continues = "b" })?.Series);
+        Assert.Equal("b", succession.FindSuccessor(new OffSiteSeries("a") { Continues = "b" })?.Series);
     }
 
     private static DateTimeOffset Day(int number) => DateTimeOffset.UnixEpoch.AddDays(number);
 
-    private static Copy Old(string series, int day, string? continues = null) =>
-        new($"{day:x8}", Day(day), series, continues is null ? [Copy.Tag] : [Copy.Tag, $"continues={continues}"]);
+    private static OffSiteBackup Old(string series, int day, string? continues = null) =>
+        new($"{day:x8}", Day(day), series, continues is null ? [OffSiteBackup.Tag] : [OffSiteBackup.Tag, $"continues={continues}"]);
 
     private sealed class History
     {
@@ -80,18 +80,18 @@ public sealed class SuccessionTests
 
         public History() => Servers.Add(Live = AddCopy(new("first")));
 
-        public List<Copy> Copies { get; } = [];
+        public List<OffSiteBackup> Copies { get; } = [];
 
-        public List<CopySeries> Servers { get; } = [];
+        public List<OffSiteSeries> Servers { get; } = [];
 
-        public List<CopySeries> Others { get; } = [];
+        public List<OffSiteSeries> Others { get; } = [];
 
-        public CopySeries Live { get; private set; }
+        public OffSiteSeries Live { get; private set; }
 
         public void Apply(Event kind, int choice)
         {
             var chosen = Servers[choice % Servers.Count];
-            var restored = new CopySeries($"server-{++_day}") { Continues = chosen.Name };
+            var restored = new OffSiteSeries($"server-{++_day}") { Continues = chosen.Name };
             switch (kind)
             {
                 case Event.Night:
@@ -113,9 +113,9 @@ public sealed class SuccessionTests
             }
         }
 
-        private CopySeries AddCopy(CopySeries series)
+        private OffSiteSeries AddCopy(OffSiteSeries series)
         {
-            Copies.Add(new($"{_day:x8}", Day(_day), series.Name, Copy.CreateTags(new Backup("none"), series).Split(',')));
+            Copies.Add(new($"{_day:x8}", Day(_day), series.Name, OffSiteBackup.CreateTags(new Backup("none"), series).Split(',')));
             return series;
         }
     }

@@ -1,5 +1,5 @@
 using System.Net;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using ProductPlatform.Processes.Outbound;
 
 namespace ProductPlatform.UnitTests.Pictures;
@@ -24,9 +24,9 @@ public sealed class PublicAddressTests
     public void The_setting_allows_named_hosts_addresses_and_networks(string host, string address, bool isAllowed) =>
         Assert.Equal(
             isAllowed,
-            new CopyOptions { AllowedHosts = "nas.example, 10.2.0.0/16,fd00::1" }.Allows(host, IPAddress.Parse(address))
+            new DownloadOptions { AllowedHosts = "nas.example, 10.2.0.0/16,fd00::1" }.Allows(host, IPAddress.Parse(address))
         );
 
     [Fact]
-    public void An_entry_with_a_scheme_is_refused() => Assert.Single(new CopyOptions { AllowedHosts = "http://nas" }.Validate(new(this)));
+    public void An_entry_with_a_scheme_is_refused() => Assert.Single(new DownloadOptions { AllowedHosts = "http://nas" }.Validate(new(this)));
 }

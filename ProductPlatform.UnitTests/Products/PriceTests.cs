@@ -87,7 +87,7 @@ public sealed class PriceTests
     {
         var line = Plans.Create(System.Text.Encoding.UTF8.GetBytes($"Name\tPrice\nA\t1,250\nB\t{second}\nC\t{third}")).Lines[0];
 
-        Assert.Equal(expected, line.Draft.Content.Details.Price?.ToString(CultureInfo.InvariantCulture));
+        Assert.Equal(expected, line.After.Content.Details.Price?.ToString(CultureInfo.InvariantCulture));
         Assert.Equal(
             (expected is null, warnings),
             (line.Warnings.Any(text => text.Contains("can mean", StringComparison.Ordinal)), line.Warnings.Count)

@@ -22,7 +22,7 @@ public sealed class AvailabilityImportTests
             var plan = Plan($"SKU|{heading}\nM|{words.Split('|')[(int)wanted]}", new Product { Id = 1, Content = Mug.With(before) });
 
             var line = Assert.Single(plan.Lines);
-            Assert.Equal((Mug.With(wanted), null), (line.Draft.Content, line.Draft.IsHidden));
+            Assert.Equal((Mug.With(wanted), null), (line.After.Content, line.After.IsHidden));
             Assert.Empty(line.Warnings);
         }
     }
@@ -32,6 +32,6 @@ public sealed class AvailabilityImportTests
     [InlineData("SKU|Availability\nM|in stock")]
     public void A_piece_in_stock_stays_reserved(string table) =>
         Assert.True(
-            Assert.Single(Plan(table, new Product { Id = 1, Content = Mug.With(Availability.Reserved) }).Drafts).Content.Display.Reserved
+            Assert.Single(Plan(table, new Product { Id = 1, Content = Mug.With(Availability.Reserved) }).Products).Content.Display.Reserved
         );
 }

@@ -30,7 +30,7 @@ public sealed class DetailImportTests
     [Fact]
     public void A_Shopify_product_without_one_SKU_gets_its_handle()
     {
-        var details = Plan(Shopify).Drafts.Select(draft => draft.Content.Details).ToList();
+        var details = Plan(Shopify).Products.Select(draft => draft.Content.Details).ToList();
 
         Assert.Equal(["M-1", "shirt", "pot"], details.Select(product => product.Sku));
         Assert.Equal(["Cups", "Shirts", null], details.Select(product => product.Category));
@@ -41,7 +41,7 @@ public sealed class DetailImportTests
     [Fact]
     public void A_second_import_changes_nothing()
     {
-        var stored = Plan(Shopify).Drafts.Select((draft, index) => new Product { Id = index + 1, Content = draft.Content });
+        var stored = Plan(Shopify).Products.Select((draft, index) => new Product { Id = index + 1, Content = draft.Content });
 
         Assert.Equal(3, Plan(Shopify, [.. stored]).Count(RowOutcome.Unchanged));
     }
@@ -66,7 +66,7 @@ public sealed class DetailImportTests
                 Category = "Tops, warm",
                 Link = "https://example.com/h",
             },
-            Assert.Single(plan.Drafts).Content.Details
+            Assert.Single(plan.Products).Content.Details
         );
     }
 
@@ -106,7 +106,7 @@ public sealed class DetailImportTests
 
         Assert.False(plan.NeedsTitles);
         Assert.Equal([RowOutcome.Changed, RowOutcome.Wrong, RowOutcome.Wrong], plan.Lines.Select(line => line.Outcome));
-        var changed = Assert.Single(plan.Drafts).Content;
+        var changed = Assert.Single(plan.Products).Content;
         Assert.Equal(("Mug", "/a", 19.9m), (changed.Title, changed.Image, changed.Details.Price));
         Assert.StartsWith("A new product needs a title.", Assert.Single(plan.Lines[1].Errors), StringComparison.Ordinal);
     }
@@ -119,7 +119,7 @@ public sealed class DetailImportTests
         var plan = Plan(text, Stored);
 
         Assert.True(plan.NeedsTitles);
-        Assert.Empty(plan.Drafts);
+        Assert.Empty(plan.Products);
     }
 
     [Theory]
@@ -131,14 +131,14 @@ public sealed class DetailImportTests
 
     [Fact]
     public void Plain_text_with_angle_brackets_stays() =>
-        Assert.Equal("Size <M> & <S>", Plan("Name|Description\nA|Size <M> & <S>").Drafts.Single().Content.Details.Description);
+        Assert.Equal("Size <M> & <S>", Plan("Name|Description\nA|Size <M> & <S>").Products.Single().Content.Details.Description);
 
     [Fact]
     public void Without_a_preview_an_invalid_optional_value_does_not_stop_a_program()
     {
         var plan = Plans.CreateBoth("Name\tPrice\tURL\tReference\nA\ton request\tmug\tx\nB\t5\t\tx", existing: ExistingProducts.UpdateById);
 
-        Assert.Equal([new() { Sku = "x" }, new() { Price = 5 }], plan.Drafts.Select(draft => draft.Content.Details));
+        Assert.Equal([new() { Sku = "x" }, new() { Price = 5 }], plan.Products.Select(draft => draft.Content.Details));
     }
 
     private static ImportPlan Plan(string text, Product[]? stored = null) => Plans.CreateBoth(text.Replace('|', '\t'), stored);

@@ -70,7 +70,7 @@ public sealed class DoubtTests
     {
         var line = Assert.Single(Plan($"Title|Price\nPan|{cell}", new KnownProducts([]), Plans.Preview with { Currency = currency }).Lines);
 
-        Assert.Equal(price, line.Draft.Content.Details.Price?.ToString(CultureInfo.InvariantCulture));
+        Assert.Equal(price, line.After.Content.Details.Price?.ToString(CultureInfo.InvariantCulture));
         Assert.Equal(warnings, line.Warnings.Count);
     }
 
@@ -89,7 +89,7 @@ public sealed class DoubtTests
                 .Lines
         );
 
-        Assert.Equal(23.67m, line.Draft.Content.Details.Price);
+        Assert.Equal(23.67m, line.After.Content.Details.Price);
         Assert.Contains("The currency is €", Assert.Single(line.Warnings), StringComparison.Ordinal);
     }
 
@@ -121,7 +121,7 @@ public sealed class DoubtTests
         var plan = Plan($"Name|{heading}\nBag|{cell}");
 
         Assert.Equal(isWarned, plan.Warnings.Any(warning => warning.Contains($"“{heading}” looks like a state", StringComparison.Ordinal)));
-        Assert.Null(plan.Drafts.Single().IsHidden);
+        Assert.Null(plan.Products.Single().IsHidden);
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class DoubtTests
 
         var plan = Plan("Name|Archived\nBag|Y\nCap|N", new KnownProducts([]), Plans.Preview, new TableChoices(Columns: columns));
 
-        Assert.Equal([true, false], plan.Drafts.Select(draft => draft.IsHidden));
+        Assert.Equal([true, false], plan.Products.Select(draft => draft.IsHidden));
     }
 
     [Theory]
@@ -143,7 +143,7 @@ public sealed class DoubtTests
     {
         var line = Assert.Single(Plan($"Name|{heading}\nBag|{cell}").Lines);
 
-        Assert.Equal((false, 0), (line.Draft.IsHidden ?? false, line.Warnings.Count));
+        Assert.Equal((false, 0), (line.After.IsHidden ?? false, line.Warnings.Count));
     }
 
     public static TheoryData<string, string> InvalidCells =>
@@ -166,7 +166,7 @@ public sealed class DoubtTests
     {
         var line = Assert.Single(Plan($"Name|{heading}\nCandle|{cell}").Lines);
 
-        Assert.Equal((RowOutcome.Added, ProductContent.Blank with { Title = "Candle" }), (line.Outcome, line.Draft.Content));
+        Assert.Equal((RowOutcome.Added, ProductContent.Blank with { Title = "Candle" }), (line.Outcome, line.After.Content));
         Assert.Matches($"^{heading}.*The value isn’t imported.$", Assert.Single(line.Warnings));
     }
 
@@ -179,7 +179,7 @@ public sealed class DoubtTests
             Plan($"Name|SKU|Photo|categories\nSaw|{skus}|/a.jpg;/b.jpg|Default Category/Tools/Saws,Default Category/Sale").Lines
         );
 
-        var content = line.Draft.Content;
+        var content = line.After.Content;
         Assert.Equal(("SAW_1", "/a.jpg", "Saws", 2), (content.Details.Sku, content.Image, content.Details.Category, line.Warnings.Count));
     }
 
@@ -197,7 +197,7 @@ public sealed class DoubtTests
         {
             var line = Assert.Single(Plan(table, jar).Lines);
 
-            Assert.Equal((RowOutcome.Changed, stored), (line.Outcome, line.Draft.Content.Details.Sku));
+            Assert.Equal((RowOutcome.Changed, stored), (line.Outcome, line.After.Content.Details.Sku));
             Assert.Contains("The product keeps its SKU", Assert.Single(line.Warnings), StringComparison.Ordinal);
         }
 
@@ -211,7 +211,7 @@ public sealed class DoubtTests
         var plan = Plan("Title|SKU|Price\nBond|7|1\nSeven|7|2", Stored(1, "Seven", "7"), Stored(2, "Bond", "007"));
 
         Assert.Equal("Changed Bond #2, Changed Seven #1", plan.Describe());
-        Assert.Equal(["007", "7"], plan.Drafts.Select(draft => draft.Content.Details.Sku));
+        Assert.Equal(["007", "7"], plan.Products.Select(draft => draft.Content.Details.Sku));
     }
 
     [Fact]
@@ -230,7 +230,7 @@ public sealed class DoubtTests
 
         Assert.Equal(
             ["Men > Shoes", "Women > Shoes", "men > shoes", "Hats", "Pâtes", "Pâtés"],
-            first.Drafts.Select(draft => draft.Content.Details.Category)
+            first.Products.Select(draft => draft.Content.Details.Category)
         );
         var later = Plan("Name|Category\nB|Women > Shoes", Save(first), Plans.Preview);
         Assert.Equal("Unchanged B #2", later.Describe());
@@ -257,6 +257,6 @@ public sealed class DoubtTests
         var plan = Plan(table, new KnownProducts([Stored(1, "Mug", "M", 3).ToSnapshot()]), Direct);
 
         Assert.Equal(expected, plan.Describe());
-        Assert.DoesNotContain(plan.Drafts, draft => draft.IsHidden == true);
+        Assert.DoesNotContain(plan.Products, draft => draft.IsHidden == true);
     }
 }

@@ -36,7 +36,7 @@ public sealed class ExportSubsetTests
 
             var plan = Plans.Create(await ExportAsync(format, products, fields), products);
 
-            var lines = plan.Lines.Select(line => (line.Outcome, line.Draft.Id, Notes: string.Concat(line.Errors.Concat(line.Warnings))));
+            var lines = plan.Lines.Select(line => (line.Outcome, line.After.Id, Notes: string.Concat(line.Errors.Concat(line.Warnings))));
             Assert.True(
                 lines.SequenceEqual(products.Select(product => (RowOutcome.Unchanged, (int?)product.Id, ""))),
                 $"Run {run}, {string.Join(',', fields.Select(field => field.Name))}: {string.Join(", ", lines)}"
@@ -54,7 +54,7 @@ public sealed class ExportSubsetTests
 
             var plan = Plans.Create(await ExportAsync("csv", products, Shuffle(ProductField.All.Skip(1), random)));
 
-            Assert.Equal(products.Select(product => product.Content), plan.Drafts.Select(draft => draft.Content));
+            Assert.Equal(products.Select(product => product.Content), plan.Products.Select(draft => draft.Content));
         }
     }
 
@@ -64,7 +64,7 @@ public sealed class ExportSubsetTests
     [InlineData("price|id|sku|title\n|1|B-1|Stool", "B-1", null)]
     public void An_edited_part_of_an_export_changes_the_product_with_the_ID(string table, string sku, int? price)
     {
-        var draft = Assert.Single(Tables.Plan(table, Tables.Stored(1, "Bench", "B-1", 5)).Drafts);
+        var draft = Assert.Single(Tables.Plan(table, Tables.Stored(1, "Bench", "B-1", 5)).Products);
 
         Assert.Equal((1, sku, price), (draft.Id, draft.Content.Details.Sku, draft.Content.Details.Price));
     }

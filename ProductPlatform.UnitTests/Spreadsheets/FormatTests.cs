@@ -39,8 +39,8 @@ public sealed class FormatTests
     {
         var pans = Plan("Title|SKU|Price|Handle\nPan|P-24|30|oak\nPan|P-28|35|oak");
 
-        Assert.Equal(["P-24", "P-28"], pans.Drafts.Select(draft => draft.Content.Details.Sku));
-        Assert.Equal([null, null], Plan("Title|Price|Handle\nPan|30|oak\nWok|40|oak").Drafts.Select(draft => draft.Content.Details.Sku));
+        Assert.Equal(["P-24", "P-28"], pans.Products.Select(draft => draft.Content.Details.Sku));
+        Assert.Equal([null, null], Plan("Title|Price|Handle\nPan|30|oak\nWok|40|oak").Products.Select(draft => draft.Content.Details.Sku));
         Assert.Equal("Cups, mugs and glasses", Plan("Title|Category|Parent\nMug|Cups, mugs and glasses|Kitchen").SingleDetails().Category);
     }
 
@@ -83,7 +83,7 @@ public sealed class FormatTests
         var plan = Plan("Handle|Title|Variant Price\nblue-bowl|Bowl|12", Stored(1, "Bowl", sku));
 
         Assert.Equal("Changed Bowl #1", plan.Describe());
-        Assert.Equal((sku ?? "blue-bowl", "blue-bowl"), (plan.SingleDetails().Sku, plan.Drafts.Single().Handle));
+        Assert.Equal((sku ?? "blue-bowl", "blue-bowl"), (plan.SingleDetails().Sku, plan.Products.Single().Handle));
     }
 
     [Theory]
@@ -112,9 +112,9 @@ public sealed class FormatTests
             Plan("Type|SKU|Name|Published|Description\nsimple|S&amp;P|'+Salt &amp; pepper|2|'- [vc_row]Two mills[/vc_row]\\n- oak").Lines
         );
 
-        var content = line.Draft.Content;
+        var content = line.After.Content;
         Assert.Equal(("+Salt & pepper", "S&P", "- Two mills\n- oak"), (content.Title, content.Details.Sku, content.Details.Description));
-        Assert.Equal((true, 0), (line.Draft.IsHidden, line.Warnings.Count));
+        Assert.Equal((true, 0), (line.After.IsHidden, line.Warnings.Count));
     }
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class FormatTests
     [InlineData("'@' key", "'@' key")]
     [InlineData("Size <M> &amp; AT&T", "Size <M> & AT&T")]
     public void A_title_of_any_program_loses_its_markup(string cell, string title) =>
-        Assert.Equal(title, Plan($"Name|Colour\n{cell}|red").Drafts.Single().Content.Title);
+        Assert.Equal(title, Plan($"Name|Colour\n{cell}|red").Products.Single().Content.Title);
 
     [Fact]
     public void A_feed_keeps_its_IDs_and_finds_a_renamed_product()

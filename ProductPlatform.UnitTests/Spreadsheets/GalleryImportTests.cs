@@ -14,7 +14,7 @@ public sealed class GalleryImportTests
     [InlineData("Handle|Title|Image Src|Image Position\nmug|Mug|/b|2\nmug||/c|3\nmug||/a|1")]
     [InlineData("Handle|Title|Image Src|Image Position\nmug|Mug||\nmug||/c|\nmug||/b|2\nmug||/a|1")]
     public void All_pictures_of_a_product_are_imported_in_their_order(string table) =>
-        Assert.Equal(["/a", "/b", "/c"], Assert.Single(Plan(table).Drafts).Content.GetPictures());
+        Assert.Equal(["/a", "/b", "/c"], Assert.Single(Plan(table).Products).Content.GetPictures());
 
     [Fact]
     public void Pictures_beyond_the_eighth_are_left_out_with_a_warning()
@@ -23,7 +23,7 @@ public sealed class GalleryImportTests
             Plan("Name|Photos\nMug|" + string.Join(", ", Enumerable.Range(1, 10).Select(number => $"/{number}"))).Lines
         );
 
-        Assert.Equal("/8", line.Draft.Content.GetPictures().Last());
+        Assert.Equal("/8", line.After.Content.GetPictures().Last());
         Assert.StartsWith("2 of the pictures are left out.", Assert.Single(line.Warnings), StringComparison.Ordinal);
     }
 
@@ -41,7 +41,7 @@ public sealed class GalleryImportTests
             GalleryJson = """["/b"]""",
         };
 
-        Assert.Equal(count, Assert.Single(Plan(table, mug).Drafts).Content.Display.Gallery.Count);
+        Assert.Equal(count, Assert.Single(Plan(table, mug).Products).Content.Display.Gallery.Count);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class GalleryImportTests
     {
         var plan = Plan("handleId|fieldType|name|productImageUrl|collection\np|Product|Candle|a.png;clip;other;b.png|Candles;Gifts, small");
 
-        Assert.Equal(["a.png", "clip", "other", "b.png"], Assert.Single(plan.Drafts).Content.GetPictures());
+        Assert.Equal(["a.png", "clip", "other", "b.png"], Assert.Single(plan.Products).Content.GetPictures());
         Assert.Equal("Candles", plan.SingleDetails().Category);
     }
 
@@ -71,6 +71,6 @@ public sealed class GalleryImportTests
 
         var plan = Plan($"Title|Image\nMug|{address}\nJug|{address}\nCup|{address}", known, Plans.Preview);
 
-        Assert.Equal([copy, address, address], plan.Drafts.Select(draft => draft.Content.Image));
+        Assert.Equal([copy, address, address], plan.Products.Select(draft => draft.Content.Image));
     }
 }

@@ -40,7 +40,7 @@ public sealed class ImportPlanTests
 
     [Fact]
     public void The_picture_of_a_product_is_preferred_to_that_of_its_variant() =>
-        Assert.Equal("/p", Plans.CreateBoth("Title\tVariant image URL\tProduct image URL\nMug\t/v\t/p").Drafts.Single().Content.Image);
+        Assert.Equal("/p", Plans.CreateBoth("Title\tVariant image URL\tProduct image URL\nMug\t/v\t/p").Products.Single().Content.Image);
 
     [Theory]
     [InlineData("Published\tStatus", "TRUE\tactive", false, 0)]
@@ -59,7 +59,7 @@ public sealed class ImportPlanTests
     {
         var line = Assert.Single(Plans.CreateBoth($"Title\t{columns}\nMug\t{values}").Lines);
 
-        Assert.Equal((isHidden, warnings), (line.Draft.IsHidden, line.Warnings.Count));
+        Assert.Equal((isHidden, warnings), (line.After.IsHidden, line.Warnings.Count));
     }
 
     [Theory]
@@ -74,7 +74,7 @@ public sealed class ImportPlanTests
     {
         var line = Assert.Single(Plans.CreateBoth($"Title\tLikes\nMug\t{text}").Lines);
 
-        Assert.Equal(((ulong)likes, warnings), (line.Draft.InitialLikes, line.Warnings.Count));
+        Assert.Equal(((ulong)likes, warnings), (line.After.InitialLikes, line.Warnings.Count));
     }
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class ImportPlanTests
             Assert.All(plan.Lines, line =>
                 Assert.True(line.IsImported || line.Outcome == RowOutcome.Variant || line.Reason is not null || line.Errors.Count > 0)
             );
-            Assert.Distinct(plan.Drafts.Select(draft => draft.Id).OfType<int>());
+            Assert.Distinct(plan.Products.Select(draft => draft.Id).OfType<int>());
             outcomes.UnionWith(plan.Lines.Select(line => line.Outcome));
         }
 

@@ -41,7 +41,7 @@ public sealed class OtherProgramTests
     [InlineData("Status [active/inactive]", "0", true)]
     [InlineData("Product Status", "draft", true)]
     public void A_remark_in_the_heading_does_not_reverse_a_state(string heading, string cell, bool isHidden) =>
-        Assert.Equal(isHidden, Plan($"Name|{heading}\nMug|{cell}").Drafts.Single().IsHidden);
+        Assert.Equal(isHidden, Plan($"Name|{heading}\nMug|{cell}").Products.Single().IsHidden);
 
     [Fact]
     public void The_number_of_a_standard_category_is_no_name()
@@ -167,6 +167,6 @@ public sealed class OtherProgramTests
 
         var plan = Plan(Table, new KnownProducts([Stored(1, "Bowl", "R1").ToSnapshot()]), Direct);
 
-        Assert.Equal(("Added Mug", new ProductContent("Mug", "/m")), (plan.Describe(), plan.Drafts.Single().Content));
+        Assert.Equal(("Added Mug", new ProductContent("Mug", "/m")), (plan.Describe(), plan.Products.Single().Content));
     }
 }

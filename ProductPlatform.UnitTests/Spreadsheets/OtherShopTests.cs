@@ -34,7 +34,7 @@ public sealed class OtherShopTests
                 var moved = PlanAsOtherShop(table, second);
 
                 Assert.Equal(0, moved.Count(RowOutcome.Changed) + moved.Wrong);
-                var added = moved.Drafts.Where(draft => draft.Id is null).Select(draft => draft.Content).ToList();
+                var added = moved.Products.Where(draft => draft.Id is null).Select(draft => draft.Content).ToList();
                 Assert.Equal(first.Skip(samples).Select(product => product.Content), added);
                 added.ForEach(content => second.Add(new Product { Id = second.Count + 1, Content = content }));
                 Assert.Equal(first.Count, PlanAsOtherShop(table, second).Count(RowOutcome.Unchanged));
@@ -69,7 +69,7 @@ public sealed class OtherShopTests
         var line = Assert.Single(Plan(table, desk).Lines);
 
         Assert.Equal(RowOutcome.Added, line.Outcome);
-        Assert.Equal(RowOutcome.Unchanged, Plan(table, desk, new Product { Id = 2, Content = line.Draft.Content }).Lines[0].Outcome);
+        Assert.Equal(RowOutcome.Unchanged, Plan(table, desk, new Product { Id = 2, Content = line.After.Content }).Lines[0].Outcome);
     }
 
     [Fact]

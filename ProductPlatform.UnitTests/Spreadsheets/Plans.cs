@@ -42,8 +42,8 @@ internal static class Plans
         var plan = Create(Encoding.UTF8.GetBytes(text), stored, existing);
         var other = Create(TestWorkbook.From(text), stored, existing);
         Assert.Equal(
-            plan.Lines.Select(line => (line.Number, line.Outcome, line.Draft with { Patch = null, Condition = null })),
-            other.Lines.Select(line => (line.Number, line.Outcome, line.Draft with { Patch = null, Condition = null }))
+            plan.Lines.Select(line => (line.Number, line.Outcome, line.After with { Patch = null, Condition = null })),
+            other.Lines.Select(line => (line.Number, line.Outcome, line.After with { Patch = null, Condition = null }))
         );
         return plan;
     }
@@ -51,6 +51,6 @@ internal static class Plans
     internal static string Describe(this ImportPlan plan) =>
         string.Join(
             ", ",
-            plan.Lines.Select(line => $"{line.Outcome} {line.Draft.Content.Title}{(line.Draft.Id is { } id ? $" #{id}" : "")}")
+            plan.Lines.Select(line => $"{line.Outcome} {line.After.Content.Title}{(line.After.Id is { } id ? $" #{id}" : "")}")
         );
 }

@@ -41,7 +41,7 @@ public sealed class PriceListPropertyTests
 
                     var hasDates = columns.Any(column => column.IsDate);
                     var expected = pieces.Select(piece => (piece.GetPricing(hasDates), IsSoldOut: piece.Stock == 0));
-                    var imported = plan.Drafts.Select(draft => (draft.Content.Details.GetPricing(), draft.Content.Display.SoldOut));
+                    var imported = plan.Products.Select(draft => (draft.Content.Details.GetPricing(), draft.Content.Display.SoldOut));
                     Assert.True(expected.SequenceEqual(imported), $"{table}\ngives {string.Join(", ", imported)}");
                 },
                 count: 1000

@@ -80,7 +80,7 @@ public sealed class QuestionTests
 
         var plan = Plan("Title|Price|Sale price\nA|9|7\nB|5|", new KnownProducts([]), Plans.Preview, new TableChoices(Columns: columns));
 
-        Assert.Equal([7, 5], plan.Drafts.Select(draft => draft.Content.Details.Price));
+        Assert.Equal([7, 5], plan.Products.Select(draft => draft.Content.Details.Price));
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class QuestionTests
     {
         var dutch = Plan("Type|SKU|Naam|Gepubliceerd|Reguliere prijs|Hoofd\nvariable|T|Trui|-1||\nvariation|S|Trui - S|1|40|T");
 
-        Assert.Equal((true, 40), (Assert.Single(dutch.Drafts).IsHidden, dutch.SingleDetails().Price));
+        Assert.Equal((true, 40), (Assert.Single(dutch.Products).IsHidden, dutch.SingleDetails().Price));
         Assert.Contains(
             "drafts become visible",
             Assert.Single(Plan("Type|Name|Julkaistu\nsimple|A|-1").Warnings),
@@ -107,7 +107,7 @@ public sealed class QuestionTests
 
     private static string Describe(ImportPlan plan)
     {
-        var content = Assert.Single(plan.Drafts).Content;
+        var content = Assert.Single(plan.Products).Content;
         var state = content.Display.SoldOut ? " sold" : "";
         return string.Create(CultureInfo.InvariantCulture, $"{content.Details.Price:0.##} {content.Details.FormerPrice:0.##}{state}");
     }

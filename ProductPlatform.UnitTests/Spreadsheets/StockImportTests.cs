@@ -68,7 +68,7 @@ public sealed class StockImportTests
 
         var plan = Plan($"Title|Status\n{string.Join('\n', rows)}\nVase|Sold out");
 
-        Assert.Equal("Vase", Assert.Single(plan.Drafts, draft => draft.Content.Display.SoldOut).Content.Title);
+        Assert.Equal("Vase", Assert.Single(plan.Products, draft => draft.Content.Display.SoldOut).Content.Title);
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class StockImportTests
     {
         var line = Assert.Single(Plan(table, Arranged()).Lines);
 
-        Assert.Equal(isSoldOut, line.Draft.Content.Display.SoldOut);
+        Assert.Equal(isSoldOut, line.After.Content.Display.SoldOut);
         Assert.Equal(table.EndsWith("ask", StringComparison.Ordinal), line.Warnings.Count == 1);
     }
 
@@ -99,7 +99,7 @@ public sealed class StockImportTests
 
         var plan = Plan("Title|Stock in Leeds\nA|1\nB|0", new KnownProducts([]), Plans.Preview, choices);
 
-        Assert.Equal([false, true], plan.Drafts.Select(draft => draft.Content.Display.SoldOut));
+        Assert.Equal([false, true], plan.Products.Select(draft => draft.Content.Display.SoldOut));
         Assert.Empty(plan.Warnings);
     }
 
@@ -111,7 +111,7 @@ public sealed class StockImportTests
     {
         var plan = Plan($"Type|Name|Is featured?\nsimple|A|{cell}", Arranged(before));
 
-        Assert.Equal(after, Assert.Single(plan.Drafts).Content.Display.Featured);
+        Assert.Equal(after, Assert.Single(plan.Products).Content.Display.Featured);
     }
 
     [Theory]
@@ -137,7 +137,7 @@ public sealed class StockImportTests
     {
         var plan = Plan(table);
 
-        Assert.Equal(isSoldOut, Assert.Single(plan.Drafts).Content.Display.SoldOut);
+        Assert.Equal(isSoldOut, Assert.Single(plan.Products).Content.Display.SoldOut);
         Assert.Equal(0, plan.Warned + plan.Warnings.Count);
     }
 }

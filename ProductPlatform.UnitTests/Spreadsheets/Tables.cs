@@ -19,7 +19,7 @@ internal static class Tables
 
     internal static byte[] ToBytes(string table) => Encoding.UTF8.GetBytes("sep=\t\n" + table.Replace('|', '\t'));
 
-    internal static ProductDetails SingleDetails(this ImportPlan plan) => Assert.Single(plan.Drafts).Content.Details;
+    internal static ProductDetails SingleDetails(this ImportPlan plan) => Assert.Single(plan.Products).Content.Details;
 
     internal static Product Stored(int id, string title, string? sku = null, decimal? price = null) =>
         new()
@@ -34,7 +34,7 @@ internal static class Tables
     /// <summary>Returns the catalogue that an import into an empty one creates.</summary>
     internal static KnownProducts Save(ImportPlan plan)
     {
-        var drafts = plan.Drafts.Index().ToList();
+        var drafts = plan.Products.Index().ToList();
         return new KnownProducts([
             .. drafts.Select(draft => new ProductSnapshot(draft.Index + 1, draft.Item.Content, isHidden: false, likes: 0)),
         ])

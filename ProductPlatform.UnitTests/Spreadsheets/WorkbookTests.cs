@@ -22,24 +22,24 @@ public sealed class WorkbookTests
     [InlineData("dd.mm.yyyy", "44197", "01.01.2021")]
     [InlineData("dd.mm.yyyy", "4006381333931", "4006381333931")]
     public void A_title_is_what_the_sheet_shows_with_all_digits(string format, string value, string title) =>
-        Assert.Equal(title, Plan(new() { Format = format }, $"<c s='1'><v>{value}</v></c>").Draft.Content.Title);
+        Assert.Equal(title, Plan(new() { Format = format }, $"<c s='1'><v>{value}</v></c>").After.Content.Title);
 
     [Fact]
     public void Dates_can_count_from_1904() =>
-        Assert.Equal("2021-01-01", Plan(new() { CountsFrom1904 = true }, "<c s='2'><v>42735</v></c>").Draft.Content.Title);
+        Assert.Equal("2021-01-01", Plan(new() { CountsFrom1904 = true }, "<c s='2'><v>42735</v></c>").After.Content.Title);
 
     [Fact]
     public void Formatted_parts_of_a_text_are_joined_without_phonetic_hints()
     {
         var book = new TestWorkbook { SharedStrings = "<si/><si><r><rPr/><t>Oak </t></r><r><t>chair</t></r><rPh><t>x</t></rPh></si>" };
 
-        Assert.Equal("Oak chair", Plan(book, "<c t='s'><v>1</v></c>").Draft.Content.Title);
+        Assert.Equal("Oak chair", Plan(book, "<c t='s'><v>1</v></c>").After.Content.Title);
     }
 
     [Fact]
     public void Likes_are_the_value_of_a_number()
     {
-        Assert.Equal(1250UL, Plan(new() { Format = "0 \"likes\"" }, TextCell("Mug") + "<c/><c s='1'><v>1250</v></c>").Draft.InitialLikes);
+        Assert.Equal(1250UL, Plan(new() { Format = "0 \"likes\"" }, TextCell("Mug") + "<c/><c s='1'><v>1250</v></c>").After.InitialLikes);
         Assert.Equal(
             ["Likes must be a whole number. The value isn’t imported."],
             Plan(new(), TextCell("Mug") + "<c/><c><v>1.125</v></c>").Warnings
@@ -59,7 +59,7 @@ public sealed class WorkbookTests
     [InlineData($"<c t='e'><f>_xlfn.IMAGE(\"{Link}\")</f><v>#VALUE!</v></c>", "A2")]
     public void Only_a_picture_is_the_target_of_a_link(string cell, string linked)
     {
-        var draft = Plan(new(), TextCell("Mug") + cell, linked).Draft;
+        var draft = Plan(new(), TextCell("Mug") + cell, linked).After;
 
         Assert.Equal(("Mug", Link), (draft.Content.Title, draft.Content.Image));
     }

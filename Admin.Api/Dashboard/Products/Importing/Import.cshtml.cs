@@ -1,5 +1,5 @@
 using Admin.Application.Imports;
-using Admin.Application.Pictures.Copying;
+using Admin.Application.Pictures.Downloads;
 using Admin.Data.Shop;
 using Admin.Importing.Columns;
 using Admin.Importing.Planning;
@@ -18,7 +18,7 @@ internal sealed class ImportModel(
     AdminDbContext db,
     ImportFile file,
     ImportOperations imports,
-    CopyOrders copies,
+    DownloadOrders copies,
     ShopStore shop,
     TimeProvider time
 ) : PageModel
@@ -52,7 +52,7 @@ internal sealed class ImportModel(
         Plan is { Wrong: 0, Warned: 0, NeedsTitles: false } || Form.Text is { Length: > MaxEditableLength } ? null : Form.Text;
 
     /// <summary>The number of pictures that the imported products would link from other sites.</summary>
-    internal int CountPicturesElsewhere() => Plan!.Drafts.Sum(draft => draft.Content.GetPictures().Count(copies.IsElsewhere));
+    internal int CountPicturesElsewhere() => Plan!.Products.Sum(draft => draft.Content.GetPictures().Count(copies.IsElsewhere));
 
     /// <summary>Answers the page's script while an import saves.</summary>
     public async Task<IActionResult> OnGetProgressAsync(string? previewed, CancellationToken cancellationToken) =>

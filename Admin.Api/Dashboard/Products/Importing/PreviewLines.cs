@@ -21,7 +21,7 @@ internal static class PreviewLines
     internal static (SheetRow Row, ImportLine Line)? FindExample(ImportPlan plan) =>
         plan
             .Lines.Where(line => line.IsImported)
-            .MaxBy(line => (line.Draft.Content.Details.GetPricing().IsReduced, line.Draft.Content.Details.Price is not null))
+            .MaxBy(line => (line.After.Content.Details.GetPricing().IsReduced, line.After.Content.Details.Price is not null))
             is { } example
             ? (plan.Table.Products.First(row => row.Number == example.Number).Cells, example)
             : null;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Command = System.CommandLine.Command;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>The command <c>copies</c>.</summary>
-internal static class CopyCommands
+internal static class OffSiteCommands
 {
     public static Command Create()
     {
@@ -17,7 +17,7 @@ internal static class CopyCommands
         return new Command("copies", "Keeps an encrypted copy of each backup in another place.")
         {
             new Command("set", "Makes the first copy, and turns on the nightly ones. It asks for the keys.") { target }.Changing(
-                (parse, token) => CopySetup.RunAsync(RepositoryAddress.Parse(parse.GetRequiredValue(target)), token)
+                (parse, token) => OffSiteSetup.RunAsync(RepositoryAddress.Parse(parse.GetRequiredValue(target)), token)
             ),
             new Command("list", "Lists the copies, the oldest first.") { source }.Reading(
                 (parse, token) => ListAsync(parse.GetValue(source), token)
@@ -30,12 +30,12 @@ internal static class CopyCommands
 
     private static async Task<int> ListAsync(string? repository, CancellationToken cancellationToken)
     {
-        var address = repository is null ? CopySettings.Find()?.Keys.Address : RepositoryAddress.Parse(repository);
+        var address = repository is null ? OffSiteSettings.Find()?.Keys.Address : RepositoryAddress.Parse(repository);
         if (address is null)
             throw new OperationException("This server makes no copies. To begin, run: sudo productplatform copies set <repository>");
 
-        var (_, copies) = await CopyListing.ReadAsync(address, cancellationToken);
-        foreach (var line in CopyChoice.Describe(copies, copies, own: CopySeries.Find()?.Name))
+        var (_, copies) = await OffSiteListing.ReadAsync(address, cancellationToken);
+        foreach (var line in OffSiteChoice.Describe(copies, copies, own: OffSiteSeries.Find()?.Name))
             Console.WriteLine(line);
         Console.WriteLine($"Copies in {address.Text}: {copies.Count}");
         return 0;
@@ -43,8 +43,8 @@ internal static class CopyCommands
 
     private static Task TurnOffAsync()
     {
-        CopySettings.Delete();
-        new CopyStatus { LastCommand = CopyStatus.Read().LastCommand }.Save();
+        OffSiteSettings.Delete();
+        new OffSiteStatus { LastCommand = OffSiteStatus.Read().LastCommand }.Save();
         Console.WriteLine("The copies are off. The existing ones stay in their repository. You need their password to use them again.");
         return Task.CompletedTask;
     }

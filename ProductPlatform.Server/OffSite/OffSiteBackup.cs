@@ -1,13 +1,13 @@
 using System.Text.Json.Serialization;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>A backup in the repository. For restic, it is a snapshot, and the name of its series is the host name.</summary>
 /// <param name="Time">The time of the backup.</param>
-/// <remarks>The copies of version 1.3.0 have only the tags for <see cref="Version"/> and <see cref="Continues"/>.</remarks>
-internal sealed record Copy(string Id, DateTimeOffset Time, [property: JsonPropertyName("hostname")] string Series, string[] Tags)
+/// <remarks>The off-site backups of version 1.3.0 have only the tags for <see cref="Version"/> and <see cref="Continues"/>.</remarks>
+internal sealed record OffSiteBackup(string Id, DateTimeOffset Time, [property: JsonPropertyName("hostname")] string Series, string[] Tags)
 {
-    /// <summary>Tells the copies from the snapshots of other programs in the same repository.</summary>
+    /// <summary>Tells the off-site backups from the snapshots of other programs in the same repository.</summary>
     public const string Tag = "productplatform";
 
     private const string VersionTag = "version=";
@@ -22,19 +22,19 @@ internal sealed record Copy(string Id, DateTimeOffset Time, [property: JsonPrope
 
     public string? Version => FindTag(VersionTag);
 
-    /// <inheritdoc cref="CopySeries.Continues"/>
+    /// <inheritdoc cref="OffSiteSeries.Continues"/>
     public string? Continues => FindTag(ContinuesTag);
 
-    /// <inheritdoc cref="CopySeries.Origin"/>
+    /// <inheritdoc cref="OffSiteSeries.Origin"/>
     public string? Origin => FindTag(OriginTag);
 
-    /// <inheritdoc cref="CopySeries.LiveSince"/>
+    /// <inheritdoc cref="OffSiteSeries.LiveSince"/>
     public DateTimeOffset? LiveSince => FindNumber(LiveTag) is { } seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds) : null;
 
     public long? Photos => FindNumber(PhotosTag);
 
     /// <summary>Returns the tags as restic takes them, separated by commas.</summary>
-    public static string CreateTags(Backup backup, CopySeries series)
+    public static string CreateTags(Backup backup, OffSiteSeries series)
     {
         var inventory = backup.ReadInventory();
         (string Prefix, object? Value)[] tags =

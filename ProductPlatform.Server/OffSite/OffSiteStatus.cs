@@ -1,7 +1,7 @@
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>The outcome of the copies, for <c>status</c>.</summary>
-internal sealed record CopyStatus
+/// <summary>The outcome of the off-site backups, for <c>status</c>.</summary>
+internal sealed record OffSiteStatus
 {
     private const string File = $"{Paths.State}/copies.json";
 
@@ -20,11 +20,11 @@ internal sealed record CopyStatus
     /// <summary>Why the latest attempt has failed; null if it hasn't.</summary>
     public string? Problem { get; init; }
 
-    public static CopyStatus Read()
+    public static OffSiteStatus Read()
     {
         try
         {
-            return Files.ReadJson<CopyStatus>(File) ?? new();
+            return Files.ReadJson<OffSiteStatus>(File) ?? new();
         }
         catch (OperationException exception)
         {

@@ -1,9 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using ProductPlatform.Processes.Outbound;
 
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
-internal sealed class CopyOptions : OutboundOptions
+internal sealed class DownloadOptions : OutboundOptions
 {
     internal const string SectionName = "PictureCopies";
 

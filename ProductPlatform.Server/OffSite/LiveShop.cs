@@ -1,6 +1,6 @@
 using ProductPlatform.Server.Servers;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>
 /// Whether this server is the live shop. A replaced one keeps serving, but sends no heartbeat, copy, webhook or weekly mail until the owner
@@ -26,9 +26,9 @@ internal static class LiveShop
 
     public static void EndHold() => Files.Delete(Paths.Replaced);
 
-    /// <summary>Whether this server was restored from a copy, and the shop's name doesn't lead to it. It can then be a trial.</summary>
+    /// <summary>Whether this server was restored from an off-site backup, and the shop's name doesn't lead to it. It can then be a trial.</summary>
     public static async Task<bool> IsWaitingAsync(Site site, CancellationToken cancellationToken) =>
-        CopySettings.Find() is { WaitsFor: { } host } && (host != site.Host || !await HasNameAsync(site, cancellationToken));
+        OffSiteSettings.Find() is { WaitsFor: { } host } && (host != site.Host || !await HasNameAsync(site, cancellationToken));
 
     /// <summary>Whether <c>Server:CopyCommand</c> may run. It could overwrite the files of the live shop.</summary>
     public static async Task<bool> MayCopyAsync(Site site, CancellationToken cancellationToken)
@@ -63,14 +63,14 @@ internal static class LiveShop
     }
 
     /// <summary>Returns the series for the next copy; null if this server is replaced. A restored server becomes live here.</summary>
-    public static async Task<CopySeries?> OpenSeriesAsync(CopyRepository repository, Site site, CancellationToken cancellationToken)
+    public static async Task<OffSiteSeries?> OpenSeriesAsync(OffSiteRepository repository, Site site, CancellationToken cancellationToken)
     {
-        CopySeries.Open(site.Host);
+        OffSiteSeries.Open(site.Host);
         var copies = IsReplaced ? [] : await CheckAsync(repository, timeout: null, cancellationToken);
         if (IsReplaced)
             return null;
 
-        var series = CopySeries.Open(site.Host);
+        var series = OffSiteSeries.Open(site.Host);
         if (series is not { Continues: not null, LiveSince: null })
             return series;
         if (new Succession(copies).FindStart(series.Name) is { } start)
@@ -79,7 +79,7 @@ internal static class LiveShop
     }
 
     /// <summary>Makes this server the latest live one, also if the clock of another is ahead.</summary>
-    public static CopySeries Claim(CopySeries series, DateTimeOffset? other)
+    public static OffSiteSeries Claim(OffSiteSeries series, DateTimeOffset? other)
     {
         var seconds = Math.Max(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(), other?.ToUnixTimeSeconds() + 1 ?? 0);
         return (series with { LiveSince = DateTimeOffset.FromUnixTimeSeconds(seconds) }).Save();
@@ -101,8 +101,8 @@ internal static class LiveShop
     {
         try
         {
-            if (CopySettings.Find() is { WaitsFor: null } settings)
-                await CheckAsync(new CopyRepository(settings.Keys), Timeout, cancellationToken);
+            if (OffSiteSettings.Find() is { WaitsFor: null } settings)
+                await CheckAsync(new OffSiteRepository(settings.Keys), Timeout, cancellationToken);
             return true;
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
@@ -113,11 +113,11 @@ internal static class LiveShop
     }
 
     /// <returns>All copies.</returns>
-    private static async Task<List<Copy>> CheckAsync(CopyRepository repository, TimeSpan? timeout, CancellationToken cancellationToken)
+    private static async Task<List<OffSiteBackup>> CheckAsync(OffSiteRepository repository, TimeSpan? timeout, CancellationToken cancellationToken)
     {
         var copies = await repository.ListWithinAsync(timeout, cancellationToken);
         // The series is read last, because the owner can have confirmed this server meanwhile.
-        if (CopySeries.Find() is { } series && new Succession(copies).FindSuccessor(series) is { } successor)
+        if (OffSiteSeries.Find() is { } series && new Succession(copies).FindSuccessor(series) is { } successor)
             AtomicFile.Write(Paths.Replaced, Files.ToJson(successor));
         return copies;
     }

@@ -1,9 +1,9 @@
 namespace Admin.Data.Pictures;
 
-public sealed record CopyCounts(int Waiting, int Copied, int Failed);
+public sealed record DownloadCounts(int Waiting, int Copied, int Failed);
 
 /// <summary>The queue of pictures to copy. It is a table, so that any replica can work on it, also after a restart.</summary>
-public sealed class PictureCopies(AdminDbContext db, TimeProvider time)
+public sealed class DownloadQueue(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Longer than a download and a conversion can take.</summary>
     public static readonly TimeSpan Lease = TimeSpan.FromMinutes(2);
@@ -74,16 +74,16 @@ public sealed class PictureCopies(AdminDbContext db, TimeProvider time)
                 cancellationToken
             );
 
-    public async Task<CopyCounts> CountAsync(CancellationToken cancellationToken) =>
+    public async Task<DownloadCounts> CountAsync(CancellationToken cancellationToken) =>
         await db
             .PictureCopies.GroupBy(_ => 1)
-            .Select(all => new CopyCounts(
+            .Select(all => new DownloadCounts(
                 all.Count(copy => copy.FinishedAt == null),
                 all.Count(copy => copy.FinishedAt != null && copy.Failure == null),
                 all.Count(copy => copy.Failure != null)
             ))
             .SingleOrDefaultAsync(cancellationToken)
-        ?? new CopyCounts(0, 0, 0);
+        ?? new DownloadCounts(0, 0, 0);
 
     private async Task<int> AddChunkAsync(int[] ids, Func<string, bool> isElsewhere, string actor, CancellationToken cancellationToken)
     {

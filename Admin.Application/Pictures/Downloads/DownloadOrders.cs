@@ -1,10 +1,10 @@
 using Admin.Data.Pictures;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Orders copies of the pictures that products link from other sites.</summary>
-public sealed class CopyOrders(AdminDbContext db, PictureCopies copies, CopyService service, IOptions<StorefrontOptions> storefront)
+public sealed class DownloadOrders(AdminDbContext db, DownloadQueue copies, DownloadService service, IOptions<StorefrontOptions> storefront)
 {
     /// <summary>Whether another site serves a picture. If the shop's address is unknown, each address of an uploaded picture counts as its own.</summary>
     public bool IsElsewhere(string picture) =>
@@ -25,16 +25,16 @@ public sealed class CopyOrders(AdminDbContext db, PictureCopies copies, CopyServ
     }
 }
 
-public static class CopyingExtensions
+public static class DownloadExtensions
 {
-    public static void AddPictureCopying(this IHostApplicationBuilder builder)
+    public static void AddPictureDownloads(this IHostApplicationBuilder builder)
     {
-        builder.AddSettings<CopyOptions>(CopyOptions.SectionName);
-        builder.Services.AddScoped<PictureCopies>();
-        builder.Services.AddScoped<CopyOrders>();
-        builder.Services.AddScoped<PictureCopier>();
+        builder.AddSettings<DownloadOptions>(DownloadOptions.SectionName);
+        builder.Services.AddScoped<DownloadQueue>();
+        builder.Services.AddScoped<DownloadOrders>();
+        builder.Services.AddScoped<PictureReplacer>();
         builder.Services.AddSingleton<PictureDownloader>();
-        builder.Services.AddSingleton<CopyService>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CopyService>());
+        builder.Services.AddSingleton<DownloadService>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<DownloadService>());
     }
 }

@@ -1,10 +1,10 @@
 using Admin.Data.Pictures;
 using ProductPlatform.Database.Jobs;
 
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Works on the pictures to copy. It runs in Admin.Api, which has the libraries that convert pictures.</summary>
-public sealed partial class CopyService(IServiceProvider services, ILogger<CopyService> logger)
+public sealed partial class DownloadService(IServiceProvider services, ILogger<DownloadService> logger)
     : PeriodicJob(services, "picture-copies", firstRun: TimeSpan.Zero, PollInterval)
 {
     /// <summary>Downloads mostly wait. The converter has its own limit, and must keep room for uploads.</summary>
@@ -19,7 +19,7 @@ public sealed partial class CopyService(IServiceProvider services, ILogger<CopyS
 
     protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
-        var orders = await scope.GetRequiredService<PictureCopies>().TakeAsync(Parallelism, cancellationToken);
+        var orders = await scope.GetRequiredService<DownloadQueue>().TakeAsync(Parallelism, cancellationToken);
         var scopes = scope.GetRequiredService<IServiceScopeFactory>();
         await Task.WhenAll(orders.Select(order => CopyAsync(scopes, order, cancellationToken)));
         return orders.Count;
@@ -30,10 +30,10 @@ public sealed partial class CopyService(IServiceProvider services, ILogger<CopyS
         try
         {
             await using var scope = scopes.CreateAsyncScope();
-            var copies = scope.ServiceProvider.GetRequiredService<PictureCopies>();
+            var copies = scope.ServiceProvider.GetRequiredService<DownloadQueue>();
             try
             {
-                var failure = await scope.ServiceProvider.GetRequiredService<PictureCopier>().CopyAsync(order, stopping);
+                var failure = await scope.ServiceProvider.GetRequiredService<PictureReplacer>().CopyAsync(order, stopping);
                 await copies.FinishAsync(order, failure, stopping);
             }
             catch (Exception) when (stopping.IsCancellationRequested)

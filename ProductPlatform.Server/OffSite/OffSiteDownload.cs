@@ -1,23 +1,23 @@
 using ProductPlatform.Server.Backups;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>The first part of <c>restore --from</c>: it makes a copy a backup of this server.</summary>
-internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
+/// <summary>The first part of <c>restore --from</c>: it makes an off-site backup a backup of this server.</summary>
+internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSiteKeys Keys)
 {
-    /// <summary>Names the copies whose changes the chosen one lacks; null if there are none, or if the owner has chosen it.</summary>
+    /// <summary>Names the off-site backups whose changes the chosen one lacks; null if there are none, or if the owner has chosen it.</summary>
     public string? Warning { get; private init; }
 
-    /// <param name="id">The copy that the owner has chosen; null for the latest.</param>
-    public static async Task<CopyDownload> RunAsync(RepositoryAddress address, string? id, CancellationToken cancellationToken)
+    /// <param name="id">The off-site backup that the owner has chosen; null for the latest.</param>
+    public static async Task<OffSiteDownload> RunAsync(RepositoryAddress address, string? id, CancellationToken cancellationToken)
     {
-        var (keys, copies) = await CopyListing.ReadAsync(address, cancellationToken);
-        var copy = CopyChoice.Choose(copies, id);
+        var (keys, copies) = await OffSiteListing.ReadAsync(address, cancellationToken);
+        var copy = OffSiteChoice.Choose(copies, id);
 
         Progress.Step($"Downloading the copy {copy.Describe()}");
         var folder = SettingsFile.Read().Bind<ServerOptions>(ServerOptions.SectionName).BackupFolder;
-        var passedOver = CopyChoice.Describe(id is null ? CopyChoice.FindPassedOver(copies, copy) : [], copies).ToList();
-        return new(await FetchAsync(new CopyRepository(keys), copy, folder, cancellationToken), copy, keys)
+        var passedOver = OffSiteChoice.Describe(id is null ? OffSiteChoice.FindPassedOver(copies, copy) : [], copies).ToList();
+        return new(await FetchAsync(new OffSiteRepository(keys), copy, folder, cancellationToken), copy, keys)
         {
             Warning = passedOver is []
                 ? null
@@ -25,8 +25,8 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
         };
     }
 
-    /// <summary>Stores a copy among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
-    internal static async Task<Backup> FetchAsync(CopyRepository repository, Copy copy, string folder, CancellationToken cancellationToken)
+    /// <summary>Stores an off-site backup among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
+    internal static async Task<Backup> FetchAsync(OffSiteRepository repository, OffSiteBackup copy, string folder, CancellationToken cancellationToken)
     {
         var backup = Backup.Name(folder, copy.Time);
         if (await IsPresentAsync(repository, copy, backup, cancellationToken))
@@ -60,17 +60,17 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
     /// <summary>Stores the keys, unless this server makes copies already. They wait until the shop's name leads here.</summary>
     public async Task KeepKeysAsync(CancellationToken cancellationToken)
     {
-        if (BackupSecrets.FindSite(Backup) is { } site && CopySettings.Find() is null or { WaitsFor: not null })
-            (await CopySettings.CreateAsync(Keys, Backup, cancellationToken) with { WaitsFor = site.Host }).Save();
+        if (BackupSecrets.FindSite(Backup) is { } site && OffSiteSettings.Find() is null or { WaitsFor: not null })
+            (await OffSiteSettings.CreateAsync(Keys, Backup, cancellationToken) with { WaitsFor = site.Host }).Save();
     }
 
-    /// <summary>After the restore, a server with the name of the shop replaces the one of the copy, and uses the same repository.</summary>
+    /// <summary>After the restore, a server with the name of the shop replaces the one of the off-site backup, and uses the same repository.</summary>
     public async Task ContinueSeriesAsync(Site site, CancellationToken cancellationToken)
     {
         if (BackupSecrets.FindSite(Backup)?.Host != site.Host)
             return;
 
-        var series = CopySeries.Open(site.Host) with { Origin = Copy.ShortId };
+        var series = OffSiteSeries.Open(site.Host) with { Origin = Copy.ShortId };
         if (series.Name == Copy.Series)
         {
             series.Save();
@@ -81,7 +81,7 @@ internal sealed record CopyDownload(Backup Backup, Copy Copy, CopyKeys Keys)
         await KeepKeysAsync(cancellationToken);
     }
 
-    private static async Task<bool> IsPresentAsync(CopyRepository repository, Copy copy, Backup backup, CancellationToken cancellationToken)
+    private static async Task<bool> IsPresentAsync(OffSiteRepository repository, OffSiteBackup copy, Backup backup, CancellationToken cancellationToken)
     {
         var checksums = Files.Read(backup.GetPath(Backup.ChecksumFile));
         return checksums.Length > 0

@@ -1,7 +1,7 @@
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Why a picture was not copied, unless a <see cref="PictureFault"/> says it. The names are stored.</summary>
-public enum CopyFault
+public enum DownloadFault
 {
     NotPublic,
     Unreachable,
@@ -18,7 +18,7 @@ public enum CopyFault
     Interrupted,
 }
 
-public sealed class CopyException(CopyFault fault, Exception? cause = null) : Exception(fault.ToString(), cause)
+public sealed class DownloadException(DownloadFault fault, Exception? cause = null) : Exception(fault.ToString(), cause)
 {
-    public CopyFault Fault => fault;
+    public DownloadFault Fault => fault;
 }

@@ -1,4 +1,4 @@
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>A server that has become the live shop after another one.</summary>
 internal sealed record Successor(string Series, DateTimeOffset Since);
@@ -8,9 +8,9 @@ internal sealed record Successor(string Series, DateTimeOffset Since);
 /// live last is the live shop. DNS isn't asked, because a wrong answer would silence the real shop.
 /// </summary>
 /// <param name="copies">All copies, the oldest first.</param>
-internal sealed class Succession(IReadOnlyList<Copy> copies)
+internal sealed class Succession(IReadOnlyList<OffSiteBackup> copies)
 {
-    private readonly ILookup<string, Copy> _series = copies.ToLookup(copy => copy.Series);
+    private readonly ILookup<string, OffSiteBackup> _series = copies.ToLookup(copy => copy.Series);
 
     private readonly List<(string Later, string Earlier)> _links =
     [
@@ -22,7 +22,7 @@ internal sealed class Succession(IReadOnlyList<Copy> copies)
         FindRecordedStart(series) ?? _series[series].FirstOrDefault(copy => copy.Continues is not null)?.Time;
 
     /// <summary>Returns the latest server that has replaced this one; null if none has.</summary>
-    public Successor? FindSuccessor(CopySeries own)
+    public Successor? FindSuccessor(OffSiteSeries own)
     {
         // A restored server that isn't live yet will be the latest of all, unless it has a successor from an earlier life.
         var start = own.LiveSince ?? FindStart(own.Name);
@@ -31,7 +31,7 @@ internal sealed class Succession(IReadOnlyList<Copy> copies)
         var successors =
             from series in FindFamily(own).Except([own.Name])
             let recorded = FindRecordedStart(series)
-            // Version 1.3.0 records no start, and its first copy moves when old ones are deleted. Only its origin is certain.
+            // Version 1.3.0 records no start, and its first off-site backup moves when old ones are deleted. Only its origin is certain.
             where
                 recorded is null || isPending
                     ? descendants.Contains(series) && !own.Overruled.Contains(series)
@@ -40,16 +40,16 @@ internal sealed class Succession(IReadOnlyList<Copy> copies)
         return successors.MaxBy(successor => successor.Since);
     }
 
-    /// <summary>Like the other overload, for a server of which only the copies are known.</summary>
+    /// <summary>Like the other overload, for a server of which only the off-site backups are known.</summary>
     public Successor? FindSuccessor(string series)
     {
         var start = FindRecordedStart(series);
         var earlier = _series.Select(other => other.Key).Where(other => FindStart(other) <= start);
-        return FindSuccessor(new CopySeries(series) { LiveSince = start, Overruled = [.. earlier] });
+        return FindSuccessor(new OffSiteSeries(series) { LiveSince = start, Overruled = [.. earlier] });
     }
 
     /// <summary>Returns the series that restores connect with this one. Other shops and trials can use the same repository.</summary>
-    public HashSet<string> FindFamily(CopySeries own)
+    public HashSet<string> FindFamily(OffSiteSeries own)
     {
         List<(string, string)> links = own.Continues is null ? _links : [.. _links, (own.Name, own.Continues)];
         return Follow(own.Name, links.Concat(links.Select(link => (link.Item2, link.Item1))));

@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 using System.Text.Json.Serialization;
 using ProductPlatform.Processes.CommandLine;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>All that opens a repository.</summary>
-/// <param name="Password">Encrypts the copies.</param>
+/// <param name="Password">Encrypts the off-site backups.</param>
 /// <param name="Access">The variables with which restic signs in to the bucket or the SFTP server.</param>
-internal sealed record CopyKeys(string Repository, string Password, IReadOnlyDictionary<string, string> Access)
+internal sealed record OffSiteKeys(string Repository, string Password, IReadOnlyDictionary<string, string> Access)
 {
     public const string PasswordVariable = "RESTIC_PASSWORD";
     public const string KeyVariable = "AWS_ACCESS_KEY_ID";
@@ -19,7 +19,7 @@ internal sealed record CopyKeys(string Repository, string Password, IReadOnlyDic
     public RepositoryAddress Address => RepositoryAddress.Parse(Repository);
 
     /// <summary>Returns the password and the region, which stay when the owner enters a new key.</summary>
-    public CopyKeys WithoutSignIn() => this with { Access = Access.Where(variable => variable.Key == RegionVariable).ToDictionary() };
+    public OffSiteKeys WithoutSignIn() => this with { Access = Access.Where(variable => variable.Key == RegionVariable).ToDictionary() };
 
     /// <summary>Takes each key from the operator's variables or from the stored ones, or asks for it.</summary>
     public static async Task<Dictionary<string, string>> AskAccessAsync(

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Finds the pictures that a restored backup lacks in the copies, the latest first.</summary>
-internal static class CopiedPictures
+/// <summary>Finds the pictures that a restored backup lacks in the off-site backups, the latest first.</summary>
+internal static class OffSitePictures
 {
-    /// <summary>restic compares each file with each pattern, so it downloads all pictures of a copy if more are wanted.</summary>
+    /// <summary>restic compares each file with each pattern, so it downloads all pictures of an off-site backup if more are wanted.</summary>
     private const int MaxPatterns = 200;
 
     private static readonly string EmptyChecksum = Convert.ToHexStringLower(SHA256.HashData([]));
@@ -13,7 +13,7 @@ internal static class CopiedPictures
     /// <summary>The restore goes on after a failure, and names what is still missing.</summary>
     /// <param name="folder">The folder of the backups, which gets the downloads for a moment.</param>
     public static async Task SearchAsync(
-        CopyRepository repository,
+        OffSiteRepository repository,
         PictureSearch search,
         string folder,
         CancellationToken cancellationToken
@@ -37,8 +37,8 @@ internal static class CopiedPictures
     }
 
     private static async Task TryTakeAsync(
-        CopyRepository repository,
-        Copy copy,
+        OffSiteRepository repository,
+        OffSiteBackup copy,
         PictureSearch search,
         string folder,
         CancellationToken cancellationToken

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 internal enum ResticCause
 {

@@ -1,15 +1,15 @@
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Chooses the copy for a restore. The latest one can be that of an empty shop or of a trial, so it never guesses between series.</summary>
-internal static class CopyChoice
+/// <summary>Chooses the off-site backup for a restore. The latest one can be that of an empty shop or of a trial, so it never guesses between series.</summary>
+internal static class OffSiteChoice
 {
-    /// <summary>After a shop has gone on for this long without the data of a copy, that copy is only named.</summary>
+    /// <summary>After a shop has gone on for this long without the data of an off-site backup, that copy is only named.</summary>
     private static readonly TimeSpan SettlingTime = TimeSpan.FromDays(2);
 
     /// <param name="copies">All copies, the oldest first.</param>
     /// <param name="id">The beginning of the ID that the owner has chosen.</param>
     /// <exception cref="OperationException">No copy fits, or the owner must choose.</exception>
-    public static Copy Choose(List<Copy> copies, string? id)
+    public static OffSiteBackup Choose(List<OffSiteBackup> copies, string? id)
     {
         if (copies is [])
             throw new OperationException("The repository has no copy of a shop. Check its address.");
@@ -43,10 +43,10 @@ internal static class CopyChoice
             );
     }
 
-    /// <summary>Returns the copies of the same shop whose changes no later copy has, except the chosen one.</summary>
-    public static List<Copy> FindPassedOver(List<Copy> copies, Copy chosen)
+    /// <summary>Returns the off-site backups of the same shop whose changes no later copy has, except the chosen one.</summary>
+    public static List<OffSiteBackup> FindPassedOver(List<OffSiteBackup> copies, OffSiteBackup chosen)
     {
-        var family = new Succession(copies).FindFamily(new CopySeries(chosen.Series));
+        var family = new Succession(copies).FindFamily(new OffSiteSeries(chosen.Series));
         var continued = copies
             .GroupBy(copy => copy.Series)
             .SelectMany(series => series.Zip(series.Prepend(null), (copy, previous) => FindParent(copy, previous, copies)))
@@ -56,7 +56,7 @@ internal static class CopyChoice
 
     /// <summary>Returns one line for each shown copy.</summary>
     /// <param name="own">The series of this server.</param>
-    public static IEnumerable<string> Describe(IEnumerable<Copy> shown, List<Copy> copies, string? own = null)
+    public static IEnumerable<string> Describe(IEnumerable<OffSiteBackup> shown, List<OffSiteBackup> copies, string? own = null)
     {
         var succession = new Succession(copies);
         var successors = copies.Select(copy => copy.Series).Distinct().ToDictionary(series => series, succession.FindSuccessor);
@@ -67,13 +67,13 @@ internal static class CopyChoice
         );
     }
 
-    /// <summary>Returns the copy whose data this one continues: the restored one, or else the previous one of its server.</summary>
-    private static Copy? FindParent(Copy copy, Copy? previous, List<Copy> copies)
+    /// <summary>Returns the off-site backup whose data this one continues: the restored one, or else the previous one of its server.</summary>
+    private static OffSiteBackup? FindParent(OffSiteBackup copy, OffSiteBackup? previous, List<OffSiteBackup> copies)
     {
         if (copy.Origin is not null && copy.Origin != previous?.Origin)
             return copies.Find(other => other.ShortId == copy.Origin) ?? previous;
         return previous ?? copies.FindLast(other => other.Series == copy.Continues && other.Time < copy.Time);
     }
 
-    private static string List(List<Copy> shown, List<Copy> copies) => string.Concat(Describe(shown, copies).Select(line => $"\n  {line}"));
+    private static string List(List<OffSiteBackup> shown, List<OffSiteBackup> copies) => string.Concat(Describe(shown, copies).Select(line => $"\n  {line}"));
 }

@@ -1,11 +1,11 @@
 using System.ComponentModel;
 using System.Text;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>Runs a command of restic 0.14 or later. The keys are in its environment, because all users can read arguments.</summary>
 /// <param name="StateFolder">The folder for the script that gives ssh its password.</param>
-internal sealed record Restic(CopyKeys Keys, string StateFolder)
+internal sealed record Restic(OffSiteKeys Keys, string StateFolder)
 {
     /// <summary>restic repeats a failed request for up to 15 minutes, also if the cause is one that lasts.</summary>
     private const int MaxRetries = 3;
@@ -42,7 +42,7 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
                 .WithStandardErrorPipe(PipeTarget.ToDelegate(ReadError))
                 .ExecuteAsync(killing.Token, stopping.Token);
             cancellationToken.ThrowIfCancellationRequested();
-            // restic 0.18 ends with 0 although it has not deleted its lock or a copy.
+            // restic 0.18 ends with 0 although it has not deleted its lock or an off-site backup.
             if (result.IsSuccess && errors.Cause != ResticCause.Undeletable)
                 return output.ToString();
         }
@@ -93,7 +93,7 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
         foreach (var (name, value) in Keys.Access)
             variables[name] = value;
         variables["RESTIC_REPOSITORY"] = Keys.Repository;
-        variables[CopyKeys.PasswordVariable] = Keys.Password;
+        variables[OffSiteKeys.PasswordVariable] = Keys.Password;
         variables["TZ"] = "UTC";
         // /tmp can be in memory.
         variables["TMPDIR"] = "/var/tmp";
@@ -106,7 +106,7 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
         return variables;
     }
 
-    private bool HasSftpPassword => Keys.Access.GetValueOrDefault(CopyKeys.SftpVariable) is { Length: > 0 };
+    private bool HasSftpPassword => Keys.Access.GetValueOrDefault(OffSiteKeys.SftpVariable) is { Length: > 0 };
 
     /// <summary>ssh accepts the server's key at the first connection, and refuses another one later.</summary>
     private string[] CreateSshOption()
@@ -118,7 +118,7 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
 
     private string WritePasswordScript()
     {
-        const string script = $"#!/bin/sh\nprintf '%s\\n' \"${CopyKeys.SftpVariable}\"\n";
+        const string script = $"#!/bin/sh\nprintf '%s\\n' \"${OffSiteKeys.SftpVariable}\"\n";
         var path = Path.Combine(StateFolder, "sftp-password");
         if (Files.Read(path) != script)
             AtomicFile.Write(path, script);
@@ -130,9 +130,9 @@ internal sealed record Restic(CopyKeys Keys, string StateFolder)
         new[]
         {
             Keys.Password,
-            Keys.Access.GetValueOrDefault(CopyKeys.KeyVariable),
-            Keys.Access.GetValueOrDefault(CopyKeys.SecretVariable),
-            Keys.Access.GetValueOrDefault(CopyKeys.SftpVariable),
+            Keys.Access.GetValueOrDefault(OffSiteKeys.KeyVariable),
+            Keys.Access.GetValueOrDefault(OffSiteKeys.SecretVariable),
+            Keys.Access.GetValueOrDefault(OffSiteKeys.SftpVariable),
         }
             .Where(secret => secret?.Length >= SecretMask.MinLength)
             .Aggregate(text, (rest, secret) => rest.Replace(secret!, SecretMask.Mask, StringComparison.Ordinal));

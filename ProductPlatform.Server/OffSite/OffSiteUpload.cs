@@ -1,14 +1,14 @@
 using ProductPlatform.Server.Platform;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Copies a finished backup, checks the repository, and deletes old copies.</summary>
-internal static class Copier
+/// <summary>Copies a finished backup, checks the repository, and deletes old off-site backups.</summary>
+internal static class OffSiteUpload
 {
     /// <summary>A little less than a week, because the time of the nightly backup varies.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromDays(6.5);
 
-    /// <summary>Does nothing if the copies are off. It writes only to the error output, because scripts read the backup's folder.</summary>
+    /// <summary>Does nothing if the off-site backups are off. It writes only to the error output, because scripts read the backup's folder.</summary>
     /// <param name="prunes">False if older copies must stay, for example because the backup lacks pictures.</param>
     public static async Task RunAsync(InstalledPlatform platform, Backup backup, bool prunes, CancellationToken cancellationToken)
     {
@@ -18,7 +18,7 @@ internal static class Copier
             if (await FindActiveAsync(platform.Site, cancellationToken) is not { } settings)
                 return;
 
-            var repository = new CopyRepository(settings.Keys);
+            var repository = new OffSiteRepository(settings.Keys);
             if (await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) is not { } series)
             {
                 await Console.Error.WriteLineAsync($"The backup was not copied. {LiveShop.Refusal}", CancellationToken.None);
@@ -26,7 +26,7 @@ internal static class Copier
             }
 
             await repository.AddAsync(backup, series, cancellationToken);
-            (CopyStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
+            (OffSiteStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
             await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.", CancellationToken.None);
 
             failure = "The backup was copied, but the check of the copies has failed.";
@@ -35,7 +35,7 @@ internal static class Copier
             if (prunes)
                 await repository.PruneAsync(series, platform.Options.KeepDays, cancellationToken);
         }
-        catch (ResticException exception) when (exception.Cause == ResticCause.Locked && CopyStatus.Read().LastCopy == backup.Time)
+        catch (ResticException exception) when (exception.Cause == ResticCause.Locked && OffSiteStatus.Read().LastCopy == backup.Time)
         {
             // The next backup tries again. 'status' reports a check that is overdue.
             await Console.Error.WriteLineAsync($"{failure} {exception.Message}", CancellationToken.None);
@@ -44,23 +44,23 @@ internal static class Copier
         {
             // Catch everything: the owner must learn of every failure.
             var problem = $"{failure} {exception.Message}";
-            (CopyStatus.Read() with { Problem = problem }).Save();
+            (OffSiteStatus.Read() with { Problem = problem }).Save();
             throw new OperationException(problem, exception);
         }
     }
 
-    private static async Task<CopySettings?> FindActiveAsync(Site site, CancellationToken cancellationToken)
+    private static async Task<OffSiteSettings?> FindActiveAsync(Site site, CancellationToken cancellationToken)
     {
-        if (await LiveShop.IsWaitingAsync(site, cancellationToken) || CopySettings.Find() is not { } settings)
+        if (await LiveShop.IsWaitingAsync(site, cancellationToken) || OffSiteSettings.Find() is not { } settings)
             return null;
         if (settings.WaitsFor is not null)
             (settings with { WaitsFor = null }).Save();
         return settings;
     }
 
-    private static async Task CheckIfDueAsync(CopyRepository repository, CancellationToken cancellationToken)
+    private static async Task CheckIfDueAsync(OffSiteRepository repository, CancellationToken cancellationToken)
     {
-        var (status, now) = (CopyStatus.Read(), TimeProvider.System.GetUtcNow());
+        var (status, now) = (OffSiteStatus.Read(), TimeProvider.System.GetUtcNow());
         if (!status.IsDamaged && now - status.LastCheck < CheckInterval)
             return;
 

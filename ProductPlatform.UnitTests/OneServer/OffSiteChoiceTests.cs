@@ -1,7 +1,7 @@
 using ProductPlatform.Operations;
 using ProductPlatform.Operations.Backups;
-using ProductPlatform.Server.Copies;
 using ProductPlatform.Server.Installing;
+using ProductPlatform.Server.OffSite;
 
 namespace ProductPlatform.UnitTests.OneServer;
 
@@ -9,7 +9,7 @@ namespace ProductPlatform.UnitTests.OneServer;
 /// Tests which copy a restore takes. In a history, each word is the copy of a night. "b&lt;a" is one of b, which version 1.3.0 has restored
 /// from a. With "@0", today's version has restored the copy of that night.
 /// </summary>
-public sealed class CopyChoiceTests
+public sealed class OffSiteChoiceTests
 {
     [Theory]
     [InlineData("a a a")]
@@ -21,8 +21,8 @@ public sealed class CopyChoiceTests
     {
         var copies = Create(history);
 
-        Assert.Same(copies[^1], CopyChoice.Choose(copies, id: null));
-        Assert.Empty(CopyChoice.FindPassedOver(copies, copies[^1]));
+        Assert.Same(copies[^1], OffSiteChoice.Choose(copies, id: null));
+        Assert.Empty(OffSiteChoice.FindPassedOver(copies, copies[^1]));
     }
 
     [Theory]
@@ -32,9 +32,9 @@ public sealed class CopyChoiceTests
     {
         var copies = Create(history);
 
-        Assert.Same(copies[^1], CopyChoice.Choose(copies, id: null));
-        Assert.Equal([copies[passedOver]], CopyChoice.FindPassedOver(copies, copies[^1]));
-        Assert.EndsWith("(replaced by b)", CopyChoice.Describe([copies[passedOver]], copies).Single(), StringComparison.Ordinal);
+        Assert.Same(copies[^1], OffSiteChoice.Choose(copies, id: null));
+        Assert.Equal([copies[passedOver]], OffSiteChoice.FindPassedOver(copies, copies[^1]));
+        Assert.EndsWith("(replaced by b)", OffSiteChoice.Describe([copies[passedOver]], copies).Single(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -49,10 +49,10 @@ public sealed class CopyChoiceTests
     {
         var copies = Create(history);
 
-        var refusal = Assert.Throws<OperationException>(() => CopyChoice.Choose(copies, id: null));
+        var refusal = Assert.Throws<OperationException>(() => OffSiteChoice.Choose(copies, id: null));
 
         Assert.Equal([copies[one].ShortId, copies[other].ShortId], refusal.Message.Split('\n')[1..].Select(line => line.Trim()[..8]));
-        Assert.Same(copies[one], CopyChoice.Choose(copies, copies[one].ShortId));
+        Assert.Same(copies[one], OffSiteChoice.Choose(copies, copies[one].ShortId));
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public sealed class CopyChoiceTests
     [InlineData("0000")]
     [InlineData("ffffffff")]
     public void An_ID_must_name_exactly_one_copy(string id) =>
-        Assert.Throws<OperationException>(() => CopyChoice.Choose(Create("a a"), id));
+        Assert.Throws<OperationException>(() => OffSiteChoice.Choose(Create("a a"), id));
 
     [Theory]
     [InlineData("1.10.0+0123abc", "1.9.0+4567def", true)]
@@ -70,27 +70,27 @@ public sealed class CopyChoiceTests
     public void A_backup_of_a_later_version_gets_a_warning(string saved, string own, bool warns) =>
         Assert.Equal(warns, RestoreCommand.DescribeVersion(saved, own)!.StartsWith("Warning", StringComparison.Ordinal));
 
-    private static List<Copy> Create(string history) =>
+    private static List<OffSiteBackup> Create(string history) =>
         [
             .. from night in history.Split(' ').Index()
             let parts = night.Item.Split('@')
             let names = parts[0].Split('<')
             let tags = CreateTags(history, night.Item, names.ElementAtOrDefault(1), parts.ElementAtOrDefault(1))
-            select new Copy($"{night.Index:x8}abcdef", DateTimeOffset.UnixEpoch.AddDays(night.Index), names[0], tags),
+            select new OffSiteBackup($"{night.Index:x8}abcdef", DateTimeOffset.UnixEpoch.AddDays(night.Index), names[0], tags),
         ];
 
     private static string[] CreateTags(string history, string word, string? continues, string? origin)
     {
         if (origin is null)
-            return continues is null ? [Copy.Tag] : [Copy.Tag, $"continues={continues}"];
+            return continues is null ? [OffSiteBackup.Tag] : [OffSiteBackup.Tag, $"continues={continues}"];
 
         var since = DateTimeOffset.UnixEpoch.AddDays(Array.IndexOf(history.Split(' '), word));
-        var series = new CopySeries("unused")
+        var series = new OffSiteSeries("unused")
         {
             Continues = continues,
             Origin = origin.PadLeft(8, '0'),
             LiveSince = continues is null ? null : since,
         };
-        return Copy.CreateTags(new Backup("none"), series).Split(',');
+        return OffSiteBackup.CreateTags(new Backup("none"), series).Split(',');
     }
 }

@@ -2,10 +2,10 @@ using Admin.Data.Pictures;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Copies one picture, and gives the copy to the product in the place of the original.</summary>
-internal sealed class PictureCopier(
+internal sealed class PictureReplacer(
     AdminDbContext db,
     PictureDownloader downloader,
     PictureUploads uploads,
@@ -23,7 +23,7 @@ internal sealed class PictureCopier(
             await ReplaceAsync(order, cancellationToken);
             return null;
         }
-        catch (CopyException exception)
+        catch (DownloadException exception)
         {
             return exception.Fault.ToString();
         }
@@ -57,14 +57,14 @@ internal sealed class PictureCopier(
         }
 
         if (product is null || !product.Content.GetPictures().Contains(copy))
-            throw new CopyException(CopyFault.Changed);
+            throw new DownloadException(DownloadFault.Changed);
     }
 
     private async Task<string> DownloadAsync(PictureCopy order, CancellationToken cancellationToken)
     {
         // A file that ends the process must not do so forever.
         if (order.Attempts >= MaxAttempts)
-            throw new CopyException(CopyFault.Interrupted);
+            throw new DownloadException(DownloadFault.Interrupted);
 
         var options = new FileStreamOptions
         {

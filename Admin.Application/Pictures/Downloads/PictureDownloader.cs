@@ -1,24 +1,24 @@
 using System.Net;
 using ProductPlatform.Processes.Outbound;
 
-namespace Admin.Application.Pictures.Copying;
+namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Downloads pictures from addresses that users supply.</summary>
 internal sealed class PictureDownloader : IDisposable
 {
     private const int MaxRedirects = 5;
 
-    private readonly CopyOptions _options;
+    private readonly DownloadOptions _options;
     private readonly HttpClient _http;
 
-    public PictureDownloader(IOptions<CopyOptions> options)
+    public PictureDownloader(IOptions<DownloadOptions> options)
     {
         _options = options.Value;
         _http = _options.CreateClient();
         _http.DefaultRequestHeaders.Accept.ParseAdd("image/jpeg, image/png, image/webp, image/*;q=0.8");
     }
 
-    /// <exception cref="CopyException">The download has failed.</exception>
+    /// <exception cref="DownloadException">The download has failed.</exception>
     /// <exception cref="PictureException">The file is larger than an upload can be.</exception>
     internal async Task DownloadAsync(Uri address, Stream target, CancellationToken cancellationToken)
     {
@@ -31,12 +31,12 @@ internal sealed class PictureDownloader : IDisposable
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new CopyException(CopyFault.TimedOut, exception);
+            throw new DownloadException(DownloadFault.TimedOut, exception);
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            throw new CopyException(
-                exception.InnerException is HostNotAllowedException ? CopyFault.NotPublic : CopyFault.Unreachable,
+            throw new DownloadException(
+                exception.InnerException is HostNotAllowedException ? DownloadFault.NotPublic : DownloadFault.Unreachable,
                 exception
             );
         }
@@ -48,12 +48,12 @@ internal sealed class PictureDownloader : IDisposable
     {
         if (response.StatusCode != HttpStatusCode.OK)
         {
-            throw new CopyException(
+            throw new DownloadException(
                 response.StatusCode switch
                 {
-                    HttpStatusCode.NotFound or HttpStatusCode.Gone => CopyFault.Missing,
-                    HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => CopyFault.Refused,
-                    _ => CopyFault.HostFailed,
+                    HttpStatusCode.NotFound or HttpStatusCode.Gone => DownloadFault.Missing,
+                    HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => DownloadFault.Refused,
+                    _ => DownloadFault.HostFailed,
                 }
             );
         }
@@ -83,6 +83,6 @@ internal sealed class PictureDownloader : IDisposable
             address = next;
         }
 
-        throw new CopyException(CopyFault.BadRedirect);
+        throw new DownloadException(DownloadFault.BadRedirect);
     }
 }

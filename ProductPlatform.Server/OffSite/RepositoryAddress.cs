@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 internal enum RepositoryKind
 {
@@ -9,7 +9,7 @@ internal enum RepositoryKind
     Folder,
 }
 
-/// <summary>The place of the copies.</summary>
+/// <summary>The place of the off-site backups.</summary>
 /// <param name="Text">The address as restic reads it. It has no secret.</param>
 internal sealed partial record RepositoryAddress(RepositoryKind Kind, string Text)
 {

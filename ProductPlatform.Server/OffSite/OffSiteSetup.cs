@@ -2,10 +2,10 @@ using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.Platform;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
-/// <summary>The command <c>copies set</c>. The previous repository stays in use until the new one has a copy.</summary>
-internal static class CopySetup
+/// <summary>The command <c>copies set</c>. The previous repository stays in use until the new one has an off-site backup.</summary>
+internal static class OffSiteSetup
 {
     /// <summary>Stores a generated password until it is shown, so that an interruption doesn't lose it.</summary>
     private const string UnseenFile = $"{Paths.Configuration}/copies-unfinished.json";
@@ -19,10 +19,10 @@ internal static class CopySetup
         if (LiveShop.IsReplaced)
             throw new OperationException(LiveShop.Refusal);
 
-        var access = await CopyKeys.AskAccessAsync(address, CopySettings.FindKeys(address)?.WithoutSignIn().Access, cancellationToken);
-        await CopyRepository.InstallProgramsAsync(address, cancellationToken);
+        var access = await OffSiteKeys.AskAccessAsync(address, OffSiteSettings.FindKeys(address)?.WithoutSignIn().Access, cancellationToken);
+        await OffSiteRepository.InstallProgramsAsync(address, cancellationToken);
         var keys = await OpenOrCreateAsync(address, access, cancellationToken);
-        var repository = new CopyRepository(keys);
+        var repository = new OffSiteRepository(keys);
         var series = await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken)
             ?? throw new OperationException(LiveShop.Refusal);
         Progress.Step("Writing and deleting a test copy");
@@ -39,10 +39,10 @@ internal static class CopySetup
         var hasOthers = (await repository.ListAsync(cancellationToken)).Exists(copy => copy.Series != series.Name);
         Progress.End();
 
-        var former = CopySettings.Find()?.Keys;
-        var settings = await CopySettings.CreateAsync(keys, backup, cancellationToken);
+        var former = OffSiteSettings.Find()?.Keys;
+        var settings = await OffSiteSettings.CreateAsync(keys, backup, cancellationToken);
         settings.Save();
-        var status = former?.Repository == keys.Repository ? CopyStatus.Read() : new();
+        var status = former?.Repository == keys.Repository ? OffSiteStatus.Read() : new();
         (status with { LastCopy = backup.Time, LastCheck = status.LastCheck ?? backup.Time, Problem = null }).Save();
 
         Console.WriteLine("The first copy is complete. From now on, each nightly backup is copied.");
@@ -58,44 +58,44 @@ internal static class CopySetup
         SetUnseenPassword(address, password: null);
     }
 
-    /// <summary>Gives a new, empty shop its own series, so that it doesn't delete the copies of a shop that was on this server.</summary>
+    /// <summary>Gives a new, empty shop its own series, so that it doesn't delete the off-site backups of a shop that was on this server.</summary>
     public static void BeginNewShop()
     {
-        CopySeries.Forget();
+        OffSiteSeries.Forget();
         LiveShop.EndHold();
-        new CopyStatus().Save();
-        // These are the keys of a restore that didn't happen. Others stay, because they can be the only way to the copies of that shop.
-        if (CopySettings.Find() is { WaitsFor: not null })
-            CopySettings.Delete();
+        new OffSiteStatus().Save();
+        // These are the keys of a restore that didn't happen. Others stay, because they can be the only way to the off-site backups of that shop.
+        if (OffSiteSettings.Find() is { WaitsFor: not null })
+            OffSiteSettings.Delete();
     }
 
-    private static async Task<CopyKeys> OpenOrCreateAsync(
+    private static async Task<OffSiteKeys> OpenOrCreateAsync(
         RepositoryAddress address,
         Dictionary<string, string> access,
         CancellationToken cancellationToken
     )
     {
         Progress.Step($"Opening {address.Text}");
-        var given = CopyKeys.FindGivenPassword();
-        var stored = CopySettings.FindKeys(address)?.Password;
-        var keys = new CopyKeys(address.Text, given ?? stored ?? FindUnseenPassword(address) ?? CopyKeys.CreatePassword(), access);
+        var given = OffSiteKeys.FindGivenPassword();
+        var stored = OffSiteSettings.FindKeys(address)?.Password;
+        var keys = new OffSiteKeys(address.Text, given ?? stored ?? FindUnseenPassword(address) ?? OffSiteKeys.CreatePassword(), access);
         try
         {
-            if (await new CopyRepository(keys).ExistsAsync(cancellationToken))
+            if (await new OffSiteRepository(keys).ExistsAsync(cancellationToken))
                 return keys;
         }
         catch (ResticException exception) when (exception.Cause == ResticCause.WrongPassword && given is null)
         {
             Console.WriteLine("  This place already has a repository.");
-            keys = keys with { Password = await CopyKeys.AskPasswordAsync(cancellationToken) };
-            await new CopyRepository(keys).ListAsync(cancellationToken);
+            keys = keys with { Password = await OffSiteKeys.AskPasswordAsync(cancellationToken) };
+            await new OffSiteRepository(keys).ListAsync(cancellationToken);
             return keys;
         }
 
         Progress.Step("Creating the repository");
         if (given is null && stored is null)
             SetUnseenPassword(address, keys.Password);
-        await new CopyRepository(keys).CreateAsync(cancellationToken);
+        await new OffSiteRepository(keys).CreateAsync(cancellationToken);
         return keys;
     }
 
@@ -116,7 +116,7 @@ internal static class CopySetup
             AtomicFile.WritePrivate(UnseenFile, Files.ToJson(unseen));
     }
 
-    private static void PrintWhatToKeep(CopyKeys keys, bool showsPassword)
+    private static void PrintWhatToKeep(OffSiteKeys keys, bool showsPassword)
     {
         var access = keys.Address.Kind switch
         {
@@ -124,8 +124,8 @@ internal static class CopySetup
             RepositoryKind.Sftp => "the password or the SSH key of the SFTP account",
             _ => "what you need to mount this folder",
         };
-        var region = keys.Access.GetValueOrDefault(CopyKeys.RegionVariable);
-        var sudo = region is null ? "sudo" : $"sudo {CopyKeys.RegionVariable}={PrintedCommands.Quote(region)}";
+        var region = keys.Access.GetValueOrDefault(OffSiteKeys.RegionVariable);
+        var sudo = region is null ? "sudo" : $"sudo {OffSiteKeys.RegionVariable}={PrintedCommands.Quote(region)}";
         Console.WriteLine(
             $"""
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace ProductPlatform.Server.Copies;
+namespace ProductPlatform.Server.OffSite;
 
 /// <summary>The error output of one run of restic. It keeps the line with the cause, however many lines follow it.</summary>
 internal sealed partial class ResticErrors
