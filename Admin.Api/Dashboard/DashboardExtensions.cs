@@ -17,6 +17,9 @@ internal static class DashboardExtensions
 {
     private const string FlashCookie = "flash";
 
+    /// <summary>Every page finds the partial views of these folders by their names.</summary>
+    private static readonly string[] FoldersOfPartialViews = ["Layout", "Notices", "Forms", "Tables", "Graphics", "ProductViews"];
+
     internal static void AddDashboard(this WebApplicationBuilder builder)
     {
         builder
@@ -24,6 +27,11 @@ internal static class DashboardExtensions
             {
                 pages.RootDirectory = "/Dashboard";
                 pages.Conventions.AddFolderRouteModelConvention("/", Prefix);
+            })
+            .AddRazorOptions(razor =>
+            {
+                foreach (var folder in FoldersOfPartialViews)
+                    razor.PageViewLocationFormats.Add($"/Dashboard/{folder}/{{0}}.cshtml");
             })
             .RejectInvalidRequests()
             .RunFormsOnce()

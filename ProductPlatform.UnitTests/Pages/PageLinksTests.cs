@@ -1,4 +1,4 @@
-using Admin.Api.Dashboard.Shared;
+using Admin.Api.Dashboard.Tables;
 
 namespace ProductPlatform.UnitTests.Pages;
 

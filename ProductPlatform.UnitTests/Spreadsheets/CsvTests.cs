@@ -1,5 +1,5 @@
 using System.Text;
-using Admin.Api.Dashboard.Shared;
+using Admin.Api.Dashboard.Tables;
 using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

@@ -2,13 +2,12 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using Microsoft.AspNetCore.Html;
 using Microsoft.AspNetCore.Mvc.Razor;
-using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Mvc.ViewFeatures;
 
 namespace ProductPlatform.Web.Pages;
 
 /// <summary>
-/// A part of a page, in the folder <c>Shared</c> of the pages. For a partial view, MVC would copy the view data, create a buffer and inject
+/// A part of a page, in a folder of partial views that all pages search. For a partial view, MVC would copy the view data, create a buffer and inject
 /// services, which takes longer than rendering a product. A fragment writes to its page, and has no <c>Html</c>, <c>Url</c> or tag helpers.
 /// </summary>
 public abstract class Fragment<TModel> : RazorPage
@@ -45,8 +44,13 @@ public static class Fragments
 
     private static Func<IRazorPage> FindFactory(string name, HttpContext context)
     {
-        var path = $"{context.RequestServices.GetRequiredService<IOptions<RazorPagesOptions>>().Value.RootDirectory}/Shared/{name}.cshtml";
-        return context.RequestServices.GetRequiredService<IRazorPageFactoryProvider>().CreateFactory(path).RazorPageFactory
-            ?? throw new InvalidOperationException($"The file {path} doesn't exist.");
+        var pages = context.RequestServices.GetRequiredService<IRazorPageFactoryProvider>();
+        var paths = context
+            .RequestServices.GetRequiredService<IOptions<RazorViewEngineOptions>>()
+            .Value.PageViewLocationFormats.Where(format => !format.Contains("{1}", StringComparison.Ordinal))
+            .Select(format => format.Replace("{0}", name, StringComparison.Ordinal))
+            .ToList();
+        return paths.Select(path => pages.CreateFactory(path).RazorPageFactory).FirstOrDefault(factory => factory is not null)
+            ?? throw new InvalidOperationException($"None of these files exists: {string.Join(", ", paths)}");
     }
 }
