@@ -1,8 +1,8 @@
-using Admin.Application.Imports;
 using Admin.Application.Lists;
 using Admin.Application.Products;
 using Admin.Application.Products.Bulk;
 using Admin.Application.Shop;
+using Admin.Application.Spreadsheets;
 
 namespace Admin.Application;
 

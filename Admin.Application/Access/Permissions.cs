@@ -42,7 +42,7 @@ public static class Permissions
     /// <summary>A policy for users who can view at least one model. It can't be granted.</summary>
     public const string ViewChanges = "changes.view";
 
-    public static readonly IReadOnlyList<Permission> All =
+    public static readonly IReadOnlyList<PermissionInfo> All =
     [
         new(AddProducts, Translatable("Can add product")),
         new(ChangeProducts, Translatable("Can change product")),
@@ -110,7 +110,7 @@ public static class Permissions
 }
 
 /// <param name="Label">The label, which is translated when it is displayed.</param>
-public sealed record Permission(string Name, string Label)
+public sealed record PermissionInfo(string Name, string Label)
 {
     public string Model { get; } = Name.Split('.')[0];
     public string Action { get; } = Name.Split('.')[1];

@@ -28,9 +28,8 @@ public sealed class CategoryOperations(
         var name = TextRule.Clean(typed ?? "") ?? "";
         InputErrors errors = new();
         var label = T("New name");
-        foreach (
-            var error in name.Length == 0 ? [FieldErrors.Missing(label)] : FieldErrors.ForText(ProductMembers.Category.Rule, label, name)
-        )
+        var faults = name.Length == 0 ? [FieldErrors.Missing(label)] : FieldErrors.ForText(ProductMembers.Category.Rule, label, name);
+        foreach (var error in faults)
             errors.Add("name", error);
         return new Renaming(name, errors, errors.IsEmpty ? await db.InTransactionAsync(SaveAsync, cancellationToken) : null);
 

@@ -1,5 +1,4 @@
 using Admin.Data.Shop;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Shop;
 

@@ -209,7 +209,9 @@ public sealed class CredentialOperations(
             state.NeedsPassword
             && await credentials.FindPasswordErrorAsync(proof.Client, account, proof.Password, cancellationToken) is { } error
         )
+        {
             return IdentityResults.Refuse("current", error);
+        }
 
         return state.NeedsCode
             ? await credentials.ApplyWithCodeAsync(

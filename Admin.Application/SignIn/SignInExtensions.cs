@@ -15,7 +15,7 @@ public static class SignInExtensions
         builder.Services.AddScoped<ProviderProfiles>();
 
         builder.Services.AddScoped<PasswordLinkSender>();
-        builder.Services.AddSingleton<PasswordLinkQueue>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<PasswordLinkQueue>());
+        builder.Services.AddSingleton<PasswordLinkRequests>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<PasswordLinkRequests>());
     }
 }

@@ -93,7 +93,9 @@ public sealed class WebhookOperations(AdminDbContext db, WebhookStore store, Aud
                     webhook.FindBlocking(await store.ListAttemptsAsync(id, cancellationToken)) is not { } failed
                     || failed.MessageId != messageId
                 )
+                {
                     return false;
+                }
 
                 webhook.SkipFailed();
                 Record(actor, AuditPhrase.WebhookSkipped, webhook, failed.GetName());

@@ -1,5 +1,3 @@
-using ProductPlatform.Catalogue;
-
 namespace Admin.Data.Import;
 
 /// <summary>Imports products with their IDs. Existing and deleted products are not changed.</summary>

@@ -1,5 +1,4 @@
 using ProductPlatform.Catalogue;
-using ProductPlatform.Search;
 
 namespace Admin.Data.Products;
 

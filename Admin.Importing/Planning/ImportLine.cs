@@ -20,7 +20,7 @@ public enum RowOutcome
 }
 
 /// <summary>What an import does with one filled row.</summary>
-/// <param name="Draft">The product to add or to change. It's incomplete for rows that aren't imported.</param>
+/// <param name="After">The product to add or to change. It's incomplete for rows that aren't imported.</param>
 public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct After)
 {
     /// <summary>The current product; null for a new one.</summary>

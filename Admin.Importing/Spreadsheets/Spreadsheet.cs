@@ -21,7 +21,7 @@ public abstract class Spreadsheet : IDisposable
             : new TextFile(file, cancellationToken);
     }
 
-    public virtual void Dispose() { }
+    public virtual void Dispose() => GC.SuppressFinalize(this);
 
     protected static SpreadsheetException UnknownFormat() =>
         new(T("This file is not a spreadsheet. Choose an Excel workbook (.xlsx), or save it as CSV UTF-8."));

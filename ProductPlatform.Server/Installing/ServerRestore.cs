@@ -142,7 +142,12 @@ internal static class ServerRestore
         Progress.Step("Continuing the copies");
         try
         {
-            await OffSiteUpload.RunAsync(platform, await ServerBackup.CreateAsync(platform, cancellationToken), prunes: false, cancellationToken);
+            await OffSiteUpload.RunAsync(
+                platform,
+                await ServerBackup.CreateAsync(platform, cancellationToken),
+                prunes: false,
+                cancellationToken
+            );
         }
         catch (OperationException exception)
         {

@@ -113,7 +113,11 @@ internal static class LiveShop
     }
 
     /// <returns>All copies.</returns>
-    private static async Task<List<OffSiteBackup>> CheckAsync(OffSiteRepository repository, TimeSpan? timeout, CancellationToken cancellationToken)
+    private static async Task<List<OffSiteBackup>> CheckAsync(
+        OffSiteRepository repository,
+        TimeSpan? timeout,
+        CancellationToken cancellationToken
+    )
     {
         var copies = await repository.ListWithinAsync(timeout, cancellationToken);
         // The series is read last, because the owner can have confirmed this server meanwhile.

@@ -75,5 +75,6 @@ internal static class OffSiteChoice
         return previous ?? copies.FindLast(other => other.Series == copy.Continues && other.Time < copy.Time);
     }
 
-    private static string List(List<OffSiteBackup> shown, List<OffSiteBackup> copies) => string.Concat(Describe(shown, copies).Select(line => $"\n  {line}"));
+    private static string List(List<OffSiteBackup> shown, List<OffSiteBackup> copies) =>
+        string.Concat(Describe(shown, copies).Select(line => $"\n  {line}"));
 }

@@ -26,7 +26,12 @@ internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSit
     }
 
     /// <summary>Stores an off-site backup among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
-    internal static async Task<Backup> FetchAsync(OffSiteRepository repository, OffSiteBackup copy, string folder, CancellationToken cancellationToken)
+    internal static async Task<Backup> FetchAsync(
+        OffSiteRepository repository,
+        OffSiteBackup copy,
+        string folder,
+        CancellationToken cancellationToken
+    )
     {
         var backup = Backup.Name(folder, copy.Time);
         if (await IsPresentAsync(repository, copy, backup, cancellationToken))
@@ -81,7 +86,12 @@ internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSit
         await KeepKeysAsync(cancellationToken);
     }
 
-    private static async Task<bool> IsPresentAsync(OffSiteRepository repository, OffSiteBackup copy, Backup backup, CancellationToken cancellationToken)
+    private static async Task<bool> IsPresentAsync(
+        OffSiteRepository repository,
+        OffSiteBackup copy,
+        Backup backup,
+        CancellationToken cancellationToken
+    )
     {
         var checksums = Files.Read(backup.GetPath(Backup.ChecksumFile));
         return checksums.Length > 0

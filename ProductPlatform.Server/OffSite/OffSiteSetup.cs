@@ -19,7 +19,11 @@ internal static class OffSiteSetup
         if (LiveShop.IsReplaced)
             throw new OperationException(LiveShop.Refusal);
 
-        var access = await OffSiteKeys.AskAccessAsync(address, OffSiteSettings.FindKeys(address)?.WithoutSignIn().Access, cancellationToken);
+        var access = await OffSiteKeys.AskAccessAsync(
+            address,
+            OffSiteSettings.FindKeys(address)?.WithoutSignIn().Access,
+            cancellationToken
+        );
         await OffSiteRepository.InstallProgramsAsync(address, cancellationToken);
         var keys = await OpenOrCreateAsync(address, access, cancellationToken);
         var repository = new OffSiteRepository(keys);

@@ -134,8 +134,8 @@ public sealed class CopyTests : IAsyncLifetime
         {
             // The running service sees the order only after the commit, when it is already taken.
             var db = services.GetRequiredService<AdminDbContext>();
-            var past = new FakeTimeProvider(DateTimeOffset.UtcNow - DownloadQueue.Lease);
-            var killed = new DownloadQueue(db, past);
+            var past = new FakeTimeProvider(DateTimeOffset.UtcNow - PendingDownloads.Lease);
+            var killed = new PendingDownloads(db, past);
             await db.InTransactionAsync(
                 async token =>
                 {

@@ -2,7 +2,6 @@ using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Fixtures.Typing;
-using ProductPlatform.Web.Pages;
 
 namespace ProductPlatform.SystemTests.Shop;
 

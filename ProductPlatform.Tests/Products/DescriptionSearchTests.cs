@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Products;
 

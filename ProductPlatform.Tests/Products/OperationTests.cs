@@ -1,10 +1,10 @@
 using Admin.Application.Access;
-using Admin.Application.Imports;
 using Admin.Application.Lists;
 using Admin.Application.Pictures;
 using Admin.Application.Products;
 using Admin.Application.Products.Bulk;
 using Admin.Application.Shop;
+using Admin.Application.Spreadsheets;
 using Admin.Data;
 using Admin.Data.Shop;
 using Admin.Data.Users;

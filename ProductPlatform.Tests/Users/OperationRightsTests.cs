@@ -150,9 +150,11 @@ public sealed class OperationRightsTests(DashboardFixture dashboard) : IClassFix
         where TOperations : notnull
     {
         foreach (var call in calls)
+        {
             await dashboard.WithAsync(services =>
                 Assert.ThrowsAsync<ForbiddenException>(() => call(services.GetRequiredService<TOperations>()))
             );
+        }
     }
 
     private async Task<Actor> AddActorAsync(params string[] permissions)

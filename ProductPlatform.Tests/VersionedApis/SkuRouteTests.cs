@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Transactions;

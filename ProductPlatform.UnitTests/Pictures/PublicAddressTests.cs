@@ -28,5 +28,6 @@ public sealed class PublicAddressTests
         );
 
     [Fact]
-    public void An_entry_with_a_scheme_is_refused() => Assert.Single(new DownloadOptions { AllowedHosts = "http://nas" }.Validate(new(this)));
+    public void An_entry_with_a_scheme_is_refused() =>
+        Assert.Single(new DownloadOptions { AllowedHosts = "http://nas" }.Validate(new(this)));
 }

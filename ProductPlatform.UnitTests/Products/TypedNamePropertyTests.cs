@@ -1,7 +1,6 @@
 using System.Text;
 using Admin.Api.Dashboard.Products.Uploading;
 using Admin.Api.Dashboard.TextPages;
-using Admin.Data.Products;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;

@@ -1,5 +1,4 @@
 using System.Text;
-using Admin.Api.Dashboard.Tables;
 using Admin.Importing.Spreadsheets;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

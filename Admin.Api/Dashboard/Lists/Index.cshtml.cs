@@ -1,6 +1,5 @@
 using Admin.Application.Lists;
 using Admin.Data.Lists;
-using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Lists;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using Admin.Api.Dashboard.Products;
 using Admin.Application.Shop;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;

@@ -1,6 +1,5 @@
 using Admin.Application.Shop;
 using Admin.Data.Shop;
-using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;
 

@@ -1,4 +1,3 @@
-using Admin.Api.Dashboard.Settings;
 using Admin.Application.Shop;
 using Admin.Data.Seeding;
 using Admin.Data.Shop;

@@ -1,7 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Settings;
 using Admin.Application.Shop;
-using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Shop;

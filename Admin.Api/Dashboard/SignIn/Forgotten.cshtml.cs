@@ -1,5 +1,4 @@
 using Admin.Application.SignIn;
-using Admin.Importing.Fields;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Admin.Api.Dashboard.SignIn;
@@ -7,7 +6,7 @@ namespace Admin.Api.Dashboard.SignIn;
 /// <summary>Sends a link for a new password. The response is the same whether the account exists or not.</summary>
 [AllowAnonymous]
 [EnableRateLimiting(RateLimits.SignIns)]
-internal sealed class ForgottenModel(PasswordLinks links, PasswordLinkQueue requests) : PageModel
+internal sealed class ForgottenModel(PasswordLinks links, PasswordLinkRequests requests) : PageModel
 {
     [BindProperty]
     public string? Username { get; set; }

@@ -93,14 +93,18 @@ internal sealed class EditModel(AdminDbContext db, ShopStore shop, PageOperation
         var picture = isDeletion ? null : await TakePictureAsync(cancellationToken);
         PageOutcome? outcome = null;
         if (then is "preview" or "photo")
+        {
             Merge(await shop.ReadAsync(cancellationToken), await db.FindPageAsync(form.Id, cancellationToken), then, picture);
+        }
         else
+        {
             outcome = await pages.EditAsync(
                 this.Actor,
                 form.Id,
                 (identity, found) => Merge(identity, found, then, picture),
                 cancellationToken
             );
+        }
 
         if (isDeletion && _saved is null)
             return this.Missing(List, T("This page no longer exists."));

@@ -23,7 +23,9 @@ internal sealed class AddModel(TokenOperations tokens) : PageModel
             !ModelState.IsValid
             || ModelState.Accept(await tokens.AddAsync(this.Actor, Name, Scope, Days, cancellationToken)) is not { } added
         )
+        {
             return Page();
+        }
 
         Name = added.Token.Name;
         Key = added.Key;

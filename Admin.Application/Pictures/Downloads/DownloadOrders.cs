@@ -4,7 +4,12 @@ using ProductPlatform.Catalogue;
 namespace Admin.Application.Pictures.Downloads;
 
 /// <summary>Orders copies of the pictures that products link from other sites.</summary>
-public sealed class DownloadOrders(AdminDbContext db, DownloadQueue copies, DownloadService service, IOptions<StorefrontOptions> storefront)
+public sealed class DownloadOrders(
+    AdminDbContext db,
+    PendingDownloads copies,
+    DownloadService service,
+    IOptions<StorefrontOptions> storefront
+)
 {
     /// <summary>Whether another site serves a picture. If the shop's address is unknown, each address of an uploaded picture counts as its own.</summary>
     public bool IsElsewhere(string picture) =>
@@ -30,7 +35,7 @@ public static class DownloadExtensions
     public static void AddPictureDownloads(this IHostApplicationBuilder builder)
     {
         builder.AddSettings<DownloadOptions>(DownloadOptions.SectionName);
-        builder.Services.AddScoped<DownloadQueue>();
+        builder.Services.AddScoped<PendingDownloads>();
         builder.Services.AddScoped<DownloadOrders>();
         builder.Services.AddScoped<PictureReplacer>();
         builder.Services.AddSingleton<PictureDownloader>();

@@ -19,7 +19,7 @@ public sealed partial class DownloadService(IServiceProvider services, ILogger<D
 
     protected override async Task<int> RunAsync(IServiceProvider scope, CancellationToken cancellationToken)
     {
-        var orders = await scope.GetRequiredService<DownloadQueue>().TakeAsync(Parallelism, cancellationToken);
+        var orders = await scope.GetRequiredService<PendingDownloads>().TakeAsync(Parallelism, cancellationToken);
         var scopes = scope.GetRequiredService<IServiceScopeFactory>();
         await Task.WhenAll(orders.Select(order => CopyAsync(scopes, order, cancellationToken)));
         return orders.Count;
@@ -30,7 +30,7 @@ public sealed partial class DownloadService(IServiceProvider services, ILogger<D
         try
         {
             await using var scope = scopes.CreateAsyncScope();
-            var copies = scope.ServiceProvider.GetRequiredService<DownloadQueue>();
+            var copies = scope.ServiceProvider.GetRequiredService<PendingDownloads>();
             try
             {
                 var failure = await scope.ServiceProvider.GetRequiredService<PictureReplacer>().CopyAsync(order, stopping);

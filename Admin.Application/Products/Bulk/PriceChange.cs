@@ -1,5 +1,4 @@
 using Admin.Importing.Fields;
-using Admin.Languages;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products.Bulk;

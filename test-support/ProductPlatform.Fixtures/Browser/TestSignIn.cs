@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Admin.Api.Access;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Application.Access;
 using Microsoft.AspNetCore.Authentication;

@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Products.Bulk;
 using Admin.Application.Products;
-using Admin.Importing.Fields;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
 

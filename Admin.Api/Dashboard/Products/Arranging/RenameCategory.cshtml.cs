@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Shop;
-using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 

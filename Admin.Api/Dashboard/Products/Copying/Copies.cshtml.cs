@@ -29,7 +29,7 @@ internal sealed record FailedDownload(int ProductId, string? Title, string Addre
 
 /// <summary>Orders copies of the selected products' pictures, and shows the progress and the failures of all copies.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class CopiesModel(AdminDbContext db, DownloadQueue copies, DownloadOrders orders) : PageModel
+internal sealed class CopiesModel(AdminDbContext db, PendingDownloads copies, DownloadOrders orders) : PageModel
 {
     private const int MaxListed = 500;
 

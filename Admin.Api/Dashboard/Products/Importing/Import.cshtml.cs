@@ -1,5 +1,5 @@
-using Admin.Application.Imports;
 using Admin.Application.Pictures.Downloads;
+using Admin.Application.Spreadsheets;
 using Admin.Data.Shop;
 using Admin.Importing.Columns;
 using Admin.Importing.Planning;

@@ -1,4 +1,4 @@
-using Admin.Application.Imports;
+using Admin.Application.Spreadsheets;
 using Admin.Data.Uploads;
 using Admin.Importing.Spreadsheets;
 

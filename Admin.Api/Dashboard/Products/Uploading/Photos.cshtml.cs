@@ -1,6 +1,6 @@
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.Products.Revisions;
-using Admin.Application.Imports;
+using Admin.Application.Spreadsheets;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;

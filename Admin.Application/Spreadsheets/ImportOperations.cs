@@ -4,7 +4,7 @@ using Admin.Importing.Planning;
 using Admin.Languages;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Application.Imports;
+namespace Admin.Application.Spreadsheets;
 
 /// <summary>A table to import, and what its sender has decided.</summary>
 /// <param name="Existing">Null for the default, which depends on whether there is a preview.</param>

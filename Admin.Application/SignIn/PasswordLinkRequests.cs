@@ -8,7 +8,7 @@ namespace Admin.Application.SignIn;
 public sealed record PasswordLinkRequest(string Name, string Page, string Address, CultureInfo Language);
 
 /// <summary>Sends password links in the background, so that the response time doesn't reveal whether an account exists.</summary>
-public sealed partial class PasswordLinkQueue(IServiceScopeFactory scopes, TimeProvider time, ILogger<PasswordLinkQueue> logger)
+public sealed partial class PasswordLinkRequests(IServiceScopeFactory scopes, TimeProvider time, ILogger<PasswordLinkRequests> logger)
     : BackgroundService
 {
     private const int MaxWaiting = 100;

@@ -3,7 +3,7 @@ namespace Admin.Data.Pictures;
 public sealed record DownloadCounts(int Waiting, int Copied, int Failed);
 
 /// <summary>The queue of pictures to copy. It is a table, so that any replica can work on it, also after a restart.</summary>
-public sealed class DownloadQueue(AdminDbContext db, TimeProvider time)
+public sealed class PendingDownloads(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Longer than a download and a conversion can take.</summary>
     public static readonly TimeSpan Lease = TimeSpan.FromMinutes(2);

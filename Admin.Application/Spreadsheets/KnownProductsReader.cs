@@ -7,7 +7,7 @@ using Admin.Importing.Planning;
 using Admin.Importing.Values;
 using ProductPlatform.Catalogue;
 
-namespace Admin.Application.Imports;
+namespace Admin.Application.Spreadsheets;
 
 public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, DownloadOrders copies)
 {
