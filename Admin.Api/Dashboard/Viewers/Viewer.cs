@@ -7,6 +7,8 @@ internal static class Viewer
 
     internal static string Session(this ClaimsPrincipal user) => user.FindFirstValue(SessionClaimType) ?? "";
 
+    internal static string Name(this ClaimsPrincipal user) => user.Identity?.Name is { Length: > 0 } name ? name : "dashboard";
+
     /// <summary>Returns the name for the header; the user name if the user has no other.</summary>
     internal static string DisplayName(this ClaimsPrincipal user) =>
         user.FindFirstValue(ClaimTypes.GivenName) is { } name && !string.IsNullOrWhiteSpace(name) ? name : user.Name();
