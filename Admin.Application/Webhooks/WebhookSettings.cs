@@ -7,7 +7,7 @@ namespace Admin.Application.Webhooks;
 /// <param name="AcceptsRedirects">Whether a redirect counts as a delivery.</param>
 public sealed record WebhookSettings(string Url, IReadOnlyList<string> Events, bool AcceptsRedirects)
 {
-    /// <summary>Adds the errors, and returns the values to store. Admin.Worker checks whether the host is public, each time that it connects.</summary>
+    /// <summary>Adds the errors, and returns the values to store. Admin.Worker checks whether the host is public as it connects.</summary>
     internal WebhookSettings Check(InputErrors errors)
     {
         var url = errors.CheckText("url", T("Address of the receiver"), PastedText.Clean(Url), Webhook.MaxUrlLength)!;
