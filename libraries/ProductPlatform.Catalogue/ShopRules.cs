@@ -197,31 +197,32 @@ public static class ShopRules
         _ => true
     );
 
+    /// <summary>The settings in the order in which the audit log lists their changes.</summary>
     public static readonly IReadOnlyList<SettingRule> All =
     [
+        Country,
         Name,
+        Language,
         Currency,
+        TimeZone,
         Tagline,
         Logo,
         Accent,
+        AlwaysLight,
         LinkText,
-        FooterLinks,
         HidesName,
         TileShape,
+        WholePhotos,
+        SinglePieces,
         DefaultLink,
         CountsVisits,
         PriceNote,
-        Language,
-        Country,
+        FooterLinks,
         Announcement,
         OpeningPicture,
         OpeningText,
         CategoryOrder,
         PageOrder,
-        WholePhotos,
-        SinglePieces,
-        TimeZone,
-        AlwaysLight,
     ];
 
     /// <summary>Whether a text has from 1 to <paramref name="maxLength"/> code points.</summary>

@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Shop;
-using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
