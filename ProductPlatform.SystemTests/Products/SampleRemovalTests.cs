@@ -1,4 +1,3 @@
-using Admin.Api.Access;
 using Admin.Application.Access;
 using Admin.Data;
 using Admin.Data.Audit;

@@ -2,8 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Admin.Api.Dashboard.Layout;
-using Admin.Api.Dashboard.Tables;
-using Admin.Api.Dashboard.Viewers;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Microsoft.AspNetCore.Mvc.RazorPages;
