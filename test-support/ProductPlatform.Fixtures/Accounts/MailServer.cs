@@ -88,8 +88,10 @@ internal sealed class MailServer : MessageStore, IAsyncDisposable
     {
         using var stream = new MemoryStream(buffer.ToArray());
         var message = await MimeMessage.LoadAsync(stream, cancellationToken);
+        // MimeKit parses the recipients when they are first read, which isn't thread-safe. Do that before a test can see the message.
+        var recipient = message.To.Mailboxes.First().Address;
         _received.Add(message);
-        if (message.To.Mailboxes.First().Address == SilentFor)
+        if (recipient == SilentFor)
             await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return SmtpResponse.Ok;
     }
