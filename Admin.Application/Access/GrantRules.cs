@@ -1,8 +1,8 @@
 namespace Admin.Application.Access;
 
 /// <summary>
-/// The two rules that keep staff from gaining rights. Nobody grants more than she has, whether to a user, a role or an API token. And
-/// nobody changes a user or a role that outranks her, because she could then use its rights.
+/// The two rules that keep staff from gaining rights. An actor can grant only her own rights, whether to a user, a role or an API token.
+/// She can't change a user or a role that has further rights, because she could then use them.
 /// </summary>
 public static class GrantRules
 {
@@ -11,7 +11,7 @@ public static class GrantRules
     /// <summary>A user or a role outranks the actor if it has a right that she lacks.</summary>
     public static bool IsOutrankedBy(this Actor actor, UserRights rights) => !actor.CanGrant(rights);
 
-    /// <exception cref="ForbiddenException"></exception>
+    /// <exception cref="ForbiddenException">The actor lacks one of the rights.</exception>
     internal static void RequireCanGrant(this Actor actor, UserRights rights)
     {
         if (!actor.CanGrant(rights))
@@ -40,7 +40,7 @@ public static class GrantRules
         return group;
     }
 
-    /// <exception cref="ForbiddenException"></exception>
+    /// <exception cref="ForbiddenException">The actor lacks one of the rights.</exception>
     internal static void RequireNotOutrankedBy(this Actor actor, UserRights rights)
     {
         if (actor.IsOutrankedBy(rights))

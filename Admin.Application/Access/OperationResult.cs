@@ -32,7 +32,7 @@ internal static class IdentityResults
             errors.Add(error.Code.ToLowerInvariant(), T(error.Description));
     }
 
-    /// <param name="field">Empty for an error of no single field.</param>
+    /// <param name="field">Empty for a general error.</param>
     internal static IdentityResult Refuse(string field, string message) =>
         IdentityResult.Failed(new IdentityError { Code = field, Description = message });
 }

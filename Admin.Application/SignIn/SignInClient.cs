@@ -3,7 +3,7 @@ namespace Admin.Application.SignIn;
 /// <summary>Where an attempt to sign in or to prove an identity comes from.</summary>
 /// <param name="Address">The IP address.</param>
 /// <param name="Browser">The browser's description of itself, which the list of sessions shows.</param>
-/// <param name="Device">Null if nobody has signed in with this browser.</param>
+/// <param name="Device">Null if no user has signed in with this browser.</param>
 public sealed record SignInClient(string Address, string Browser, KnownDevice? Device)
 {
     /// <summary>Returns the ID of the browser if this user has signed in with it; otherwise null.</summary>

@@ -26,7 +26,9 @@ internal static class LiveShop
 
     public static void EndHold() => Files.Delete(Paths.Replaced);
 
-    /// <summary>Whether this server was restored from an off-site backup, and the shop's name doesn't lead to it. It can then be a trial.</summary>
+    /// <summary>
+    /// Whether this server was restored from an off-site backup, and the shop's name doesn't lead to it. It can then be a trial.
+    /// </summary>
     public static async Task<bool> IsWaitingAsync(Site site, CancellationToken cancellationToken) =>
         OffSiteSettings.Find() is { WaitsFor: { } host } && (host != site.Host || !await HasNameAsync(site, cancellationToken));
 

@@ -1,9 +1,12 @@
 namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Chooses the off-site backup for a restore. The latest one can be that of an empty shop or of a trial, so it never guesses between series.</summary>
+/// <summary>
+/// Chooses the off-site backup for a restore. The latest one can be that of an empty shop or of a trial, so it never guesses between
+/// series.
+/// </summary>
 internal static class OffSiteChoice
 {
-    /// <summary>After a shop has gone on for this long without the data of an off-site backup, that copy is only named.</summary>
+    /// <summary>After a shop has gone on for this long without the data of an off-site backup, that backup is only named.</summary>
     private static readonly TimeSpan SettlingTime = TimeSpan.FromDays(2);
 
     /// <param name="copies">All copies, the oldest first.</param>
@@ -43,7 +46,7 @@ internal static class OffSiteChoice
             );
     }
 
-    /// <summary>Returns the off-site backups of the same shop whose changes no later copy has, except the chosen one.</summary>
+    /// <summary>Returns the off-site backups of the same shop whose changes no later one has, except the chosen one.</summary>
     public static List<OffSiteBackup> FindPassedOver(List<OffSiteBackup> copies, OffSiteBackup chosen)
     {
         var family = new Succession(copies).FindFamily(new OffSiteSeries(chosen.Series));
@@ -67,7 +70,9 @@ internal static class OffSiteChoice
         );
     }
 
-    /// <summary>Returns the off-site backup whose data this one continues: the restored one, or else the previous one of its server.</summary>
+    /// <summary>
+    /// Returns the off-site backup whose data this one continues: the restored one, or else the previous one of its server.
+    /// </summary>
     private static OffSiteBackup? FindParent(OffSiteBackup copy, OffSiteBackup? previous, List<OffSiteBackup> copies)
     {
         if (copy.Origin is not null && copy.Origin != previous?.Origin)

@@ -5,7 +5,9 @@ namespace ProductPlatform.Server.OffSite;
 /// <summary>The first part of <c>restore --from</c>: it makes an off-site backup a backup of this server.</summary>
 internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSiteKeys Keys)
 {
-    /// <summary>Names the off-site backups whose changes the chosen one lacks; null if there are none, or if the owner has chosen it.</summary>
+    /// <summary>
+    /// Names the off-site backups whose changes the chosen one lacks; null if there are none, or if the owner has chosen it.
+    /// </summary>
     public string? Warning { get; private init; }
 
     /// <param name="id">The off-site backup that the owner has chosen; null for the latest.</param>
@@ -25,7 +27,9 @@ internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSit
         };
     }
 
-    /// <summary>Stores an off-site backup among the backups, under the name that it had. An intact backup that is already there isn't downloaded.</summary>
+    /// <summary>
+    /// Stores an off-site backup among the backups, under the name that it had. An intact backup that is already there isn't downloaded.
+    /// </summary>
     internal static async Task<Backup> FetchAsync(
         OffSiteRepository repository,
         OffSiteBackup copy,
@@ -69,7 +73,9 @@ internal sealed record OffSiteDownload(Backup Backup, OffSiteBackup Copy, OffSit
             (await OffSiteSettings.CreateAsync(Keys, Backup, cancellationToken) with { WaitsFor = site.Host }).Save();
     }
 
-    /// <summary>After the restore, a server with the name of the shop replaces the one of the off-site backup, and uses the same repository.</summary>
+    /// <summary>
+    /// After the restore, a server with the name of the shop replaces the one of the off-site backup, and uses the same repository.
+    /// </summary>
     public async Task ContinueSeriesAsync(Site site, CancellationToken cancellationToken)
     {
         if (BackupSecrets.FindSite(Backup)?.Host != site.Host)

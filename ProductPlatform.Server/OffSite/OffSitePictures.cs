@@ -5,7 +5,9 @@ namespace ProductPlatform.Server.OffSite;
 /// <summary>Finds the pictures that a restored backup lacks in the off-site backups, the latest first.</summary>
 internal static class OffSitePictures
 {
-    /// <summary>restic compares each file with each pattern, so it downloads all pictures of an off-site backup if more are wanted.</summary>
+    /// <summary>
+    /// restic compares each file with each pattern, so it downloads all pictures of an off-site backup if more are wanted.
+    /// </summary>
     private const int MaxPatterns = 200;
 
     private static readonly string EmptyChecksum = Convert.ToHexStringLower(SHA256.HashData([]));

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace ProductPlatform.Server.OffSite;
 
-/// <summary>The restic repository with the off-site backups. Reading takes no lock, so a trial restore can't hinder the live shop.</summary>
+/// <summary>
+/// The restic repository with the off-site backups. Reading takes no lock, so a trial restore can't hinder the live shop.
+/// </summary>
 internal sealed class OffSiteRepository(OffSiteKeys keys, string stateFolder = Paths.State)
 {
     /// <summary>Beyond the days of the local backups, the last off-site backup of each month stays for this many months.</summary>

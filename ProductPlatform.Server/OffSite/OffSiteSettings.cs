@@ -1,11 +1,15 @@
 namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Where this server sends its off-site backups. The keys have a file of their own, so neither the services nor a backup get them.</summary>
+/// <summary>
+/// Where this server sends its off-site backups. The keys have a file of their own, so neither the services nor a backup get them.
+/// </summary>
 internal sealed record OffSiteSettings(OffSiteKeys Keys)
 {
     public const string File = Paths.OffSiteSettings;
 
-    /// <summary>After a restore, the name of the shop. No copy is made until this server has a certificate for it, which a trial lacks.</summary>
+    /// <summary>
+    /// After a restore, the name of the shop. No copy is made until this server has a certificate for it, which a trial lacks.
+    /// </summary>
     public string? WaitsFor { get; init; }
 
     /// <summary>Whether the repository is a folder on the disk of the backups.</summary>

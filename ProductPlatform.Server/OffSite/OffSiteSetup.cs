@@ -62,7 +62,9 @@ internal static class OffSiteSetup
         SetUnseenPassword(address, password: null);
     }
 
-    /// <summary>Gives a new, empty shop its own series, so that it doesn't delete the off-site backups of a shop that was on this server.</summary>
+    /// <summary>
+    /// Gives a new, empty shop its own series, so that it doesn't delete the off-site backups of a shop that was on this server.
+    /// </summary>
     public static void BeginNewShop()
     {
         OffSiteSeries.Forget();

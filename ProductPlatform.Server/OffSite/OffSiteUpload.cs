@@ -8,7 +8,9 @@ internal static class OffSiteUpload
     /// <summary>A little less than a week, because the time of the nightly backup varies.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromDays(6.5);
 
-    /// <summary>Does nothing if the off-site backups are off. It writes only to the error output, because scripts read the backup's folder.</summary>
+    /// <summary>
+    /// Does nothing if the off-site backups are off. It writes only to the error output, because scripts read the backup's folder.
+    /// </summary>
     /// <param name="prunes">False if older copies must stay, for example because the backup lacks pictures.</param>
     public static async Task RunAsync(InstalledPlatform platform, Backup backup, bool prunes, CancellationToken cancellationToken)
     {

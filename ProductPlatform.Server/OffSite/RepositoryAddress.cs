@@ -44,7 +44,9 @@ internal sealed partial record RepositoryAddress(RepositoryKind Kind, string Tex
             );
     }
 
-    /// <summary>The host needs a dot or a port, because other programs begin an address with the bucket, as in <c>s3://bucket/folder</c>.</summary>
+    /// <summary>
+    /// The host needs a dot or a port, because other programs begin an address with the bucket, as in <c>s3://bucket/folder</c>.
+    /// </summary>
     [GeneratedRegex(
         @"^((s3:)?(https|(?<plain>http))://|s3:(//)?)(?<host>[a-z0-9-]+(\.[a-z0-9-]+)+(:\d+)?|[a-z0-9-]+:\d+)/(?<path>[\w.-]{3,}(/[^\s?#]+)?)$",
         Named,

@@ -15,7 +15,9 @@ internal enum ResticCause
     Unreachable,
 }
 
-/// <summary>A failure of restic. The first line of the message, which <c>status</c> shows, has the cause, the remedy and restic's reason.</summary>
+/// <summary>
+/// A failure of restic. The first line of the message, which <c>status</c> shows, has the cause, the remedy and restic's reason.
+/// </summary>
 internal sealed partial class ResticException(ResticCause cause, RepositoryAddress address, string reason, string rest = "")
     : OperationException($"{Explain(cause, address)}{(reason is "" ? "" : $" (restic: {reason})")}\n{Programs.GetEnd(rest)}".TrimEnd())
 {
