@@ -4,7 +4,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Scenarios.Kubernetes;
 
-/// <summary>The administrator of a new installation, who chooses a password and uploads a photo.</summary>
+/// <summary>The administrator of a new installation, who chooses a password and adds a product with a photo.</summary>
 internal sealed class Owner(string photoPath, byte[] photo, string token)
 {
     internal static readonly string Upload = Path.Combine(Repository.Root, "docs", "guide", "pictures", "front.webp");
@@ -25,7 +25,17 @@ internal sealed class Owner(string photoPath, byte[] photo, string token)
         using var answer = await visitor.Http.PostAsync("/api/pictures", file);
         var uploaded = await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
         var path = new Uri(dashboard, uploaded.GetProperty("image").GetString()).AbsolutePath;
-        return new Owner(path, await visitor.Http.GetByteArrayAsync(path), await visitor.AddApiTokenAsync());
+        var token = await visitor.AddApiTokenAsync();
+
+        // The shop serves only pictures that are in use.
+        using var product = new HttpRequestMessage(HttpMethod.Post, "/api/products")
+        {
+            Headers = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
+            Content = JsonContent.Create(new { title = "The owner's photo", image = path }),
+        };
+        using var added = await visitor.Http.SendAsync(product);
+        added.EnsureSuccessStatusCode();
+        return new Owner(path, await visitor.Http.GetByteArrayAsync(path), token);
     }
 
     /// <summary>Whether the password still works, and the shop has the photo.</summary>
