@@ -211,7 +211,7 @@ namespace Main.Data.Migrations
                     b.ToTable("product", (string)null);
                 });
 
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredPage", b =>
+            modelBuilder.Entity("ProductPlatform.Database.Catalogue.StoredPage", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")
@@ -249,7 +249,7 @@ namespace Main.Data.Migrations
                     b.ToTable("text_pages");
                 });
 
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
+            modelBuilder.Entity("ProductPlatform.Database.Catalogue.StoredShop", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")
