@@ -15,6 +15,7 @@ public static class CatalogueExtensions
         builder.Services.AddScoped<BulkOperations>();
         builder.Services.AddScoped<FeaturedOperations>();
         builder.Services.AddScoped<KnownProductsReader>();
+        builder.Services.AddScoped<ImportSources>();
         builder.Services.AddScoped<ImportOperations>();
         builder.Services.AddSingleton<CategoryChoices>();
         builder.Services.AddScoped<CategoryOperations>();

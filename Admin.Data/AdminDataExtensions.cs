@@ -28,6 +28,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<ProductUndo>();
         builder.Services.AddScoped<ProductImporter>();
         builder.Services.AddScoped<StoredUploads>();
+        builder.Services.AddScoped<ImportChoiceStore>();
         builder.Services.AddScoped<ShopStore>();
         builder.Services.AddScoped<PageStore>();
         builder.Services.AddScoped<WebhookStore>();

@@ -6,13 +6,26 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Spreadsheets;
 
-/// <summary>A table to import, and what its sender has decided.</summary>
-/// <param name="Existing">Null for the default, which depends on whether there is a preview.</param>
-/// <param name="Confirms">Whether a plan is the one that the preview has shown. It isn't called for a table without a preview.</param>
-public sealed record ImportRequest(ProductTable Table, ExistingProducts? Existing, Predicate<ImportPlan> Confirms)
+/// <summary>What a preview has shown.</summary>
+/// <param name="Fingerprint">See <see cref="ImportPlan.GetFingerprint"/>.</param>
+/// <param name="Reading">See <see cref="ImportPlan.DescribeReading"/>.</param>
+public sealed record SeenImport(string Fingerprint, string Reading)
 {
-    /// <summary>Whether to skip rows with errors. Otherwise, a single error prevents the import.</summary>
+    public static SeenImport From(ImportPlan plan) => new(plan.GetFingerprint(), plan.DescribeReading());
+}
+
+/// <summary>A table to import, and what its sender has decided.</summary>
+/// <param name="Seen">Null for an import without a preview.</param>
+public sealed record ImportRequest(ProductTable Table, SeenImport? Seen)
+{
+    /// <summary>Whether other choices than those of the preview apply without a new one. A person sees their result first.</summary>
+    public bool AppliesOtherChoices { get; init; }
+
+    /// <summary>Whether to leave out what has errors. Otherwise, a single error prevents the import.</summary>
     public bool SkipsWrongRows { get; init; }
+
+    /// <summary>The key under which the choices of a confirmed preview are kept for the next file.</summary>
+    public string? HeadingsKey { get; init; }
 
     /// <summary>Whether the pictures on other sites are downloaded after the import.</summary>
     public bool CopiesPictures { get; init; }
@@ -22,9 +35,17 @@ public sealed record ImportRequest(ProductTable Table, ExistingProducts? Existin
 }
 
 /// <param name="Result">Null if nothing was saved.</param>
-/// <param name="IsOutdated">Whether nothing was saved because the plan is no longer the one of the preview.</param>
-/// <param name="OrderedPictures">The number of pictures that wait for their download.</param>
-public sealed record ImportOutcome(ImportPlan? Plan, ImportResult? Result, bool IsOutdated, int OrderedPictures);
+public sealed record ImportOutcome(ImportPlan Plan, ImportResult? Result = null)
+{
+    /// <summary>Whether nothing was saved because the plan is no longer the one of the preview.</summary>
+    public bool IsOutdated { get; init; }
+
+    /// <summary>The open question or the error that has stopped the import.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>The number of pictures that wait for their download.</summary>
+    public int OrderedPictures { get; init; }
+}
 
 /// <summary>Plans and saves imports of tables, and adds products from photos.</summary>
 public sealed class ImportOperations(
@@ -32,21 +53,16 @@ public sealed class ImportOperations(
     KnownProductsReader catalogue,
     ProductImporter importer,
     StoredUploads uploads,
+    ImportSources sources,
     DownloadOrders copies,
     AuditLog audit
 )
 {
     /// <summary>Returns what an import would do now. It locks and saves nothing.</summary>
-    public async Task<ImportPlan> PlanAsync(
-        Actor actor,
-        ProductTable table,
-        ExistingProducts? existing,
-        CancellationToken cancellationToken
-    )
+    public async Task<ImportPlan> PlanAsync(Actor actor, ProductTable table, CancellationToken cancellationToken)
     {
         RequireImport(actor);
-        existing ??= table.Settings.HasPreview ? ExistingProducts.Update : ExistingProducts.UpdateById;
-        return ImportPlanner.Plan(table, await catalogue.ReadAsync(table, cancellationToken), existing.Value);
+        return ImportPlanner.Plan(table, await catalogue.ReadAsync(table, cancellationToken));
     }
 
     /// <summary>Stores the file of a preview, so that its confirmation doesn't send it again.</summary>
@@ -56,38 +72,35 @@ public sealed class ImportOperations(
         return uploads.AddAsync(file, actor.Name, cancellationToken);
     }
 
-    /// <summary>Makes the plan while no other import saves, and saves it if it is the confirmed one.</summary>
+    /// <summary>Makes the plan while no other import saves, and saves it if it is the confirmed one and has no open question.</summary>
     public async Task<ImportOutcome> ImportAsync(Actor actor, ImportRequest request, CancellationToken cancellationToken)
     {
         RequireImport(actor);
         ImportPlan? plan = null;
-        var isOutdated = false;
+        ImportOutcome? refusal = null;
         var job = new ImportJob(actor.Name, PlanProductsAsync)
         {
             Upload = request.Upload,
             Record = saved => AddAuditEntry(actor, plan!, saved),
         };
+        // Without a refusal, a product has changed at the last moment.
         if (await importer.ImportAsync(job, cancellationToken) is not { } result)
-            return new ImportOutcome(plan, Result: null, isOutdated, OrderedPictures: 0);
+            return refusal ?? new ImportOutcome(plan!) { IsOutdated = true };
 
-        return new ImportOutcome(
-            plan,
-            result,
-            IsOutdated: false,
-            request.CopiesPictures ? await OrderCopiesAsync(actor, plan!, result) : 0
-        );
+        if (request is { Seen: not null, HeadingsKey: { } key })
+            await sources.RememberAsync(actor, key, request.Table.Choices, CancellationToken.None);
+        return new ImportOutcome(plan!, result)
+        {
+            OrderedPictures = request.CopiesPictures ? await OrderCopiesAsync(actor, plan!, result) : 0,
+        };
 
         async Task<IReadOnlyList<ImportedProduct>?> PlanProductsAsync(CancellationToken token)
         {
             // Frees the plan of an earlier attempt before the next one is made.
             plan = null;
-            plan = await PlanAsync(actor, request.Table, request.Existing, token);
-            var hasPreview = request.Table.Settings.HasPreview;
-            var isConfirmed = !hasPreview || request.Confirms(plan);
-            var isComplete = plan.Products.Any() && (plan.Wrong == 0 || request.SkipsWrongRows);
-            // If a complete plan isn't saved, a product has changed at the last moment.
-            isOutdated = hasPreview && (!isConfirmed || isComplete);
-            return isConfirmed && isComplete ? [.. plan.Products] : null;
+            plan = await PlanAsync(actor, request.Table, token);
+            refusal = FindRefusal(plan, request);
+            return refusal is null ? [.. plan.Products] : null;
         }
     }
 
@@ -107,6 +120,16 @@ public sealed class ImportOperations(
                 audit.Add(actor, AuditKind.Imported, AuditPhrase.Products, AuditPhrase.AddedFromPhotos.With(result.Created), result.At),
             cancellationToken
         );
+    }
+
+    private static ImportOutcome? FindRefusal(ImportPlan plan, ImportRequest request)
+    {
+        var isSeen = request.Seen is not null && request.Seen.Fingerprint == plan.GetFingerprint();
+        if (!isSeen && request.Seen is { } seen && !(request.AppliesOtherChoices && seen.Reading != plan.DescribeReading()))
+            return new ImportOutcome(plan) { IsOutdated = true };
+
+        var obstacle = plan.FindObstacle(isSeen, request.SkipsWrongRows);
+        return obstacle is null && plan.Products.Any() ? null : new ImportOutcome(plan) { Obstacle = obstacle };
     }
 
     private static void RequireImport(Actor actor)

@@ -12,7 +12,7 @@ namespace Admin.Application.Spreadsheets;
 public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, DownloadOrders copies)
 {
     /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
-    private const int ValuesPerQuery = 500;
+    internal const int ValuesPerQuery = 500;
 
     /// <summary>Enough to tell whether a damaged SKU has one original.</summary>
     private const int MaxOriginals = 2;
@@ -43,13 +43,15 @@ public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictur
         );
 
         var addresses = ListPictures(table);
-        return new KnownProducts([.. found.Values.OrderBy(product => product.Id).Select(product => product.ToSnapshot())])
+        var known = new KnownProducts([.. found.Values.OrderBy(product => product.Id).Select(product => product.ToSnapshot())])
         {
             Photos = await ReadPhotosAsync(addresses, cancellationToken),
             MissingPhotos = await FindMissingPhotosAsync(addresses, cancellationToken),
-            Handles = await ReadHandlesAsync(map.Format.HandleColumn is null ? [] : found.Keys, cancellationToken),
+            Handles = await ReadHandlesAsync(map.HandleColumn is null ? [] : found.Keys, cancellationToken),
             Categories = await ReadCategoriesAsync(table, cancellationToken),
         };
+        known.Earlier = await db.ReadExportedAsync(table, known, cancellationToken);
+        return known;
 
         // Most rows find their product in several ways. It is read once.
         async Task AddAsync<T>(IEnumerable<T> values, Func<T[], IQueryable<int>> findIds)

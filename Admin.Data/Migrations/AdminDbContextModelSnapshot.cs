@@ -1402,6 +1402,37 @@ namespace Admin.Data.Migrations
                     b.ToTable("earlier_pages", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Uploads.RememberedChoices", b =>
+                {
+                    b.Property<int>("UserId")
+                        .HasColumnType("int")
+                        .HasColumnName("user_id");
+
+                    b.Property<string>("HeadingsKey")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("headings_key")
+                        .UseCollation("ascii_bin");
+
+                    MySqlPropertyBuilderExtensions.HasCharSet(b.Property<string>("HeadingsKey"), "ascii");
+
+                    b.Property<string>("Choices")
+                        .IsRequired()
+                        .HasColumnType("longtext")
+                        .HasColumnName("choices");
+
+                    b.Property<DateTime>("UsedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("used_at");
+
+                    b.HasKey("UserId", "HeadingsKey");
+
+                    b.HasIndex("UsedAt")
+                        .HasDatabaseName("ix_import_choices_used_at");
+
+                    b.ToTable("import_choices", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Uploads.UploadPart", b =>
                 {
                     b.Property<Guid>("UploadId")
@@ -1825,7 +1856,7 @@ namespace Admin.Data.Migrations
                     b.ToTable("user_logins", (string)null);
                 });
 
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredPage", b =>
+            modelBuilder.Entity("ProductPlatform.Database.Catalogue.StoredPage", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")
@@ -1863,7 +1894,7 @@ namespace Admin.Data.Migrations
                     b.ToTable("text_pages");
                 });
 
-            modelBuilder.Entity("ProductPlatform.Catalogue.StoredShop", b =>
+            modelBuilder.Entity("ProductPlatform.Database.Catalogue.StoredShop", b =>
                 {
                     b.Property<int>("Id")
                         .HasColumnType("int")
@@ -2230,6 +2261,16 @@ namespace Admin.Data.Migrations
                         .HasForeignKey("DeletedPageId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .HasConstraintName("fk_earlier_pages_deleted_page_id");
+                });
+
+            modelBuilder.Entity("Admin.Data.Uploads.RememberedChoices", b =>
+                {
+                    b.HasOne("Admin.Data.Users.User", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_import_choices_user");
                 });
 
             modelBuilder.Entity("Admin.Data.Users.GroupGrant", b =>

@@ -32,7 +32,7 @@ public sealed class Product : RecordedColumns
 
     public bool IsHidden => HiddenAt is not null;
 
-    public ProductSnapshot ToSnapshot() => new(Id, Content, IsHidden, Likes);
+    public ProductSnapshot ToSnapshot() => new(Id, Content, IsHidden, Likes) { Version = Version, CreatedAt = CreatedAt };
 
     internal static Product Create(ProductContent content, ulong initialLikes, DateTime now, bool isHidden = false)
     {

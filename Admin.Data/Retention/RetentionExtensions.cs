@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Admin.Data.Actions;
 using Admin.Data.Auth;
+using Admin.Data.Uploads;
 using ProductPlatform.Database.Retention;
 using ProductPlatform.ServiceDefaults;
 
@@ -82,6 +83,7 @@ public static class RetentionExtensions
             RetentionRule.Create<AdminDbContext>("pending_sign_ins", "expires_at < {0}", _ => TimeSpan.Zero),
             RetentionRule.Create<AdminDbContext>("picture_copies", "finished_at < {0}", _ => TimeSpan.FromDays(7)),
             RetentionRule.Create<AdminDbContext>("upload_parts", "expires_at < {0}", _ => TimeSpan.Zero),
+            RetentionRule.Create<AdminDbContext>("import_choices", "used_at < {0}", _ => RememberedChoices.Lifetime),
             RetentionRule.Create<AdminDbContext>("confirmed_actions", ConfirmedAction.ExpiryCondition, _ => ConfirmedAction.Lifetime),
             // Admin.Api has its own session limits, so keep sessions for the longest lifetime that can be configured.
             RetentionRule.Create<AdminDbContext>("sessions", "started_at < {0}", _ => SessionLimits.MaxLifetime),

@@ -43,7 +43,7 @@ public sealed record Discount(Cell Cell, decimal Value, bool? IsPercentage)
 }
 
 /// <summary>Reads the discounts of a table. Wix names the unit in a second column, and people write it into the heading or the cell.</summary>
-public sealed class DiscountColumns(TableLocation table, ImportSettings settings)
+public sealed class DiscountColumns(TableLocation table)
 {
     private const int ComparedRows = 50;
 
@@ -53,10 +53,9 @@ public sealed class DiscountColumns(TableLocation table, ImportSettings settings
 
     private List<(SheetRow Row, Discount Discount)>? _firstDiscounts;
 
-    /// <summary>Empty without a preview, because no person would check the prices.</summary>
-    public int[] Recognized { get; } = settings.HasPreview ? table.FindColumns(PriceWords.Discount) : [];
+    public int[] Recognized { get; } = table.FindColumns(PriceWords.Discount);
 
-    public int? ModeColumn { get; } = settings.HasPreview ? table.FindColumn(Modes) : null;
+    public int? ModeColumn { get; } = table.FindColumn(Modes);
 
     private IEnumerable<int> OtherColumns =>
         Recognized.Length == 0 ? [] : table.Header.Cells.Select(cell => cell.Column).Except(Recognized);
@@ -85,18 +84,9 @@ public sealed class DiscountColumns(TableLocation table, ImportSettings settings
         return 2 * rows.Count(pair => pair.Discount.Explains(pair.Row[higher], pair.Row[lower])) > rows.Count;
     }
 
-    /// <summary>Returns the unit that a heading names; null if it names none.</summary>
-    public ColumnMeaning? GuessUnit(int column) =>
-        FindUnit(table.GetHeading(column)) switch
-        {
-            true => ColumnMeaning.Percent,
-            false => ColumnMeaning.Amount,
-            null => null,
-        };
-
     /// <param name="unit">What a bare number means. The unit of a cell or of its row wins.</param>
     /// <returns>Null if the row has no discount.</returns>
-    public Discount? Read(SheetRow row, int column, ColumnMeaning? unit = null)
+    public Discount? Read(SheetRow row, int column, Destination? unit = null)
     {
         if (row[column] is not { IsEmpty: false } cell)
             return null;
@@ -113,12 +103,13 @@ public sealed class DiscountColumns(TableLocation table, ImportSettings settings
         bool? isPercentage =
             text.Contains('%') ? true
             : (written.Currency ?? cell.Currency) is not null ? false
-            : FindUnit(row[ModeColumn].Text) ?? IsPercentage(unit ?? GuessUnit(column));
-        var isFraction = unit == ColumnMeaning.Fraction && isPercentage == true && !text.Contains('%');
+            : FindUnit(row[ModeColumn].Text) ?? IsPercentage(unit, column);
+        var isFraction = unit == Destination.Fraction && isPercentage == true && !text.Contains('%');
         return value == 0 ? null : new Discount(cell, isFraction ? Math.Min(value, 1) * 100 : value, isPercentage);
     }
 
-    private static bool? IsPercentage(ColumnMeaning? unit) => unit is null ? null : unit != ColumnMeaning.Amount;
+    private bool? IsPercentage(Destination? unit, int column) =>
+        unit is null || unit == Destination.Discount ? FindUnit(table.GetHeading(column)) : unit != Destination.Amount;
 
     private static bool? FindUnit(string text) =>
         text.Contains('%') || Percentages.OccursIn(text) ? true

@@ -14,7 +14,11 @@ public sealed class PriceColumns
         _table = table;
         _settings = settings;
         var known = table.FindColumns(ProductField.Price.Headings);
-        var others = settings.HasPreview ? table.Header.Cells.Where(IsAmount).Select(cell => cell.Column) : [];
+        var former = ProductField.FormerPrice;
+        var others = table
+            .Header.Cells.Where(IsAmount)
+            .Select(cell => cell.Column)
+            .Except(table.FindColumns(former.Headings).Concat(table.FindColumns(former.LikelyHeadings)));
         Candidates = [.. known.Union(others).OrderBy(Rank)];
 
         // A cost price must not be published because the file has no other price.

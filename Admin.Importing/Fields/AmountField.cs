@@ -20,20 +20,20 @@ public abstract class AmountField(NumberMember member) : DetailField(member)
         if (string.IsNullOrWhiteSpace(text))
             return _member.Write(content, null);
 
+        return ParseAmount(text, label, errors) is { } price ? _member.Write(content, price) : content;
+    }
+
+    /// <summary>Returns null, and adds the reason, if a text is no valid price.</summary>
+    internal static decimal? ParseAmount(string text, string label, List<string> errors)
+    {
         var written = PriceText.Parse(text);
         if (written.GetValue(PriceMarks.FindByLanguage(text)) is not { } price)
-        {
             errors.Add(DescribeUnreadable(label, text, written));
-            return content;
-        }
-
-        if (Prices.Check(price) is { } fault)
-        {
+        else if (Prices.Check(price) is { } fault)
             errors.Add(FieldErrors.ForNumber(fault, label, Prices.Rule));
-            return content;
-        }
-
-        return _member.Write(content, price);
+        else
+            return price;
+        return null;
     }
 
     private static string DescribeUnreadable(string label, string text, PriceText written)

@@ -37,5 +37,7 @@ public abstract class DetailField(DetailMember member) : ContentField
 
     public override Vocabulary Headings { get; } = new(member.Name, member.Label);
 
+    public override Vocabulary LikelyHeadings => new(Label);
+
     public override ProductContent Copy(ProductContent source, ProductContent target) => member.Copy(source, target);
 }

@@ -24,9 +24,6 @@ public abstract class FlagField(FlagMember member) : DetailField(member)
 
 public sealed class SoldOutField() : FlagField(ProductMembers.SoldOut)
 {
-    /// <summary>The column can also have quantities, or say that a product is in stock.</summary>
-    public override string ImportLabel => T("Availability");
-
     public override Vocabulary Headings { get; } = new("sold out, ausverkauft, agotado, épuisé");
 }
 

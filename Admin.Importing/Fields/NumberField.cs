@@ -32,7 +32,9 @@ public sealed class NumberField(NumberMember member) : DetailField(member)
             return _member.Write(content, null);
 
         var written = PriceText.Parse(text);
-        if (written.Currency is not null || written.GetValue(separator: null) is not { } number)
+        // If neither meaning is valid, choosing one wouldn't help.
+        var isInvalidEitherWay = written is { WithPoint: { } one, WithComma: { } other } && IsInvalid(one) && IsInvalid(other);
+        if (written.Currency is not null || written.GetValue(isInvalidEitherWay ? PriceMarks.UserSeparator : null) is not { } number)
         {
             errors.Add(DescribeUnreadable(label, text, written));
             return content;
@@ -46,6 +48,8 @@ public sealed class NumberField(NumberMember member) : DetailField(member)
 
         return _member.Write(content, number);
     }
+
+    private bool IsInvalid(decimal number) => _member.Rule.Check(number) is not null;
 
     private static string DescribeUnreadable(string label, string text, PriceText written) =>
         written.IsAmbiguous ? AmountField.DescribeAmbiguity(label, text, written)

@@ -54,10 +54,11 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             _ => null,
         };
 
-    /// <summary>Japanese and Arabic keyboards have digits and separators of their own.</summary>
+    /// <summary>Japanese and Arabic keyboards have digits and separators of their own. Shift JIS has a backslash for the yen.</summary>
     private static char ToAscii(char sign) =>
         sign switch
         {
+            '\\' => '¥',
             '．' or '٫' => '.',
             '，' or '٬' or '،' or '⹁' => ',',
             _ => char.IsDigit(sign) ? (char)('0' + CharUnicodeInfo.GetDecimalDigitValue(sign)) : sign,

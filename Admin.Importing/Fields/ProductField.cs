@@ -21,6 +21,7 @@ public abstract class ProductField
     public static readonly FeaturedField Featured = new();
     public static readonly FormerPriceField FormerPrice = new();
     public static readonly ReservedField Reserved = new();
+    public static readonly RevisionField Revision = new();
 
     /// <summary>The optional fields with headings or rules of their own. Any other text or number needs no entry here.</summary>
     private static readonly DetailField[] Specialized =
@@ -38,7 +39,16 @@ public abstract class ProductField
     ];
 
     /// <summary>The fields in the order of an export.</summary>
-    public static readonly IReadOnlyList<ProductField> All = [Id, Title, Image, Likes, Visible, .. ProductMembers.Details.Select(For)];
+    public static readonly IReadOnlyList<ProductField> All =
+    [
+        Id,
+        Title,
+        Image,
+        Likes,
+        Visible,
+        .. ProductMembers.Details.Select(For),
+        Revision,
+    ];
 
     /// <summary>The texts and numbers that have only their declaration. The form shows them under "More options".</summary>
     public static readonly IReadOnlyList<DetailField> Plain = [.. All.OfType<DetailField>().Except(Specialized)];
@@ -51,13 +61,10 @@ public abstract class ProductField
 
     public abstract string Label { get; }
 
-    /// <summary>The name of the choice of a column in an import.</summary>
-    public virtual string ImportLabel => Label;
-
     /// <summary>The headings that people and shop programs use, the most specific first.</summary>
     public abstract Vocabulary Headings { get; }
 
-    /// <summary>Further headings that can also mean something else, so they count only if a person checks the preview.</summary>
+    /// <summary>Further headings that can also mean something else. They propose a column, but don't show which row has the headings.</summary>
     public virtual Vocabulary LikelyHeadings { get; } = new();
 
     /// <summary>Returns a string, a number or a Boolean.</summary>

@@ -6,7 +6,7 @@ public sealed class SkuField() : TextDetail(ProductMembers.Sku)
 {
     public override Vocabulary Headings { get; } =
         new(
-            "SKU, variant SKU, product code/SKU, product code, item number, article number, reference",
+            "SKU, variant SKU, product code/SKU, product code, item number, article number, art. no., reference",
             "Artikelnummer, Art.-Nr., Artikel-Nr., referencia, UGS, code article"
         );
 

@@ -11,7 +11,12 @@ public sealed partial class Vocabulary(params string[] lines)
     /// <summary>A shorter term would be part of unrelated words.</summary>
     private const int MinPartLength = 5;
 
-    private readonly List<string> _terms = [.. lines.SelectMany(line => line.Split(',')).Select(Simplify)];
+    private readonly Dictionary<string, int> _ranks = lines
+        .SelectMany(line => line.Split(','))
+        .Select(Simplify)
+        .Distinct()
+        .Index()
+        .ToDictionary(term => term.Item, term => term.Index);
 
     /// <summary>Splits a heading such as <c>product_online</c> or <c>salePrice</c>.</summary>
     public static string[] GetWords(string text) =>
@@ -23,15 +28,16 @@ public sealed partial class Vocabulary(params string[] lines)
     public bool OccursIn(string text) =>
         GetWords(text) is { Length: > 0 } words
         && Simplify(text) is var whole
-        && (words.Any(Contains) || _terms.Exists(term => term.Length >= MinPartLength && whole.Contains(term, StringComparison.Ordinal)));
+        && (words.Any(Contains) || _ranks.Keys.Any(term => term.Length >= MinPartLength && whole.Contains(term, StringComparison.Ordinal)));
 
     /// <summary>Returns the position of a term; null if it is unknown.</summary>
-    public int? FindRank(string text) => text.Length <= MaxLength && _terms.IndexOf(Simplify(text)) is >= 0 and var rank ? rank : null;
+    public int? FindRank(string text) => text.Length <= MaxLength && _ranks.TryGetValue(Simplify(text), out var rank) ? rank : null;
 
     // Normalize throws for invalid characters, so they are removed first. The second pass removes the accents that it has split off.
     private static string Simplify(string text) => KeepLetters(KeepLetters(text).Normalize(NormalizationForm.FormKD)).ToLowerInvariant();
 
-    private static string KeepLetters(string text) => string.Concat(text.Where(char.IsLetterOrDigit));
+    private static string KeepLetters(string text) =>
+        text.All(char.IsLetterOrDigit) ? text : string.Concat(text.Where(char.IsLetterOrDigit));
 
     [GeneratedRegex(@"[^\p{L}\p{M}]+|(?<=\p{Ll}\p{M}*)(?=\p{Lu})", RegexOptions.None, 5000)]
     private static partial Regex WordBoundary { get; }

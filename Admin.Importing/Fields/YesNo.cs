@@ -4,8 +4,15 @@ namespace Admin.Importing.Fields;
 
 public static class YesNo
 {
-    private static readonly Vocabulary Yes = new("true, yes, y, x, on, wahr, ja, j, verdadero, sí, vrai, oui, sim, vero, waar, tak, はい");
-    private static readonly Vocabulary No = new("false, no, n, off, falsch, nein, falso, faux, non, não, nee, onwaar, nie, nej, いいえ");
+    // The first line of each has the words that Excel writes for TRUE and FALSE.
+    private static readonly Vocabulary Yes = new(
+        "true, wahr, verdadero, vrai, vero, verdadeiro, waar, prawda, sant, истина",
+        "yes, y, x, on, ja, j, sí, oui, sim, tak, да, はい"
+    );
+    private static readonly Vocabulary No = new(
+        "false, falsch, falso, faux, onwaar, fałsz, falskt, ложь",
+        "no, n, off, nein, non, não, nee, nie, nej, нет, いいえ"
+    );
 
     /// <summary>Returns whether a cell says yes; null for another text. Some programs write -1 for no, also after an apostrophe.</summary>
     public static bool? Parse(string text) =>

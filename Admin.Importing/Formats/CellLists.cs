@@ -55,18 +55,20 @@ public static partial class CellLists
         if (!isList)
             return new CategoryCell(GetPath(text));
 
-        return new CategoryCell(items.Select(GetPath).FirstOrDefault(path => path.Length > 0, []), IsGuess: true);
+        // PrestaShop lists its top category, Home, for most products.
+        var listed = items.Select(GetPath).Where(path => path.Length > 0).OrderBy(path => path is ["Home"]);
+        return new CategoryCell(listed.FirstOrDefault([]), IsGuess: true);
     }
 
     /// <summary>Returns the names in a path, without the placeholders that programs use for no category.</summary>
     public static string[] GetPath(string text) => Array.FindAll(SplitPath(text), name => !NoCategory.Contains(name));
 
-    /// <summary>A single slash can be part of a name, as in "Cups/Mugs".</summary>
+    /// <summary>Slashes are common in names, as in "Cups / Mugs / Glasses". They separate only below the root that a program writes.</summary>
     private static string[] SplitPath(string text)
     {
         var names = PathSeparator.Split(text);
-        if (names.Length == 1 && SlashPath.IsMatch(text))
-            names = text.Split('/');
+        if (names.Length == 1 && SlashRoot.Match(text) is { Success: true } root)
+            names = text.Split(root.Groups["separator"].Value);
 
         return [.. names.Select(name => name.Trim()).Where(name => name.Length > 0)];
     }
@@ -86,7 +88,7 @@ public static partial class CellLists
     [GeneratedRegex(@"\p{Zs}>\p{Zs}|(?<=[\p{L}\p{M}])>(?=\p{L})", RegexOptions.None, 5000)]
     private static partial Regex PathSeparator { get; }
 
-    /// <summary>A path below the usual name of a root category, or one with at least three names.</summary>
-    [GeneratedRegex(@"^\s*(?:Default Category|All) ?/|^[^/]+ / [^/]+ / ", RegexOptions.None, 5000)]
-    private static partial Regex SlashPath { get; }
+    /// <summary>The root categories of Magento and Odoo.</summary>
+    [GeneratedRegex(@"^\s*(Default Category|All)(?<separator> ?/ ?)", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex SlashRoot { get; }
 }

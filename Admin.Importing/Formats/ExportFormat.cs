@@ -25,7 +25,7 @@ internal sealed class ExportFormat : ImportFormat
         // Programs write the two required columns themselves, without guards. A workbook needs none.
         _hasGuards = table.Header.ValueCount is not null && !names.Order().SequenceEqual(["image", "title"]);
         var isComplete = NeedsAllValues && HasRequiredColumns(names) && (names.Contains("likes") || !names.Exists(IsDetail));
-        Ids = isComplete || (settings.HasPreview && (HasTypicalColumns(names) || !HasOtherKeys(names))) ? IdOrigin.Own : IdOrigin.Unknown;
+        Ids = isComplete || HasTypicalColumns(names) || !HasOtherKeys(names) ? IdOrigin.Own : IdOrigin.Unknown;
     }
 
     public override FormatKind Kind => FormatKind.Export;
@@ -36,11 +36,11 @@ internal sealed class ExportFormat : ImportFormat
 
     public override bool NeedsAllValues { get; }
 
-    internal static bool Recognizes(TableLocation table, ImportSettings settings)
+    internal static bool Recognizes(TableLocation table)
     {
         var names = GetNames(table);
         var isBasic = HasRequiredColumns(names) && names.TrueForAll(name => IsOwn(name) && !IsDetail(name));
-        return isBasic || HasTypicalColumns(names) || (settings.HasPreview && IsPartOfExport(table));
+        return isBasic || HasTypicalColumns(names) || IsPartOfExport(table);
     }
 
     /// <summary>A column that the user has added never competes with an exported one.</summary>
@@ -65,7 +65,7 @@ internal sealed class ExportFormat : ImportFormat
     {
         var own = table.Headings.Where(IsOwn).ToList();
         var others = table.Headings.Count(heading => !IsOwn(heading) && heading != Reason);
-        if (own.Contains("likes"))
+        if (own.Contains("likes") || (own.Contains("id") && own.Contains(ProductField.Revision.Name)))
             return others == 0 || own.Count > others + 1;
 
         // If only the IDs can identify the rows, they must be ours.

@@ -14,9 +14,9 @@ public enum FormatKind
 public static class FormatKinds
 {
     /// <summary>Decides the format by several headings, and by the first values if the headings leave a doubt.</summary>
-    public static FormatKind Detect(TableLocation table, ImportSettings settings)
+    public static FormatKind Detect(TableLocation table)
     {
-        if (ExportFormat.Recognizes(table, settings))
+        if (ExportFormat.Recognizes(table))
             return FormatKind.Export;
         if (ShopifyFormat.Recognizes(table))
             return FormatKind.Shopify;
@@ -32,8 +32,6 @@ public static class FormatKinds
             FormatKind.WooCommerce => new WooCommerceFormat(table, settings),
             _ => new PlainFormat(table, settings),
         };
-
-    public static string GetName(this FormatKind kind) => kind.ToString().ToLowerInvariant();
 
     public static string GetLabel(this FormatKind kind) =>
         kind switch

@@ -13,7 +13,7 @@ public enum IdOrigin
     /// <summary>They do if the products with these IDs resemble the rows.</summary>
     Unknown,
 
-    /// <summary>They do, unless a preview finds that the export is from another shop.</summary>
+    /// <summary>They do, unless the export turns out to be from another shop.</summary>
     Own,
 
     /// <summary>The user has chosen their column.</summary>
@@ -32,15 +32,15 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
 
     public StockColumns Stock { get; } = new(table);
 
-    public DiscountColumns Discounts { get; } = new(table, settings);
+    public DiscountColumns Discounts { get; } = new(table);
 
     public virtual IdOrigin Ids => IdOrigin.Foreign;
 
     /// <summary>The column with the name by which the program knows each product. Rows with the same handle are one product.</summary>
     public virtual int? HandleColumn => null;
 
-    /// <summary>Whether a product without a SKU gets its handle as one. A key that a database has generated means nothing to visitors.</summary>
-    public virtual bool HasReadableHandles => true;
+    /// <summary>The further columns by which the format recognizes variants and orders their pictures.</summary>
+    public virtual IEnumerable<int> StructureColumns => [];
 
     /// <summary>Whether an empty cell removes the stored value. The file of another program must not erase what staff have added.</summary>
     public virtual bool EmptyCellsRemove => false;
@@ -55,25 +55,22 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
 
     public ImportSettings Settings => settings;
 
-    /// <summary>Returns the columns that a field uses. Of several, the last filled one counts, except for visibility, stock and gallery.</summary>
+    /// <summary>Proposes the columns of a field. Of several, the last filled one counts, except for visibility, stock and gallery.</summary>
     public virtual int[] FindColumns(ProductField field) =>
         field switch
         {
             IdField => Ids == IdOrigin.Foreign ? [] : [.. FindCandidates(field).Take(1)],
-            // A program that posts its own columns with these names doesn't expect them in the shop.
-            GalleryField or FlagField or FeaturedField or FormerPriceField when !settings.HasPreview && Kind != FormatKind.Export => [],
+            RevisionField when Kind != FormatKind.Export => [],
             GalleryField => [.. FindCandidates(field), .. table.Header.Cells.Where(IsNumberedPicture).Select(cell => cell.Column)],
-            SoldOutField when settings.HasPreview => Stock.Preselect(),
             // Stock lists have the number of reserved pieces under this heading.
             ReservedField when Kind != FormatKind.Export => [.. FindCandidates(field).Where(HasNoNumbers).Take(1)],
-            VisibleField => FindCandidates(field),
+            VisibleField or SoldOutField => FindCandidates(field),
             PriceField => Prices.Regular is { } price ? [price] : [],
             FormerPriceField
                 when Kind != FormatKind.Export && FindCandidates(field) is [] && Prices.FindPriceBeforeSale(Discounts) is { } regular =>
             [
                 regular,
             ],
-            SkuField when FindCandidates(field).Length == 0 && HasReadableHandles && HandleColumn is { } handle => [handle],
             _ => [.. FindCandidates(field).Take(1)],
         };
 
@@ -84,9 +81,15 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
         field switch
         {
             PriceField => Prices.Candidates,
-            SoldOutField when settings.HasPreview => Stock.FindCandidates(),
-            _ => [.. table.FindColumns(field.Headings).Union(settings.HasPreview ? table.FindColumns(field.LikelyHeadings) : [])],
+            SoldOutField => Stock.FindCandidates(),
+            _ => [.. table.FindColumns(field.Headings).Union(table.FindColumns(field.LikelyHeadings))],
         };
+
+    /// <summary>Whether a product without a SKU gets its handle as one. A key that a database has generated means nothing to visitors.</summary>
+    public virtual bool HasReadableHandles(int column) => true;
+
+    /// <summary>Whether the program is known to write a column that the shop has no use for, so that it needs no question.</summary>
+    public virtual bool IsOwnColumn(int column) => false;
 
     /// <summary>Whether a SKU names one variant, and can be repeated.</summary>
     public virtual bool HasSkusOfVariants => false;
@@ -123,7 +126,7 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
     /// <summary>Returns the path of the first category in a cell, such as "Clothing", "Hoodies".</summary>
     public virtual CategoryCell ReadCategory(string heading, string text) => CellLists.ReadCategory(heading, text);
 
-    public virtual bool? IsVisible(string heading, string text) => StateWords.IsVisible(heading, text);
+    public virtual bool? IsVisible(string text) => StateWords.IsVisible(text);
 
     protected virtual string ToPlainText(ProductField field, string text) =>
         field switch

@@ -9,6 +9,7 @@ namespace Admin.Importing.Formats;
 internal sealed partial class PlainFormat(TableLocation table, ImportSettings settings) : ImportFormat(table, settings)
 {
     private static readonly Vocabulary HandleHeadings = new("handle ID");
+    private static readonly Vocabulary SlugHeadings = new("identificador de URL, identificador URL");
     private static readonly Vocabulary RowTypeHeadings = new("field type");
     private static readonly Vocabulary FeedHeadings = new("image link, availability, Google product category");
 
@@ -17,23 +18,28 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
         "simple, configurable, variable, grouped, bundle, virtual, downloadable, physical, digital, service, consumable, storable product, goods"
     );
 
-    private static readonly Vocabulary Option = new("option, variant, variation");
+    private static readonly Vocabulary Option = new("option, variant, variation, propiedad, variação");
 
     private readonly int? _titleColumn = table.FindColumn(ProductField.Title.Headings);
     private readonly HashSet<int> _optionColumns =
     [
-        .. table.Header.Cells.Where(cell => Option.OccursIn(cell.Text)).Select(cell => cell.Column),
+        .. from cell in table.Header.Cells
+        where Option.OccursIn(cell.Text) && !table.GetSamples(cell.Column).Any(text => StateWords.IsVisible(text) == false)
+        select cell.Column,
     ];
 
     public override FormatKind Kind => FormatKind.Plain;
 
-    public override int? HandleColumn { get; } = table.FindColumn(HandleHeadings) ?? (settings.HasPreview ? FindForeignKeys(table) : null);
+    public override int? HandleColumn { get; } =
+        table.FindColumn(HandleHeadings) ?? table.FindColumn(SlugHeadings) ?? FindForeignKeys(table);
 
-    public override bool HasReadableHandles { get; } =
-        table.FindColumn(HandleHeadings) is null && !table.GetSamples(table.FindColumn(ProductField.Id.Headings)).Any(GeneratedKey.IsMatch);
+    public override IEnumerable<int> StructureColumns => _optionColumns.Concat(Table.FindColumns(RowTypeHeadings));
 
     /// <summary>Wix names the kind of each row, and gives each variant a row of its own.</summary>
     public override bool BeginsWithVariant { get; } = table.FindColumn(RowTypeHeadings) is null;
+
+    public override bool HasReadableHandles(int column) =>
+        column != Table.FindColumn(HandleHeadings) && !Table.GetSamples(column).Any(GeneratedKey.IsMatch);
 
     /// <summary>An empty column loses against a filled one, and the numbers of categories lose against their names.</summary>
     public override int[] FindCandidates(ProductField field)
@@ -54,8 +60,7 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
 
     /// <summary>Many programs write the title only once, and below it the other sizes or colours.</summary>
     public override bool IsVariant(SheetRow row) =>
-        Settings.HasPreview
-        && HandleColumn is null
+        HandleColumn is null
         && _titleColumn is not null
         && row[_titleColumn].IsEmpty
         && Table.Samples is [var first, ..]

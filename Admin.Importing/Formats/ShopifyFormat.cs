@@ -11,6 +11,7 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     private static readonly Vocabulary Type = new("type, product type, custom product type");
     private static readonly Vocabulary Category = new("product category, standardized product type, category");
     private static readonly Vocabulary Title = new("title");
+    private static readonly Vocabulary Options = new("option");
     private static readonly Vocabulary PicturePosition = new("image position");
 
     private static readonly Vocabulary Typical = new(
@@ -31,6 +32,8 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     public override int? HandleColumn { get; } = table.FindColumn(Handle);
 
     public override int? PicturePositionColumn { get; } = table.FindColumn(PicturePosition);
+
+    public override IEnumerable<int> StructureColumns => Table.FindColumns(PicturePosition);
 
     public override char? DecimalSeparator => '.';
 
@@ -55,6 +58,9 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     /// <summary>The other prices are for comparison or for other countries, so there is nothing to choose.</summary>
     public override int[] FindCandidates(ProductField field) =>
         field == ProductField.Visible ? base.FindCandidates(field) : [.. base.FindCandidates(field).Take(1)];
+
+    public override bool IsOwnColumn(int column) =>
+        Table.Header[column].Text is var heading && (Typical.Contains(heading) || Common.Contains(heading) || Options.OccursIn(heading));
 
     public override bool IsVariant(SheetRow row) =>
         HandleColumn is null

@@ -44,12 +44,14 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
 
     public override bool BeginsWithVariant => false;
 
+    public override IEnumerable<int> StructureColumns => new[] { _typeColumn, _parentColumn }.OfType<int>();
+
     internal static bool Recognizes(TableLocation table)
     {
         if (table.Headings.Count(Specific.Contains) > 1 || FindTypes(table) is not null)
             return true;
 
-        if (!table.Headings.All(heading => Specific.Contains(heading) || Typical.Contains(heading) || Common.Contains(heading)))
+        if (!table.Headings.All(IsOwnHeading))
             return false;
 
         var descriptions = table.GetSamples(table.FindColumn(ProductField.Description.Headings));
@@ -61,6 +63,8 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     /// <summary>The short description is used if the long one is empty.</summary>
     public override int[] FindColumns(ProductField field) =>
         field == ProductField.Description && FindCandidates(field) is [var best, var other, ..] ? [other, best] : base.FindColumns(field);
+
+    public override bool IsOwnColumn(int column) => IsOwnHeading(Table.Header[column].Text);
 
     public override bool IsVariant(SheetRow row) =>
         row[_typeColumn].IsEmpty ? !row[_parentColumn].IsEmpty : row[_typeColumn].Text.StartsWith("variation", StringComparison.Ordinal);
@@ -91,10 +95,12 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
         new(CellLists.GetPath(CategorySeparator.Split(text, 2)[0].Replace(@"\,", ",", StringComparison.Ordinal)));
 
     /// <summary>The value 2 means that a product waits for a review.</summary>
-    public override bool? IsVisible(string heading, string text) => text == "2" ? false : base.IsVisible(heading, text);
+    public override bool? IsVisible(string text) => text == "2" ? false : base.IsVisible(text);
 
     protected override string ToPlainText(ProductField field, string text) =>
         field == ProductField.Description ? ConvertHtml(UnescapeLineBreaks(text), hasOwnLines: true) : base.ToPlainText(field, text);
+
+    private static bool IsOwnHeading(string heading) => Specific.Contains(heading) || Typical.Contains(heading) || Common.Contains(heading);
 
     private static int? FindColumn(TableLocation table, ProductField field) =>
         table.FindColumn(field.Headings) ?? table.FindColumn(field.LikelyHeadings);

@@ -16,9 +16,14 @@ internal sealed class CategoryCells
     /// <summary>The paths that are shortened to an existing category, and whether a product of the path already has it.</summary>
     private readonly Dictionary<string, bool> _shortened = [];
 
+    /// <summary>The first path that is shortened. The files of other shop programs are known to have paths.</summary>
+    private (string Path, string Name)? _example;
+    private readonly bool _isPlain;
+
     internal CategoryCells(ProductTable table, KnownProducts known)
     {
         var map = table.Map;
+        _isPlain = map.Format.Kind == FormatKind.Plain;
         var inputs = table.Products.Select(row => map.Read(map.GetCell(row.Cells, ProductField.Category), ProductField.Category));
         foreach (var input in inputs.DistinctBy(input => input.Text))
             _byText[input.Text] = map.Format.ReadCategory(input.Heading, input.Text);
@@ -34,20 +39,27 @@ internal sealed class CategoryCells
         if (string.Join(CategoryNames.Separator, cell.Path) is var path && path != name && _names.Exists(name))
             _shortened[path] = _shortened.GetValueOrDefault(path) || name == current;
 
+        if (_isPlain && !cell.IsGuess && name != current && name != input.Text && name.Length > 0)
+            _example ??= (input.Text, name);
+
         return cell.IsGuess && name.Length > 0 ? CellValue.FirstOfList(input, name) : new CellValue(name);
     }
 
-    /// <summary>The catalogue doesn't know the parents of its categories, so it can't tell whether a path means another one.</summary>
-    /// <returns>A warning about the rows that were read; null if there is no doubt.</returns>
+    /// <summary>Returns a warning about the rows that were read; null if no category is shortened.</summary>
     internal string? FindWarning()
     {
+        // The catalogue doesn't know the parents of its categories, so it can't tell whether a path means another one.
         var paths = _shortened.Where(path => !path.Value).Select(path => T("“{0}”", Excerpt.From(path.Key))).ToList();
-        var named = string.Join(", ", paths.Take(MaxNamedPaths)) + (paths.Count > MaxNamedPaths ? ", …" : "");
-        return paths.Count == 0
-            ? null
-            : T(
+        if (paths.Count > 0)
+        {
+            return T(
                 "These categories join existing ones that have the same last name: {0}. To keep them apart, rename them in the file.",
-                named
+                string.Join(", ", paths.Take(MaxNamedPaths)) + (paths.Count > MaxNamedPaths ? ", …" : "")
             );
+        }
+
+        return _example is var (written, name)
+            ? T("Categories are read as paths, so “{0}” becomes “{1}”.", Excerpt.From(written), Excerpt.From(name))
+            : null;
     }
 }

@@ -6,99 +6,123 @@ using Admin.Importing.Values;
 
 namespace Admin.Importing.Planning;
 
-/// <summary>Assigns the columns of a table to the fields of a product, by the format or by the user's choice, and reads their cells.</summary>
+/// <summary>Reads the cells of a table by the destinations of its columns.</summary>
 public sealed class ColumnMap
 {
     private static readonly Vocabulary FormerSkuHeadings = new("handle");
 
     private readonly Dictionary<ProductField, int[]> _columns;
-    private readonly HashSet<int> _used;
-    private readonly HashSet<int> _shown;
+    private readonly Dictionary<int, ColumnUse> _translated;
     private readonly bool _isListOfWrongRows;
 
-    public ColumnMap(TableLocation table, ImportFormat format, TableChoices choices)
+    public ColumnMap(TableLocation table, ImportFormat format, ImportChoices choices)
     {
         Table = table;
         Format = format;
-        _columns = ProductField.All.ToDictionary(field => field, field => Assign(field, choices.Columns));
-        Prices = new PriceRule(table, format, choices, Find(ProductField.Price), Find(ProductField.FormerPrice));
-        _columns[ProductField.Price] = Prices.Price is { } price ? [price] : [];
-        _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
-        IdColumn = Find(ProductField.Id) ?? table.FindColumn(ProductField.Id.Headings);
+        Uses = ColumnProposals.Create(table, format, choices);
+        Prices = new PriceRule(table, format, Uses, choices.DateOrder);
+        Stock = new StockCells(Uses, choices.DecisiveStock);
+
+        var foreignIds = table.FindColumn(ProductField.Id.Headings);
+        HandleColumn = choices.Find(ImportChoices.VariantsName) is null ? format.HandleColumn : choices.VariantsColumn;
+        IsHandleChosen = choices.VariantsColumn is not null;
+        Uses.Propose(Destination.Structure, new[] { HandleColumn, foreignIds }.OfType<int>().Concat(format.StructureColumns));
+        UsesHandlesAsSkus = HandleColumn is { } handle && IsStructure(handle) && format.HasReadableHandles(handle);
         FormerSkuColumn = table.FindColumn(FormerSkuHeadings);
-        if (choices.Meanings.Is(IdColumn, ColumnMeaning.Unused))
-            _columns[ProductField.Id] = [];
 
-        int?[] confirmable = [Find(ProductField.Id), Prices.Price, Prices.Sale];
-        Confirmed = [.. confirmable.Where(column => choices.Meanings.Is(column, ColumnMeaning.Confirmed)).OfType<int>().Distinct()];
-        Ids = choices.Columns is null && !AreIdsConfirmed ? format.Ids : IdOrigin.Chosen;
-        if (Find(ProductField.Id) is null)
-            Ids = IdOrigin.Foreign;
+        _columns = ProductField.All.ToDictionary(field => field, field => Uses.GetColumns(Destination.Of(field)));
+        _columns[ProductField.Price] = Prices.Price is { } price ? [price] : [];
+        HasSkus = Find(ProductField.Sku) is not null;
+        if (!HasSkus && UsesHandlesAsSkus)
+            _columns[ProductField.Sku] = [HandleColumn!.Value];
 
-        if (format.Settings.HasPreview)
-        {
-            // The first rows don't have to show that a status can also be "sold out".
-            var states = GetColumns(ProductField.Visible).Except(format.FindColumns(ProductField.SoldOut));
-            StockReadings = format.Stock.Read(GetColumns(ProductField.SoldOut), choices.Meanings);
-            Stock = new StockCells(format.Stock, StockReadings, states.Except(GetColumns(ProductField.SoldOut)));
-        }
+        IdColumn = Find(ProductField.Id) ?? (foreignIds is { } ids && IsStructure(ids) ? ids : null);
+        AreIdsConfirmed = choices.Find(ImportChoices.IdsName) == ImportChoices.Own;
+        Ids =
+            Find(ProductField.Id) is not { } own || choices.Find(ImportChoices.IdsName) == ImportChoices.Foreign ? IdOrigin.Foreign
+            : AreIdsConfirmed || Uses.IsChosen(own) ? IdOrigin.Chosen
+            : format.Ids;
 
-        _shown = [.. Readings.Select(reading => reading.Column)];
-        var unused = StockReadings.Where(reading => !reading.IsUsed).Select(reading => reading.Column);
-        _used =
-        [
-            .. _columns.SelectMany(field => field.Key == ProductField.SoldOut ? field.Value.Except(unused) : field.Value),
-            .. Prices.FurtherColumns,
-        ];
+        _translated = choices.Meanings.Where(choice => choice.Value.HasWords || IsDropped(choice.Key)).ToDictionary();
+        _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
+
+        bool IsStructure(int column) => Uses.GetUse(column).Destination == Destination.Structure;
+
+        bool IsDropped(int column) => !Uses.IsUsed(column) && !(IsHandleChosen && column == HandleColumn);
     }
 
     public TableLocation Table { get; }
 
     public ImportFormat Format { get; }
 
-    public IdOrigin Ids { get; }
-
-    /// <summary>The columns of IDs and prices about which the user has answered a question.</summary>
-    public IReadOnlyList<int> Confirmed { get; }
-
-    public bool AreIdsConfirmed => Find(ProductField.Id) is { } column && Confirmed.Contains(column);
+    public ColumnUses Uses { get; }
 
     public PriceRule Prices { get; }
 
-    public IReadOnlyList<ColumnReading> StockReadings { get; } = [];
+    public StockCells Stock { get; }
 
-    /// <summary>The columns whose meaning the user can choose.</summary>
-    public IEnumerable<ColumnReading> Readings => Prices.Discounts.Concat(Prices.Dates.Readings).Concat(StockReadings);
+    public IdOrigin Ids { get; }
 
-    /// <summary>Null without a preview. Only a column "Sold out" counts then, like that of any other field.</summary>
-    public StockCells? Stock { get; }
+    /// <summary>Whether the user has answered that the file is from this shop.</summary>
+    public bool AreIdsConfirmed { get; }
 
     /// <summary>The column with IDs, which can be those of another program.</summary>
     public int? IdColumn { get; }
+
+    /// <summary>The column that joins variants: rows with the same value are one product.</summary>
+    public int? HandleColumn { get; }
+
+    public bool IsHandleChosen { get; }
+
+    /// <summary>Whether a product without a SKU gets its handle as one.</summary>
+    public bool UsesHandlesAsSkus { get; }
 
     /// <summary>A column whose value an import in another format can have stored as the SKU.</summary>
     public int? FormerSkuColumn { get; }
 
     /// <summary>Whether the file has SKUs, and not only handles.</summary>
-    public bool HasSkus => Find(ProductField.Sku) is { } column && column != Format.HandleColumn;
-
-    /// <summary>Whether a product without a SKU gets its handle as one. The user can also choose the column of handles for the SKU.</summary>
-    public bool UsesHandlesAsSkus => Format.HasReadableHandles || Find(ProductField.Sku) == Format.HandleColumn;
+    public bool HasSkus { get; }
 
     /// <summary>Whether a column can name or identify a product.</summary>
-    public bool HasKeys => (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? Format.HandleColumn) is not null;
+    public bool HasKeys => (Find(ProductField.Title) ?? Find(ProductField.Sku) ?? Find(ProductField.Id) ?? HandleColumn) is not null;
 
     public int? Find(ProductField field) => _columns[field] is [var best, ..] ? best : null;
 
     public IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
-    public bool IsUsed(int column) => _used.Contains(column) || column == Format.HandleColumn || column == Format.PicturePositionColumn;
-
-    /// <summary>Whether a row keeps the cell of a column, to find its product or to show it beside a choice.</summary>
-    public bool IsKept(int column) => IsUsed(column) || column == IdColumn || column == FormerSkuColumn || _shown.Contains(column);
+    /// <summary>Whether a row keeps the cell of a column.</summary>
+    public bool IsKept(int column) => Uses.IsUsed(column) || column == HandleColumn || column == FormerSkuColumn;
 
     public bool IsReason(int column) =>
-        !IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);
+        !Uses.IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Applies the user's choices to a row. Her words become yes and no, and the columns that she has switched off disappear.</summary>
+    /// <param name="isProduct">An empty cell can be a state of a product. In a variant, it says nothing.</param>
+    public SheetRow Translate(SheetRow row, bool isProduct)
+    {
+        if (_translated.Count == 0)
+            return row;
+
+        var states =
+            from choice in _translated
+            where choice.Value.HasWords
+            let cell = row[choice.Key]
+            where isProduct || !cell.IsEmpty
+            select choice.Value.Read(cell.Text.Trim()) is { } isYes ? new Cell(choice.Key, isYes ? "yes" : "no") : cell;
+        return row with
+        {
+            Cells = [.. row.Cells.Where(cell => !_translated.ContainsKey(cell.Column)), .. states.Where(cell => !cell.IsEmpty)],
+        };
+    }
+
+    /// <summary>Whether a destination of states knows a word. Any other destination takes all texts.</summary>
+    public bool Understands(Destination destination, string word) =>
+        destination switch
+        {
+            _ when destination == Destination.Visible => StateWords.IsUnrelated(word) || Format.IsVisible(word) is not null,
+            _ when destination == Destination.Reserved || destination == Destination.ShowsPrice => YesNo.Parse(word) is not null,
+            _ => StockCells.Understands(destination, word),
+        };
 
     /// <summary>Returns the last filled cell of a field's columns.</summary>
     public Cell GetCell(SheetRow row, ProductField field)
@@ -134,10 +158,4 @@ public sealed class ColumnMap
 
     private string ReadText(Cell cell, ProductField field) =>
         cell.IsEmpty ? "" : Format.Decode(field, Unescape(field.Read(cell)).Trim()).Trim();
-
-    private int[] Assign(ProductField field, IReadOnlyDictionary<ProductField, int>? chosen)
-    {
-        var recognized = Format.FindColumns(field);
-        return chosen is null ? recognized : new ColumnChoice(chosen.TryGetValue(field, out var column) ? column : null).Select(recognized);
-    }
 }

@@ -1,4 +1,3 @@
-using Admin.Importing.Columns;
 using Admin.Importing.Fields;
 using Admin.Importing.Formats;
 using Admin.Importing.Spreadsheets;
@@ -18,7 +17,7 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
     /// <summary>A short description, such as "Oil on canvas", fits many products.</summary>
     private const int MinDescriptionLength = 50;
 
-    /// <summary>Different products can share these, so they count only in a preview, and only if no other row has the same value.</summary>
+    /// <summary>Different products can share these, so they count only if no other row has the same value.</summary>
     private static readonly ContentField[] Evidence = [ProductField.Image, ProductField.Description];
 
     /// <summary>Is asked unless each row confirms its ID. Two shops can have begun with the same products.</summary>
@@ -31,6 +30,14 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
             return new IdCheck(false);
 
         var rows = table.Products.Where(row => row.Id is not null).ToList();
+        // A revision proves that its row is from this shop. An unknown ID beside such a row is that of a deleted product.
+        if (rows.RemoveAll(row => known.FindExportedVersion(row) is not null) > 0)
+        {
+            rows.RemoveAll(row => known.FindById(row.Id) is null);
+            var isClear = !table.HasTitles || map.AreIdsConfirmed;
+            return isClear ? new IdCheck(true) : CheckEachRow(map, rows, FindUnconfirmed(table, rows, known), known);
+        }
+
         var unconfirmed = FindUnconfirmed(table, rows, known);
         var agreeing = rows.Count - unconfirmed.Count;
         var existing = rows.Count(row => known.FindById(row.Id) is not null);
@@ -42,7 +49,7 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
             return new IdCheck(false, table.HasTitles && existing > 2 * agreeing ? hint : null);
         }
 
-        if (!table.Settings.HasPreview || !table.HasTitles || map.AreIdsConfirmed)
+        if (!table.HasTitles || map.AreIdsConfirmed)
             return new IdCheck(true);
 
         return existing == 0 && rows.Count > 0 ? new IdCheck(map.Ids == IdOrigin.Chosen) : CheckEachRow(map, rows, unconfirmed, known);
@@ -95,8 +102,8 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
         return new Question(
             $"{doubt} {T("Is the file from this shop?")}",
             [
-                new Answer(map.IdColumn!.Value, ColumnMeaning.Confirmed) { Label = T("Yes, change the products with these IDs") },
-                new Answer(map.IdColumn.Value, ColumnMeaning.Unused) { Label = T("No, add its products") },
+                new Answer(T("Yes, change the products with these IDs"), ImportChoices.IdsName, ImportChoices.Own),
+                new Answer(T("No, add its products"), ImportChoices.IdsName, ImportChoices.Foreign),
             ]
         );
     }
@@ -104,8 +111,7 @@ internal sealed record IdCheck(bool AreOwn, string? Warning = null)
     private static List<ProductRow> FindUnconfirmed(ProductTable table, List<ProductRow> rows, KnownProducts known)
     {
         var map = table.Map;
-        var fields = table.Settings.HasPreview ? Evidence : [];
-        var evidence = fields.Select(field => (Field: field, Rows: rows.ToLookup(row => Read(row, field)))).ToList();
+        var evidence = Evidence.Select(field => (Field: field, Rows: rows.ToLookup(row => Read(row, field)))).ToList();
         return rows.FindAll(row =>
             known.FindById(row.Id) is not { } product
             || !(

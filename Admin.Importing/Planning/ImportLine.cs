@@ -15,6 +15,9 @@ public enum RowOutcome
     /// <summary>Left out on purpose. There is nothing to correct.</summary>
     Skipped,
 
+    /// <summary>It would add or change a product, but the user has left it out.</summary>
+    Omitted,
+
     /// <summary>Left out because of errors.</summary>
     Wrong,
 }
@@ -33,6 +36,12 @@ public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct 
 
     /// <summary>What the user should check. The row is imported anyway.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The first warning about a value that is left out or guessed. It stops an import whose warnings nobody reads.</summary>
+    public string? Doubt { get; init; }
+
+    /// <summary>Whether the user can leave out the row, or has done so.</summary>
+    public bool HasChanges => Outcome is RowOutcome.Added or RowOutcome.Changed or RowOutcome.Omitted;
 
     public bool IsWrong => Outcome == RowOutcome.Wrong;
 

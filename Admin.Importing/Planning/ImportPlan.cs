@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Admin.Importing.Fields;
-using Admin.Importing.Formats;
+using Admin.Importing.Spreadsheets;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Planning;
@@ -18,6 +18,9 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
     /// <summary>The number of similar products, if the rows are added again. It tells the first confirmation from a repeated one.</summary>
     public int Originals { get; init; }
 
+    /// <summary>The number of products that have changed in the shop since the file was exported.</summary>
+    public int ChangedSinceExport { get; init; }
+
     /// <summary>What the user must decide. Until then, the plan has the most likely meanings.</summary>
     public IReadOnlyList<Question> Questions { get; init; } = [];
 
@@ -27,15 +30,6 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
 
     /// <summary>Whether the user must choose the column with the titles. A file that changes products by their SKUs needs none.</summary>
     public bool NeedsTitles => !Table.HasTitles && Existing == 0;
-
-    /// <summary>Whether the columns leave a doubt. The format of a known program explains those that aren't used.</summary>
-    public bool NeedsColumnCheck =>
-        NeedsTitles
-        || Warnings.Count > 0
-        || (
-            Table.Map.Format.Kind == FormatKind.Plain
-            && Table.Columns.Any(column => !Table.Map.IsUsed(column) && !Table.Map.IsReason(column))
-        );
 
     public int Wrong => Count(RowOutcome.Wrong);
 
@@ -47,18 +41,52 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
 
     public int Count(RowOutcome outcome) => Lines.Count(line => line.Outcome == outcome);
 
-    /// <summary>Returns the first column of a field; null if the plan doesn't use one.</summary>
-    public int? FindColumn(ProductField field) => field == ProductField.Id && !UsesIds ? null : Table.Map.Find(field);
+    /// <summary>Returns why the plan can't be saved; null if it can.</summary>
+    /// <param name="isSeen">Whether a preview has shown the warnings.</param>
+    /// <param name="skipsErrors">Whether the sender accepts that rows and values are left out.</param>
+    public string? FindObstacle(bool isSeen, bool skipsErrors)
+    {
+        if (Questions is [var question, ..])
+            return $"{question.Text} {question.DescribeAnswers()}";
+
+        var reasons =
+            from line in skipsErrors ? [] : Lines
+            let reason = line.IsWrong ? line.Errors[0]
+            : line.IsImported && !isSeen ? line.Doubt
+            : null
+            where reason is not null
+            select $"{T("Line {0}: {1}", line.Number, reason)} {T("Correct the file, or send skip=true to import the rest as the preview shows it.")}";
+        return reasons.FirstOrDefault();
+    }
+
+    /// <summary>Identifies how the file is read, whether a choice or a proposal has decided it.</summary>
+    public string DescribeReading()
+    {
+        var (map, choices) = (Table.Map, Table.Choices);
+        object?[] parts =
+        [
+            (Table.File as TextFile)?.Decoded.Encoding.WebName,
+            choices.Sheet,
+            map.Table.Header.Number,
+            map.Format.Kind,
+            map.HandleColumn,
+            choices.Existing ?? ExistingProducts.Update,
+            choices.Find(ImportChoices.LaterName) == ImportChoices.Replace,
+            .. Table.Columns.Keys.Select(map.Uses.GetUse),
+            .. choices.Answers,
+        ];
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))).AsSpan(0, 8));
+    }
 
     /// <summary>
     /// Identifies what the plan saves: each new product, and the old and new values of each change. A plan is too large for a form, so the
-    /// confirmation plans again and compares this value.
+    /// confirmation plans again and compares this value. It includes the omitted rows, so leaving out a row needs no new preview.
     /// </summary>
     public string GetFingerprint()
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(BitConverter.GetBytes(Originals));
-        foreach (var line in Lines.Where(line => line.Outcome is RowOutcome.Added or RowOutcome.Changed))
+        foreach (var line in Lines.Where(line => line.HasChanges))
         {
             var (before, after) = (line.Before?.Content, line.After.Content);
             object?[] values =

@@ -11,7 +11,7 @@ public enum ExistingProducts
     Skip,
     Add,
 
-    /// <summary>Only an ID, a handle or a SKU identifies a product. Without a preview, the user can't check a match by title.</summary>
+    /// <summary>Only an ID, a handle or a SKU identifies a product.</summary>
     UpdateById,
 }
 
@@ -24,61 +24,68 @@ public sealed class ImportPlanner
     private readonly IdCheck _ids;
     private readonly ProductMatcher _matcher;
     private readonly RowReader _reader;
+    private readonly LaterChanges _later;
     private readonly Dictionary<(string Title, string Image), int> _firstLines = [];
     private readonly Dictionary<string, (int Line, string Title)> _linesBySku = [];
     private readonly HashSet<string> _handleKeys;
 
-    private ImportPlanner(ProductTable table, KnownProducts known, ExistingProducts existing)
+    private ImportPlanner(ProductTable table, KnownProducts known)
     {
         _table = table;
         _known = known;
-        _existing = existing;
+        _existing = table.Choices.Existing ?? ExistingProducts.Update;
         _handleKeys = [.. known.Handles.Values];
         _ids = IdCheck.From(table, known);
         _matcher = new ProductMatcher(table, known);
-        _reader = new RowReader(table, known, IsOptional, _ids.AreOwn);
+        _reader = new RowReader(table, known, _ids.AreOwn);
+        _later = new LaterChanges(table, known, _reader, _ids.AreOwn);
     }
 
     /// <summary>Whether the table is an export whose IDs aren't ours.</summary>
     private bool IsFromOtherShop =>
-        _table is { Settings.HasPreview: true, HasTitles: true, Map: { Format.Kind: FormatKind.Export, IdColumn: not null } map }
+        _table is { HasTitles: true, Map: { Format.Kind: FormatKind.Export, IdColumn: not null } map }
         && map.Find(ProductField.Image) is not null
         && map.Table.Headings.Contains(ProductField.Likes.Name)
         && !_ids.AreOwn;
 
-    public static ImportPlan Plan(ProductTable table, KnownProducts known, ExistingProducts existing) =>
-        new ImportPlanner(table, known, existing).CreatePlan();
+    public static ImportPlan Plan(ProductTable table, KnownProducts known) => new ImportPlanner(table, known).CreatePlan();
 
     private ImportPlan CreatePlan()
     {
         var matches = IsFromOtherShop
             ? _matcher.MatchOtherShop()
             : _matcher.Match(_ids.AreOwn, usesTitles: _existing != ExistingProducts.UpdateById);
+        var omitted = _table.Choices.Omitted.ToHashSet();
         // A product that keeps its SKU has it before a new product can ask for it.
         var lines = _table
             .Products.OrderBy(row => matches.GetValueOrDefault(row)?.Product is null || _existing == ExistingProducts.Add)
             .Select(row => Plan(row, matches.GetValueOrDefault(row)))
+            .Select(line => line.HasChanges && omitted.Contains(line.Number) ? line with { Outcome = RowOutcome.Omitted } : line)
             .Concat(_table.OtherLines)
             .OrderBy(line => line.Number)
             .ToList();
-        string?[] warnings = [.. _table.Warnings, _ids.Warning, _reader.Categories.FindWarning()];
-        return new ImportPlan(_table, lines, matches.Values.Count(match => match.Product is not null))
+        string?[] warnings = [.. _table.Warnings, _ids.Warning, .. _reader.FindWarnings()];
+        var plan = new ImportPlan(_table, lines, matches.Values.Count(match => match.Product is not null))
         {
             UsesIds = _ids.AreOwn,
-            Questions = _ids.Question is { } question ? [question, .. _table.Questions] : _table.Questions,
             Warnings = [.. warnings.OfType<string>()],
             Originals = _existing == ExistingProducts.Add ? _known.Products.Count : 0,
+            ChangedSinceExport = _later.Count,
         };
+        return plan with { Questions = [.. Ask(plan).OfType<Question>()] };
     }
 
-    /// <summary>
-    /// Without a preview, nobody sees a warning, so an invalid value is an error. Only a program that posts its own columns and no choices
-    /// can't deselect a column, so its invalid details are left out.
-    /// </summary>
-    private bool IsOptional(ProductField field) =>
-        _table.Settings.HasPreview
-            ? field != ProductField.Title
-            : field is DetailField && _existing == ExistingProducts.UpdateById && _table.Map.Format.Kind != FormatKind.Export;
+    /// <summary>The encoding and the titles come alone, because their answers change all other questions.</summary>
+    private Question?[] Ask(ImportPlan plan)
+    {
+        if (LetterQuestions.AskForEncoding(_table.File) is { } encoding)
+            return [encoding];
+        if (plan.NeedsTitles)
+            return [new ColumnQuestions(_table.Map, _table.Columns).AskForTitles()];
+
+        var marks = LetterQuestions.AskAboutMarks(plan.Lines, _table.Choices);
+        return [marks, _ids.Question ?? _later.Question, _reader.Currencies.Question, .. _table.Questions];
+    }
 
     private ImportLine Plan(ProductRow row, ProductMatch? found)
     {
@@ -96,7 +103,7 @@ public sealed class ImportPlanner
         if (stored is null && !_table.HasTitles && match?.Error is null)
             notes.Errors.Add(T("A new product needs a title. Check the SKU, or choose the column with the titles."));
 
-        var draft = CheckSku(_reader.Read(row, stored, notes), row, stored, notes);
+        var draft = CheckSku(stored is null ? _reader.Read(row, null, notes) : _later.Read(row, stored, notes), row, stored, notes);
         var outcome = stored switch
         {
             null => RowOutcome.Added,
@@ -104,7 +111,7 @@ public sealed class ImportPlanner
             _ => RowOutcome.Unchanged,
         };
         if (outcome == RowOutcome.Changed && match?.Doubt is { } doubt)
-            (_table.Settings.HasPreview ? notes.Warnings : notes.Errors).Add(doubt);
+            notes.AddDoubt(doubt);
 
         notes.Errors.AddRange(new[] { row.Error, match?.Error }.OfType<string>());
         if (notes.Errors.Count > 0)
@@ -121,6 +128,7 @@ public sealed class ImportPlanner
         {
             Before = stored,
             Warnings = notes.Warnings.Count > 0 ? notes.Warnings : Array.Empty<string>(),
+            Doubt = notes.Doubt,
         };
     }
 
@@ -160,11 +168,10 @@ public sealed class ImportPlanner
         if (_linesBySku.TryGetValue(key, out var first))
         {
             // With the same title too, the row repeats a product.
-            var isOther = !_table.Settings.HasPreview || first.Title != draft.Content.Title;
             var error = T("Line {0} has the same SKU. Each product needs its own.", first.Line);
-            if (IsOptional(ProductField.Sku) && isOther)
+            if (first.Title != draft.Content.Title)
             {
-                notes.Warnings.Add(error + " " + T("The value isn’t imported."));
+                notes.LeaveOut(error);
                 return withoutSku;
             }
 
@@ -189,10 +196,10 @@ public sealed class ImportPlanner
     }
 
     /// <summary>
-    /// Another user can change the product before the import locks it. That user's other fields stay. If the user has confirmed old and new
-    /// values, the old ones must still be there.
+    /// Another user can change the product before the import locks it. That user's other fields stay, and the old values of the
+    /// changed ones must still be there.
     /// </summary>
-    private ImportedProduct LimitToChanges(ImportedProduct draft, ProductSnapshot stored)
+    private static ImportedProduct LimitToChanges(ImportedProduct draft, ProductSnapshot stored)
     {
         ProductValue[] fields = [.. ProductValue.FindChanged(stored.Content, draft.Content)];
         var isHidden = draft.IsHidden == stored.IsHidden ? null : draft.IsHidden;
@@ -203,7 +210,7 @@ public sealed class ImportPlanner
         {
             IsHidden = isHidden,
             Patch = ProductValue.CreatePatch(fields, draft.Content),
-            Condition = _table.Settings.HasPreview ? HasOldValues : null,
+            Condition = HasOldValues,
         };
 
         bool HasOldValues(ProductSnapshot current) =>

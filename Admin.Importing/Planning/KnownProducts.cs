@@ -1,3 +1,4 @@
+using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Planning;
@@ -28,6 +29,9 @@ public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
     /// <summary>The categories of the whole catalogue, if the table has a column for them.</summary>
     public IReadOnlyList<string> Categories { get; init; } = [];
 
+    /// <summary>What products were like when the table was exported, if they have another version now.</summary>
+    public IReadOnlyDictionary<int, ProductSnapshot> Earlier { get; set; } = new Dictionary<int, ProductSnapshot>();
+
     /// <summary>Returns the texts as which a cell can be stored. The routes of the Python services don't change line breaks.</summary>
     public static IEnumerable<string> GetStoredForms(string text) =>
         TextRule.Clean(text) switch
@@ -40,6 +44,16 @@ public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
     public static string GetTitleKey(string title) => TextRule.Clean(title)?.ToUpperInvariant() ?? "";
 
     public ProductSnapshot? FindById(int? id) => id is null ? null : _byId.GetValueOrDefault(id.Value);
+
+    /// <summary>Returns the version in which the product of a row was exported; null if the row isn't from an export of this product.</summary>
+    public long? FindExportedVersion(ProductRow row) =>
+        row.Revision.Length > 0 && FindById(row.Id) is { } product ? RevisionField.FindVersion(row.Revision, product) : null;
+
+    /// <summary>Returns the product of a row as it was exported; null if that isn't known.</summary>
+    public ProductSnapshot? FindExported(ProductRow row) =>
+        FindExportedVersion(row) is { } version && FindById(row.Id) is { } product
+            ? (product.Version == version ? product : Earlier.GetValueOrDefault(product.Id))
+            : null;
 
     public ProductSnapshot? FindBySku(string sku) =>
         _bySku.Count == 0

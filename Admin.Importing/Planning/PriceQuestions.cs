@@ -16,21 +16,21 @@ internal sealed class PriceQuestions
     {
         _table = map.Table;
         _rule = map.Prices;
-        if (_rule.Price is not { } price || !map.Format.Settings.HasPreview)
+        if (_rule.Price is not { } price)
             return;
 
-        if (map.Format.Kind == FormatKind.Plain && !map.Confirmed.Contains(price))
+        if (map.Format.Kind == FormatKind.Plain && !map.Uses.IsChosen(price))
         {
-            int[] rivals = [.. map.Format.Prices.FindEquals(price).Where(column => !map.IsUsed(column))];
+            int[] rivals = [.. map.Format.Prices.FindEquals(price).Where(map.Uses.IsFree)];
             _checks.Add(row => CheckRivals(row, price, rivals));
         }
 
-        if (_rule.Sale is { } sale && !map.Confirmed.Contains(sale))
+        if (_rule.Sale is { } sale && !map.Uses.IsChosen(sale))
             _checks.Add(row => CheckSale(row, price, sale));
-        foreach (var discount in _rule.Discounts.Where(reading => !reading.IsChosen))
-            _checks.Add(row => CheckDiscount(row, price, discount));
-        if (_rule.Discounts.Where(reading => reading.IsUsed).ToList() is [var one, var other, ..] && !one.IsChosen && !other.IsChosen)
-            _checks.Add(row => CheckTwoDiscounts(row, price, one.Column, other.Column));
+        foreach (var column in map.Uses.GetColumns(Destination.Discount).Concat(_rule.DoubtfulDiscounts))
+            _checks.Add(row => CheckDiscount(row, price, column));
+        if (_rule.Discounts is [var one, var other, ..])
+            _checks.Add(row => CheckTwoDiscounts(row, price, one, other));
         _checks.Add(CheckDates);
     }
 
@@ -56,9 +56,7 @@ internal sealed class PriceQuestions
         if (!rivals.Any(rival => !row[rival].IsEmpty && PriceColumns.ReadAmount(row[rival]) != PriceColumns.ReadAmount(row[price])))
             return null;
 
-        var answers = rivals
-            .Prepend(price)
-            .Select(column => new Answer(column, ColumnMeaning.Confirmed) { Label = _table.GetHeading(column), IsPrice = true });
+        var answers = rivals.Prepend(price).Select(column => Answer.Use(column, Destination.Price, _table.GetHeading(column)));
         return new Question(T("The file has several prices. Which one do customers pay?"), [.. answers]);
     }
 
@@ -70,31 +68,27 @@ internal sealed class PriceQuestions
         var (saleHeading, priceHeading) = (_table.GetHeading(sale), _table.GetHeading(price));
         return new Question(
             T("In line {0}, “{1}” is higher than “{2}”. Which one do customers pay?", row.Number, saleHeading, priceHeading),
-            [
-                new Answer(sale, ColumnMeaning.Confirmed) { Label = saleHeading },
-                new Answer(sale, ColumnMeaning.Unused) { Label = priceHeading },
-            ]
+            [Answer.Use(sale, Destination.SalePrice, saleHeading), Answer.Ignore([sale], priceHeading)]
         );
     }
 
-    private Question? CheckDiscount(SheetRow row, int price, ColumnReading reading)
+    private Question? CheckDiscount(SheetRow row, int price, int column)
     {
-        var column = reading.Column;
         if (_rule.FindDiscount(row, column) is not { Value: > 0 } discount)
             return null;
 
-        var isUnitMissing = (discount.IsPercentage is null || discount.CanBeFraction) && reading.IsUsed;
-        if (!isUnitMissing && _rule.IsDiscountIncluded is not null)
+        var hasUnit = discount.IsPercentage is not null && !discount.CanBeFraction;
+        if (hasUnit && !_rule.DoubtfulDiscounts.Contains(column))
             return null;
 
-        ColumnMeaning[] units = discount.IsPercentage switch
+        Destination[] units = discount.IsPercentage switch
         {
-            true => [ColumnMeaning.Percent],
-            false => [ColumnMeaning.Amount],
-            null => [ColumnMeaning.Percent, ColumnMeaning.Amount],
+            true => [Destination.Percent],
+            false => [Destination.Amount],
+            null => [Destination.Percent, Destination.Amount],
         };
         if (discount.CanBeFraction)
-            units = [ColumnMeaning.Fraction, .. units];
+            units = [Destination.Fraction, .. units];
 
         return new Question(
             T(
@@ -104,40 +98,40 @@ internal sealed class PriceQuestions
                 GetText(row, column),
                 _table.GetHeading(price)
             ),
-            [.. units.Select(unit => new Answer(column, unit)), new Answer(column, ColumnMeaning.Unused) { Label = T("Don’t subtract it") }]
+            [.. units.Select(unit => Answer.Use(column, unit)), Answer.Ignore([column], T("Don’t subtract it"))]
         );
     }
 
-    private Question? CheckTwoDiscounts(SheetRow row, int price, int one, int other)
+    private Question? CheckTwoDiscounts(SheetRow row, int price, (int Column, Destination Unit) one, (int Column, Destination Unit) other)
     {
         if (
-            _rule.FindDiscount(row, one) is not { } first
-            || _rule.FindDiscount(row, other) is not { } second
+            _rule.FindDiscount(row, one.Column, one.Unit) is not { } first
+            || _rule.FindDiscount(row, other.Column, other.Unit) is not { } second
             || first.AgreesWith(second, row[price])
         )
         {
             return null;
         }
 
-        var (firstHeading, secondHeading) = (_table.GetHeading(one), _table.GetHeading(other));
+        var (firstHeading, secondHeading) = (_table.GetHeading(one.Column), _table.GetHeading(other.Column));
         return new Question(
             T("In line {0}, “{1}” and “{2}” give different prices. Which discount applies?", row.Number, firstHeading, secondHeading),
-            [
-                new Answer(other, ColumnMeaning.Unused) { Label = firstHeading },
-                new Answer(one, ColumnMeaning.Unused) { Label = secondHeading },
-            ]
+            [Answer.Ignore([other.Column], firstHeading), Answer.Ignore([one.Column], secondHeading)]
         );
     }
 
     private Question? CheckDates(SheetRow row) =>
-        _rule.OffersReduction(row) && _rule.Dates.FindAmbiguous(row) is { } column
+        _rule.Dates.FindAmbiguous(row) is { Column: var column } && _rule.OffersReduction(row)
             ? new Question(
                 T(
                     "Does the date “{0}” in the column “{1}” begin with the day or the month?",
                     GetText(row, column),
                     _table.GetHeading(column)
                 ),
-                [new Answer(column, ColumnMeaning.DayFirst), new Answer(column, ColumnMeaning.MonthFirst)]
+                [
+                    new Answer(T("Dates with the day first"), ImportChoices.DatesName, ImportChoices.GetValue(DateOrder.DayFirst)),
+                    new Answer(T("Dates with the month first"), ImportChoices.DatesName, ImportChoices.GetValue(DateOrder.MonthFirst)),
+                ]
             )
             : null;
 }

@@ -14,15 +14,21 @@ public readonly record struct RowPrices(Cell Current, Cell Former)
 
     /// <summary>A sale price or a date that can't be read, so that the regular price applies.</summary>
     public Cell? Unreadable { get; init; }
+
+    /// <summary>The cell that names the currency of the row.</summary>
+    public Cell Currency { get; init; } = Cell.Empty;
+
+    /// <summary>Whether the file says that visitors see no price.</summary>
+    public bool IsHidden { get; init; }
 }
 
 /// <summary>The one rule by which the prices, the discount and the dates of a row give its price and its former price, in all formats.</summary>
 public sealed class PriceRule
 {
-    private static readonly Vocabulary OnSaleHeadings = new("on sale");
-
     private readonly ImportFormat _format;
     private readonly int? _onSale;
+    private readonly int? _showsPrice;
+    private readonly int? _currency;
 
     /// <summary>Whether the column of the price has sale prices, although there is no column of regular ones.</summary>
     private readonly bool _isPriceReduced;
@@ -30,35 +36,34 @@ public sealed class PriceRule
     /// <summary>Whether the column of former prices also has the prices of products outside the sale.</summary>
     private readonly bool _isFormerRegular;
 
-    public PriceRule(TableLocation table, ImportFormat format, TableChoices choices, int? price, int? former)
+    /// <summary>Also proposes the columns of the discounts and the dates.</summary>
+    public PriceRule(TableLocation table, ImportFormat format, ColumnUses uses, DateOrder? order)
     {
         _format = format;
-        var (regular, sale) = SelectColumns(price, choices);
+        var (regular, sale) = (uses.Find(Destination.Price), uses.Find(Destination.SalePrice));
         Price = regular ?? sale;
-        Sale = regular is null || sale == regular ? null : sale;
-        Former = former;
-        _isPriceReduced = format.Settings.HasPreview && Price is { } only && format.Prices.IsSale(only);
+        Sale = regular is null ? null : sale;
+        Former = uses.Find(Destination.Of(ProductField.FormerPrice));
+        _isPriceReduced = regular is null && sale is not null;
         _isFormerRegular =
-            Price is not null && (_isPriceReduced || !format.FindCandidates(ProductField.FormerPrice).Contains(former ?? -1));
-        _onSale = table.FindColumn(OnSaleHeadings);
+            Price is not null && (_isPriceReduced || !format.FindCandidates(ProductField.FormerPrice).Contains(Former ?? -1));
+        _onSale = uses.Find(Destination.OnSale);
+        _showsPrice = uses.Find(Destination.ShowsPrice);
+        _currency = uses.Find(Destination.Currency);
 
-        var recognized = format.Discounts.Recognized;
-        var discounts = Price is null ? [] : choices.Discount?.Select(recognized) ?? recognized;
-        IsDiscountIncluded = discounts.Length > 0 && discounts == recognized ? FindWhetherDiscountIsIncluded(Price!.Value) : false;
-        Discounts =
-        [
-            .. discounts.Select(column =>
-                choices.Meanings.Read(column, GuessMeaning(column), ColumnMeaning.Percent, ColumnMeaning.Fraction, ColumnMeaning.Amount)
-            ),
-        ];
-        Dates = new SaleDates(
-            table,
-            format.Settings.Today,
-            choices.Meanings,
-            hasSales: Sale is not null || _isPriceReduced || SubtractsDiscounts
-        );
+        if (Price is { } price && Array.FindAll(format.Discounts.Recognized, uses.IsFree) is [_, ..] recognized)
+        {
+            var isIncluded = FindWhetherDiscountIsIncluded(price);
+            uses.Propose(isIncluded == false ? Destination.Discount : Destination.IncludedDiscount, recognized);
+            DoubtfulDiscounts = isIncluded is null ? recognized : [];
+        }
 
-        ColumnMeaning? GuessMeaning(int column) => IsDiscountIncluded == false ? format.Discounts.GuessUnit(column) : ColumnMeaning.Unused;
+        Discounts = [.. Destination.Discounts.SelectMany(uses.GetColumns, (unit, column) => (column, unit))];
+        if (Discounts.Count > 0)
+            uses.Propose(Destination.DiscountUnit, format.Discounts.ModeColumn);
+        if (Discounts.Count > 0 || sale is not null)
+            SaleDates.Propose(table, uses);
+        Dates = new SaleDates(table, uses, format.Settings, order);
     }
 
     /// <summary>The price outside a sale, or the only price.</summary>
@@ -68,28 +73,21 @@ public sealed class PriceRule
 
     public int? Former { get; }
 
-    public IReadOnlyList<ColumnReading> Discounts { get; }
+    /// <summary>The discounts that are subtracted.</summary>
+    public IReadOnlyList<(int Column, Destination Unit)> Discounts { get; }
 
-    /// <summary>Whether the prices already have the discounts in them. Null if the file doesn't show it; they aren't subtracted then.</summary>
-    public bool? IsDiscountIncluded { get; }
+    /// <summary>The discounts of which the file doesn't show whether its prices already have them. They aren't subtracted.</summary>
+    public IReadOnlyList<int> DoubtfulDiscounts { get; } = [];
 
     public SaleDates Dates { get; }
 
-    public bool SubtractsDiscounts => Discounts.Any(reading => reading.IsUsed);
-
     /// <summary>Whether the file says which products are reduced.</summary>
-    public bool HasFormerPrices => Former is not null || Sale is not null || SubtractsDiscounts;
-
-    /// <summary>The columns that decide the prices, besides those of the two fields.</summary>
-    public IEnumerable<int> FurtherColumns =>
-        new[] { Sale, SubtractsDiscounts ? _format.Discounts.ModeColumn : null }
-            .OfType<int>()
-            .Concat(Discounts.Concat(Dates.Readings).Where(reading => reading.IsUsed).Select(reading => reading.Column));
+    public bool HasFormerPrices => Former is not null || Sale is not null || Discounts.Count > 0;
 
     public RowPrices Read(SheetRow row)
     {
         var (price, former) = (row[Price], IsFiller(row[Former]) ? Cell.Empty : row[Former]);
-        var isRunning = Dates.IncludeToday(row);
+        var isRunning = Dates.IsRunning(row);
         var isOnSale = isRunning && HasSalePrice(row);
         if (isOnSale && Sale is not null)
             (price, former) = (row[Sale], former.IsEmpty ? price : former);
@@ -105,6 +103,8 @@ public sealed class PriceRule
         {
             Discount = discount?.Explains(former, price) == true ? null : discount,
             Unreadable = FindUnreadable(row),
+            Currency = row[_currency],
+            IsHidden = _showsPrice is not null && YesNo.Parse(row[_showsPrice].Text) == false,
         };
     }
 
@@ -115,14 +115,13 @@ public sealed class PriceRule
     public bool OffersReduction(SheetRow row) => HasSalePrice(row) || FindDiscount(row) is not null;
 
     /// <summary>Returns the discount in a column, unless the row has a sale price, which includes it.</summary>
-    public Discount? FindDiscount(SheetRow row, int column, ColumnMeaning? unit = null) =>
+    public Discount? FindDiscount(SheetRow row, int column, Destination? unit = null) =>
         Sale is not null && PriceColumns.ReadAmount(row[Sale]) > 0 ? null : _format.Discounts.Read(row, column, unit);
 
     /// <summary>Of an amount and a percentage, the amount counts, as in PrestaShop.</summary>
     private Discount? FindDiscount(SheetRow row) =>
         Discounts
-            .Where(reading => reading.IsUsed)
-            .Select(reading => FindDiscount(row, reading.Column, reading.Meaning))
+            .Select(discount => FindDiscount(row, discount.Column, discount.Unit))
             .OfType<Discount>()
             .MinBy(discount => discount.IsPercentage != false);
 
@@ -142,20 +141,6 @@ public sealed class PriceRule
             amount == 0
             || (price is not null && (former.Text == price.Text || (amount is not null && amount == PriceColumns.ReadAmount(price))))
         );
-
-    private (int? Regular, int? Sale) SelectColumns(int? price, TableChoices choices)
-    {
-        var recognized = _format.FindSaleColumn();
-        var (regular, sale) = choices switch
-        {
-            { SalePrice: { } chosen } => (price, chosen.Column),
-            { Columns: null } => (price, recognized),
-            // A program that doesn't know the choice of the sale price names both columns by that of the sale prices.
-            _ when price is not null && price == recognized => (_format.Prices.Regular, recognized),
-            _ => (price, null),
-        };
-        return (regular, choices.Meanings.Is(sale, ColumnMeaning.Unused) ? null : sale);
-    }
 
     private bool? FindWhetherDiscountIsIncluded(int price)
     {

@@ -117,7 +117,8 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
         PairUnlessSkusDiffer(
             GetTitle,
             GetTitle,
-            FreeProducts.Where(product => _map.Format.HandleColumn is null || !known.Handles.ContainsKey(product.Id))
+            FreeProducts.Where(product => _map.HandleColumn is null || !known.Handles.ContainsKey(product.Id)),
+            CanHavePicturesOf
         );
     }
 
@@ -168,22 +169,51 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private void PairUnlessSkusDiffer<TKey>(
         Func<ProductRow, TKey> rowKey,
         Func<ProductSnapshot, TKey> productKey,
-        IEnumerable<ProductSnapshot> free
+        IEnumerable<ProductSnapshot> free,
+        Func<ProductRow, ProductSnapshot, bool>? fits = null
     )
     {
-        Pair(OpenRows.Where(HasSku).ToLookup(rowKey), free.Where(product => product.Content.Details.Sku is null).ToLookup(productKey));
-        Pair(OpenRows.Where(row => !HasSku(row)).ToLookup(rowKey), free.ToLookup(productKey));
+        Pair(
+            OpenRows.Where(HasSku).ToLookup(rowKey),
+            free.Where(product => product.Content.Details.Sku is null).ToLookup(productKey),
+            fits
+        );
+        Pair(OpenRows.Where(row => !HasSku(row)).ToLookup(rowKey), free.ToLookup(productKey), fits);
     }
 
     /// <summary>Pairs rows and products with the same key in their order, which is how an import of the same file has created them.</summary>
-    private void Pair<TKey>(ILookup<TKey, ProductRow> open, ILookup<TKey, ProductSnapshot> free)
+    private void Pair<TKey>(
+        ILookup<TKey, ProductRow> open,
+        ILookup<TKey, ProductSnapshot> free,
+        Func<ProductRow, ProductSnapshot, bool>? fits = null
+    )
     {
         foreach (var rows in open)
         {
             var doubt = free[rows.Key].Count() > 1 ? T("Several products have this title. Check that this is the right one.") : null;
-            foreach (var (row, product) in rows.Zip(free[rows.Key]))
-                Add(row, product, doubt);
+            var left = new LinkedList<ProductSnapshot>(free[rows.Key]);
+            foreach (var row in rows)
+            {
+                if (left.Take(MaxNamesakes).FirstOrDefault(product => fits?.Invoke(row, product) != false) is { } product)
+                {
+                    left.Remove(product);
+                    Add(row, product, doubt);
+                }
+            }
         }
+    }
+
+    /// <summary>Two single pieces can have one title. Only their pictures tell them apart.</summary>
+    private bool CanHavePicturesOf(ProductRow row, ProductSnapshot product)
+    {
+        var written = PictureCells.GetFurther(_map, row).Prepend(GetWrittenImage(row)).Where(IsPicture).ToList();
+        var stored = product.Content.GetPictures().Where(IsPicture).ToList();
+        return written.Count == 0
+            || stored.Count == 0
+            || _map.Format.Repeats(_map.GetCell(row.Cells, ProductField.Image).Text, product.Content.Image)
+            || written.Exists(picture => stored.Contains(picture) || stored.Contains(known.Photos.GetValueOrDefault(picture, picture)));
+
+        static bool IsPicture(string picture) => picture is not ("" or ProductContent.NoPicture);
     }
 
     private void Add(ProductRow row, ProductSnapshot product, string? doubt = null)

@@ -12,29 +12,32 @@ public sealed class ProductRow
     public ProductRow(SheetRow row, ColumnMap map)
     {
         Cells = row with { Cells = Array.FindAll(row.Cells, cell => map.IsKept(cell.Column)) };
-        Error = CheckValueCount(row, map);
         Id = Numbers.ParsePositive(ProductField.Id.Read(row[map.IdColumn]).Trim());
-        Handle = row[map.Format.HandleColumn].Text.Trim();
+        Handle = row[map.HandleColumn].Text.Trim();
+        Revision = map.GetCell(row, ProductField.Revision).Text;
         Prices = map.Prices.Read(row);
         var sku = map.Read(map.HasSkus ? map.GetCell(row, ProductField.Sku) : Cell.Empty, ProductField.Sku);
         WrittenSku = sku.Text;
         Sku = SkuCells.Read(sku);
-        Stock = map.Stock?.Read(row) ?? default;
+        Stock = map.Stock.Read(row);
     }
 
-    /// <summary>Only the cells that the import uses or shows, so that ignored columns need no memory.</summary>
+    /// <summary>Only the cells that the import uses, so that ignored columns need no memory.</summary>
     public SheetRow Cells { get; private set; }
 
     public int Number => Cells.Number;
 
     /// <summary>Why the values of the row don't fit the columns.</summary>
-    public string? Error { get; }
+    public string? Error { get; init; }
 
     /// <summary>The ID, which can be that of another program.</summary>
     public int? Id { get; }
 
     /// <summary>The name by which the other program knows the product; empty if it has none.</summary>
     public string Handle { get; }
+
+    /// <summary>See <see cref="RevisionField"/>.</summary>
+    public string Revision { get; }
 
     /// <summary>The prices, which can be those of a variant.</summary>
     public RowPrices Prices { get; set; }
@@ -63,16 +66,4 @@ public sealed class ProductRow
     /// <summary>Takes over the value of a column from another row of the product.</summary>
     public void Replace(Cell cell) =>
         Cells = Cells with { Cells = [.. Cells.Cells.Where(own => own.Column != cell.Column).Append(cell).OrderBy(own => own.Column)] };
-
-    /// <summary>In a text file, a missing or an unquoted separator moves values to the wrong columns.</summary>
-    private static string? CheckValueCount(SheetRow row, ColumnMap map)
-    {
-        if (row.ValueCount is not { } count || map.Table.Header.ValueCount is not { } expected || count == expected)
-            return null;
-
-        var named = map.Table.Header.Cells[^1].Column + 1;
-        var filled = row.Cells[^1].Column + 1;
-        var isWrong = filled > named || (map.Format.NeedsAllValues && count < named);
-        return isWrong ? T("There are {0} values for {1} columns.", filled > named ? filled : count, named) : null;
-    }
 }

@@ -7,17 +7,16 @@ using Admin.Languages;
 namespace Admin.Importing.Planning;
 
 /// <summary>All filled rows of a sheet except its header, before they are compared with the catalogue.</summary>
-/// <param name="Columns">The columns that have a heading or a value.</param>
+/// <param name="Columns">The columns that have a heading or a value, from left to right.</param>
 /// <param name="Products">In the order in which new ones are added.</param>
 /// <param name="OtherLines">The variants and the rows that don't belong to the table.</param>
-/// <param name="Warnings">What the user should check about whole columns.</param>
 public sealed record ProductTable(
+    Spreadsheet File,
+    ImportChoices Choices,
     ColumnMap Map,
-    ImportSettings Settings,
-    IReadOnlyList<int> Columns,
+    IReadOnlyDictionary<int, ColumnValues> Columns,
     IReadOnlyList<ProductRow> Products,
-    IReadOnlyList<ImportLine> OtherLines,
-    IReadOnlyList<string> Warnings
+    IReadOnlyList<ImportLine> OtherLines
 )
 {
     public const int MaxProducts = 20_000;
@@ -25,62 +24,77 @@ public sealed record ProductTable(
     /// <summary>What the user must decide about whole columns.</summary>
     public IReadOnlyList<Question> Questions { get; private init; } = [];
 
+    /// <summary>What the user should know about whole columns.</summary>
+    public IReadOnlyList<string> Warnings { get; private init; } = [];
+
+    public ImportSettings Settings => Map.Format.Settings;
+
     public TableLocation Location => Map.Table;
 
     public bool HasTitles => Map.Find(ProductField.Title) is not null;
 
     /// <summary>Reads a sheet. Without a column of titles, SKUs or IDs, the table has only its columns.</summary>
     /// <exception cref="SpreadsheetException">The sheet is empty, damaged or above a limit.</exception>
-    public static ProductTable Read(Sheet? sheet, ImportSettings settings, TableChoices choices)
+    public static ProductTable Read(Spreadsheet file, ImportSettings settings, ImportChoices choices)
     {
+        var sheet = file.Sheets.ElementAtOrDefault(choices.Sheet ?? TableLocation.FindSheet(file.Sheets));
         var location = sheet is null ? null : TableLocation.Find(sheet, choices.HeaderRow);
-        if (location is not { FirstRows.Count: > 1 })
+        if (location is null || location.FirstRows.Count <= (location.Header.Number == 0 ? 0 : 1))
             throw new SpreadsheetException(T("There is nothing to import: the first line names the columns, the others are products."));
 
-        var format = (choices.Format ?? FormatKinds.Detect(location, settings)).Create(location, settings);
+        var format = (choices.Format ?? FormatKinds.Detect(location)).Create(location, settings);
         var map = new ColumnMap(location, format, choices);
-        var columns = location.Samples.Append(location.Header).SelectMany(row => row.Cells).Select(cell => cell.Column).ToHashSet();
+        var values = new ColumnValues.Collector(location.Header);
+        if (map.HasKeys)
+            return ReadRows(file, choices, map, values);
+
+        foreach (var row in location.Samples)
+            values.Add(row, isProduct: true);
+        return new ProductTable(file, choices, map, values.Complete(), Products: [], OtherLines: []);
+    }
+
+    private static ProductTable ReadRows(Spreadsheet file, ImportChoices choices, ColumnMap map, ColumnValues.Collector values)
+    {
         var classifier = new RowClassifier(map);
         var variants = new Variants(map);
-        var warnings = new ColumnWarnings(map, settings.Currency);
+        var warnings = new TableWarnings(map);
         var priceQuestions = new PriceQuestions(map);
-        var stockQuestions = new StockQuestions(map);
+        var stockQuestions = new StockQuestions(map, choices);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
-        foreach (var row in map.HasKeys ? location.Sheet.Rows.Where(row => row.Number != location.Header.Number) : [])
+        foreach (var written in map.Table.Sheet.Rows.Where(row => row.Number != map.Table.Header.Number))
         {
-            var line = classifier.Classify(row);
-            if (line?.Outcome != RowOutcome.Skipped)
-            {
-                warnings.Check(row);
-                priceQuestions.Check(row);
-                stockQuestions.Check(row);
-            }
-
+            var line = classifier.Classify(written);
             if (line is not null)
-            {
-                if (line.Outcome == RowOutcome.Variant)
-                    variants.Add(row, products.LastOrDefault());
                 others.Add(line);
+            if (line?.Outcome == RowOutcome.Skipped)
                 continue;
-            }
 
-            if (products.Count == MaxProducts)
+            var row = map.Translate(written, isProduct: line is null);
+            values.Add(written, isProduct: line is null);
+            warnings.Check(row);
+            priceQuestions.Check(row);
+            stockQuestions.Check(row);
+            if (line is not null)
+                variants.Add(row, products.LastOrDefault());
+            else if (products.Count < MaxProducts)
+                products.Add(new ProductRow(row, map) { Error = classifier.CheckValueCount(written) });
+            else
                 throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Numbers.Format(MaxProducts)));
-
-            columns.UnionWith(row.Cells.Select(cell => cell.Column));
-            products.Add(new ProductRow(row, map));
         }
 
         variants.Complete(products);
 
         // An export begins with the newest product. Another shop must add it last to get the same order.
-        if (format.Kind == FormatKind.Export && settings.HasPreview)
+        if (map.Format.Kind == FormatKind.Export)
             products = [.. products.OrderBy(row => row.Id ?? int.MaxValue)];
 
-        return new ProductTable(map, settings, [.. columns.Order()], products, others, warnings.ToList())
+        var columns = values.Complete();
+        Question?[] questions = [.. priceQuestions.All, stockQuestions.Find(), .. new ColumnQuestions(map, columns).Ask()];
+        return new ProductTable(file, choices, map, columns, products, others)
         {
-            Questions = [.. priceQuestions.All, .. stockQuestions.All],
+            Questions = [.. questions.OfType<Question>()],
+            Warnings = [.. warnings.All],
         };
     }
 }

@@ -21,7 +21,21 @@ internal sealed class RowClassifier(ColumnMap map)
         if (FindReasonToSkip(row) is { } reason)
             return ImportLine.WithoutProduct(row.Number, RowOutcome.Skipped, row.Cells[0].Text) with { Reason = reason };
 
-        return FindVariantTitle(row) is { } title ? ImportLine.WithoutProduct(row.Number, RowOutcome.Variant, title) : null;
+        return FindVariantTitle(map.Translate(row, isProduct: false)) is { } title
+            ? ImportLine.WithoutProduct(row.Number, RowOutcome.Variant, title)
+            : null;
+    }
+
+    /// <summary>In a text file, a missing or an unquoted separator moves values to the wrong columns.</summary>
+    internal string? CheckValueCount(SheetRow row)
+    {
+        if (row.ValueCount is not { } count || map.Table.Header.ValueCount is not { } expected || count == expected)
+            return null;
+
+        var named = map.Table.Header.Cells[^1].Column + 1;
+        var filled = row.Cells[^1].Column + 1;
+        var isWrong = filled > named || (map.Format.NeedsAllValues && count < named);
+        return isWrong ? T("There are {0} values for {1} columns.", filled > named ? filled : count, named) : null;
     }
 
     private string? FindReasonToSkip(SheetRow row)
@@ -51,9 +65,9 @@ internal sealed class RowClassifier(ColumnMap map)
     private string? FindVariantTitle(SheetRow row)
     {
         var title = map.ReadText(row, ProductField.Title);
-        if (row[map.Format.HandleColumn] is { IsEmpty: false, Text: var handle })
+        if (row[map.HandleColumn] is { IsEmpty: false, Text: var handle })
         {
-            if (_titlesByHandle.TryGetValue(handle, out var product) && (title.Length == 0 || title == product))
+            if (_titlesByHandle.TryGetValue(handle, out var product) && (title.Length == 0 || title == product || map.IsHandleChosen))
                 return product;
 
             _titlesByHandle[handle] = title;

@@ -5,57 +5,46 @@ using Admin.Importing.Values;
 
 namespace Admin.Importing.Planning;
 
-/// <summary>Asks what a column of the stock means, and which of two columns decides if they disagree.</summary>
+/// <summary>Asks which of two columns of the stock decides if they disagree, and whether all products are really sold out.</summary>
 internal sealed class StockQuestions
 {
     /// <summary>From this many rows, it is unlikely that all are sold out. An order form also has only zeros under "Quantity".</summary>
     private const int MinSoldOutRows = 3;
 
     private readonly TableLocation _table;
-    private readonly StockCells? _stock;
-    private readonly List<ColumnReading> _unknown;
-    private readonly List<(ColumnReading Reading, StockCells Cells)> _compared = [];
-    private readonly List<Question> _questions = [];
+    private readonly StockCells _stock;
+    private readonly List<(int Column, StockCells Cells)> _compared = [];
+    private Question? _disagreement;
 
     /// <summary>The column of quantities, while each row is sold out.</summary>
-    private ColumnReading? _emptyStock;
+    private int? _emptyStock;
     private int _soldOutRows;
 
-    internal StockQuestions(ColumnMap map)
+    internal StockQuestions(ColumnMap map, ImportChoices choices)
     {
         _table = map.Table;
         _stock = map.Stock;
-        var stock = map.Format.Stock;
-        var used = map.StockReadings.Where(reading => reading.IsUsed).ToList();
-        _unknown = used.FindAll(reading => !reading.IsChosen && !stock.Guess(reading.Column).IsCertain);
-
-        // Other shop programs have a rule for their columns. A chosen meaning wins over a guessed one.
-        var rules = used.FindAll(reading => reading.Meaning == ColumnMeaning.StockRule);
-        var values = used.Except(rules).ToList();
-        if (map.Format.Kind != FormatKind.Plain || values.Exists(reading => reading.IsChosen))
+        // Other shop programs have a rule for their columns.
+        if (map.Format.Kind != FormatKind.Plain)
             return;
 
-        _emptyStock = values is [{ Meaning: ColumnMeaning.Quantity } only] ? only : null;
-        if (values.Count > 1)
-            _compared = values.ConvertAll(reading => (reading, new StockCells(stock, [reading, .. rules])));
+        var uses = map.Uses;
+        List<int> columns = [.. Destination.Stocks.SelectMany(uses.GetColumns)];
+        _emptyStock = columns is [var only] && only == uses.Find(Destination.Quantity) && !uses.IsChosen(only) ? only : null;
+        columns.AddRange(uses.GetColumns(Destination.Visible));
+        if (columns.Count > 1 && !columns.Contains(choices.DecisiveStock ?? -1))
+            _compared = columns.ConvertAll(column => (column, StockCells.ReadOnly(uses, column)));
     }
 
-    internal IReadOnlyList<Question> All =>
-        _questions is [] && _soldOutRows >= MinSoldOutRows && _emptyStock is { } column ? [AskAboutAll(column)] : _questions;
+    internal Question? Find() =>
+        _disagreement ?? (_soldOutRows >= MinSoldOutRows && _emptyStock is { } column ? AskAboutAll(column) : null);
 
     internal void Check(SheetRow row)
     {
-        if (_emptyStock is not null && _stock!.Read(row).IsSoldOut == true)
+        if (_emptyStock is not null && _stock.Read(row).IsSoldOut == true)
             _soldOutRows++;
         else
             _emptyStock = null;
-
-        foreach (var reading in _unknown.FindAll(reading => !row[reading.Column].IsEmpty))
-        {
-            _unknown.Remove(reading);
-            var text = T("What does “{0}” in the column “{1}” mean?", GetText(row, reading), _table.GetHeading(reading.Column));
-            _questions.Add(new Question(text, [.. reading.Options.Select(meaning => new Answer(reading.Column, meaning))]));
-        }
 
         if (FindColumn(row, isSoldOut: true) is { } sold && FindColumn(row, isSoldOut: false) is { } available)
         {
@@ -63,33 +52,37 @@ internal sealed class StockQuestions
             var text = T(
                 "In line {0}, “{1}” is “{2}”, but “{3}” is “{4}”. Which column says whether a product is available?",
                 row.Number,
-                _table.GetHeading(sold.Column),
-                GetText(row, sold),
-                _table.GetHeading(available.Column),
-                GetText(row, available)
+                _table.GetHeading(sold),
+                Excerpt.From(row[sold].Text.Trim()),
+                _table.GetHeading(available),
+                Excerpt.From(row[available].Text.Trim())
             );
-            _questions.Add(new Question(text, [Prefer(sold), Prefer(available)]));
+            _disagreement = new Question(text, [Prefer(sold), Prefer(available)]);
         }
     }
 
-    private static string GetText(SheetRow row, ColumnReading reading) => Excerpt.From(row[reading.Column].Text.Trim());
-
-    private Question AskAboutAll(ColumnReading reading) =>
+    private Question AskAboutAll(int column) =>
         new(
-            T("The column “{0}” makes all products sold out. What does it mean?", _table.GetHeading(reading.Column)),
-            [new Answer(reading.Column, ColumnMeaning.Quantity), new Answer(reading.Column, ColumnMeaning.Unused)]
+            T("The column “{0}” makes all products sold out. What does it mean?", _table.GetHeading(column)),
+            [Answer.Use(column, Destination.Quantity), Answer.Ignore([column], T("Don’t use it"))]
         );
 
-    private Answer Prefer(ColumnReading reading) =>
-        new(reading.Column, reading.Meaning!.Value) { Label = _table.GetHeading(reading.Column) };
+    private Answer Prefer(int column) =>
+        new(_table.GetHeading(column), ImportChoices.StockName, column.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>A piece that is reserved or made to order can have any quantity.</summary>
-    private ColumnReading? FindColumn(SheetRow row, bool isSoldOut) =>
-        _compared
-            .Find(column =>
-                row[column.Reading.Column] is { IsEmpty: false } cell
+    private int? FindColumn(SheetRow row, bool isSoldOut)
+    {
+        foreach (var (column, cells) in _compared)
+        {
+            if (
+                row[column] is { IsEmpty: false } cell
+                && cells.Read(row).IsSoldOut == isSoldOut
                 && !StockWords.NeedsNoStock(cell.Text.Trim())
-                && column.Cells.Read(row).IsSoldOut == isSoldOut
             )
-            .Reading;
+                return column;
+        }
+
+        return null;
+    }
 }

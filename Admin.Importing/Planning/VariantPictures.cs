@@ -11,7 +11,7 @@ internal sealed class VariantPictures(ColumnMap map)
 
     internal void Add(SheetRow variant)
     {
-        var handle = variant[map.Format.HandleColumn].Text.Trim();
+        var handle = variant[map.HandleColumn].Text.Trim();
         if (handle.Length == 0 || map.ReadText(variant, ProductField.Image).Length == 0)
             return;
 

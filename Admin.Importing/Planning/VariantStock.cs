@@ -13,13 +13,12 @@ internal sealed class VariantStock(ColumnMap map)
     /// <param name="isOffer">False for a row that only adds a picture.</param>
     internal void Add(SheetRow variant, ProductRow? previous, bool isOffer)
     {
-        if (map.Stock is not { } cells || IsHidden(variant))
+        if (IsHidden(variant))
             return;
 
         // An empty quantity means that the stock isn't tracked. Other values are often written only once for a product.
-        var stock = cells.Read(variant);
-        var hasValue = map.GetColumns(ProductField.SoldOut).Any(column => !variant[column].IsEmpty);
-        if (!(isOffer || hasValue) || (stock == default && !cells.HasQuantities))
+        var stock = map.Stock.Read(variant);
+        if (!(isOffer || map.Stock.HasValue(variant)) || (stock == default && !map.Stock.HasQuantities))
             return;
 
         var key = GetHandle(variant) ?? map.Format.GetParentKeys(variant).FirstOrDefault() ?? GetRowKey(previous);
@@ -47,13 +46,12 @@ internal sealed class VariantStock(ColumnMap map)
 
     private static string GetRowKey(ProductRow? product) => $"row:{product?.Number}";
 
-    private string? GetHandle(SheetRow row) =>
-        row[map.Format.HandleColumn].Text.Trim() is { Length: > 0 } handle ? $"handle:{handle}" : null;
+    private string? GetHandle(SheetRow row) => row[map.HandleColumn].Text.Trim() is { Length: > 0 } handle ? $"handle:{handle}" : null;
 
     /// <summary>An unpublished variant can't be bought, so its stock doesn't count.</summary>
     private bool IsHidden(SheetRow variant) =>
         !map.Format.BeginsWithVariant
         && map.GetColumns(ProductField.Visible)
             .Select(column => map.Read(variant[column], ProductField.Visible))
-            .Any(input => input.Text.Length > 0 && map.Format.IsVisible(input.Heading, input.Text) == false);
+            .Any(input => input.Text.Length > 0 && map.Format.IsVisible(input.Text) == false);
 }

@@ -21,12 +21,12 @@ internal sealed class Variants(ColumnMap map)
         var isOffer = !prices.Current.IsEmpty || (map.HasSkus && !map.GetCell(variant, ProductField.Sku).IsEmpty);
         if (isOffer)
         {
-            _handles.Add(variant[map.Format.HandleColumn].Text.Trim());
+            _handles.Add(variant[map.HandleColumn].Text.Trim());
             if (previous is not null)
                 _aboveVariants.Add(previous);
         }
 
-        foreach (var parent in prices.Current.IsEmpty ? [] : map.Format.GetParentKeys(variant))
+        foreach (var parent in prices.Current.IsEmpty ? [] : AddHandle(map.Format.GetParentKeys(variant), variant))
             _pricesByParent.TryAdd(parent, prices);
 
         _pictures.Add(variant);
@@ -40,7 +40,7 @@ internal sealed class Variants(ColumnMap map)
         products.ForEach(_stock.Complete);
         foreach (var product in products.Where(product => product.Prices.Current.IsEmpty))
         {
-            if (Array.Find(map.Format.GetKeys(product.Cells), _pricesByParent.ContainsKey) is { } key)
+            if (Array.Find(AddHandle(map.Format.GetKeys(product.Cells), product.Cells), _pricesByParent.ContainsKey) is { } key)
                 product.Prices = _pricesByParent[key];
         }
 
@@ -63,4 +63,7 @@ internal sealed class Variants(ColumnMap map)
             product.Sku = new CellValue("");
         }
     }
+
+    private string[] AddHandle(string[] keys, SheetRow row) =>
+        row[map.HandleColumn] is { IsEmpty: false } handle ? [.. keys, $"handle:{handle.Text.Trim()}"] : keys;
 }

@@ -13,7 +13,7 @@ public static class WrongRows
         var map = plan.Table.Map;
         var errors = plan.Lines.Where(line => line.IsWrong).ToLookup(line => line.Number, line => string.Join(' ', line.Errors));
         var width = map.Table.Header.ValueCount ?? int.MaxValue;
-        var columns = plan.Table.Columns.Where(column => column < width && !map.IsReason(column)).ToList();
+        var columns = plan.Table.Columns.Keys.Where(column => column < width && !map.IsReason(column)).ToList();
         using var file = new MemoryStream();
         await using (var writer = Csv.CreateWriter(file, ragged: true))
         {

@@ -6,6 +6,6 @@ public static class Excerpt
     private const int MaxLength = 400;
 
     /// <summary>Shortens the text of a cell for a page or a message. A cell can have millions of characters.</summary>
-    public static string From(string text) =>
-        text.Length <= MaxLength ? text : string.Concat(text.EnumerateRunes().Take(MaxLength / 2)) + "…";
+    public static string From(string text, int maxLength = MaxLength) =>
+        text.Length <= maxLength ? text : string.Concat(text.EnumerateRunes().Take(maxLength / 2)) + "…";
 }

@@ -9,8 +9,9 @@ public abstract class Spreadsheet : IDisposable
     /// <summary>The visible sheets.</summary>
     public abstract IReadOnlyList<Sheet> Sheets { get; }
 
+    /// <param name="encoding">That of a text file; null to detect it.</param>
     /// <param name="cancellationToken">Also stops the reading of rows.</param>
-    public static Spreadsheet Open(byte[] file, CancellationToken cancellationToken)
+    public static Spreadsheet Open(byte[] file, Encoding? encoding, CancellationToken cancellationToken)
     {
         SheetLimits.CheckFileSize(file.Length);
         if (file.AsSpan().StartsWith(OldWorkbook))
@@ -18,7 +19,7 @@ public abstract class Spreadsheet : IDisposable
 
         return file.AsSpan().StartsWith("PK\u0003\u0004"u8)
             ? WorkbookFile.From(file, cancellationToken)
-            : new TextFile(file, cancellationToken);
+            : new TextFile(new DecodedText(file, encoding), cancellationToken);
     }
 
     public virtual void Dispose() => GC.SuppressFinalize(this);

@@ -1,44 +1,22 @@
-using System.Text.Unicode;
+using System.Text.RegularExpressions;
 using CsvHelper;
 
 namespace Admin.Importing.Spreadsheets;
 
 /// <summary>Values that are separated by commas, semicolons, tabs or bars. A line such as <c>sep=;</c> can name the separator.</summary>
-public sealed class TextFile : Spreadsheet
+public sealed partial class TextFile : Spreadsheet
 {
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
-    // Excel's plain "CSV" has this encoding in Western Europe and America.
-    private static readonly Encoding Windows = CodePagesEncodingProvider.Instance.GetEncoding(
-        1252,
-        EncoderFallback.ExceptionFallback,
-        DecoderFallback.ExceptionFallback
-    )!;
-
-    /// <summary>What spreadsheet programs write for a formula that failed.</summary>
-    private static readonly HashSet<string> Errors =
-    [
-        .. "#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #SPILL! #CALC! #ERROR!".Split(' '),
-        .. "#NV #BEZUG! #WERT! #N/D #¡REF! #¡VALOR! #¿NOMBRE? #VALEUR! #NOM?".Split(' '),
-    ];
-
-    /// <summary>The text stays UTF-8, because a string would be a copy of twice the size.</summary>
     private readonly ReadOnlyMemory<byte> _utf8;
 
-    public TextFile(byte[] file, CancellationToken cancellationToken)
+    public TextFile(DecodedText text, CancellationToken cancellationToken)
     {
-        var marked = ByteOrderMark.Find(file);
-        IsEncodingGuessed = marked is null && !Utf8.IsValid(file);
-        _utf8 = ToUtf8(
-            new ArraySegment<byte>(file).Slice(marked?.Preamble.Length ?? 0),
-            marked ?? (IsEncodingGuessed ? Windows : StrictUtf8)
-        );
+        Decoded = text;
         // Old programs end a file with Ctrl+Z, or fill its last block with zeros.
-        _utf8 = _utf8.TrimEnd("\0\u001A"u8);
+        _utf8 = text.Bytes.TrimEnd("\0\u001A"u8);
         if (_utf8.Span.IndexOf((byte)0) is >= 0 and var position)
         {
-            var line = _utf8.Span[..position].Count((byte)'\n') + 1;
-            throw line == 1 || IsEncodingGuessed
+            var line = text.GetLine(position);
+            throw line == 1 || !text.IsReliable
                 ? UnknownFormat()
                 : new SpreadsheetException(T("Line {0} contains a NUL character. Remove it, or save the file as CSV UTF-8.", line));
         }
@@ -50,32 +28,11 @@ public sealed class TextFile : Spreadsheet
         Sheets = [new Sheet(null, new RowCache(SheetLimits.Enforce(rows, cancellationToken)))];
     }
 
-    public string Text => StrictUtf8.GetString(_utf8.Span);
+    public string Text => Encoding.UTF8.GetString(_utf8.Span);
 
-    /// <summary>Whether the file isn't Unicode, so that the user should check the accents.</summary>
-    public bool IsEncodingGuessed { get; }
+    public DecodedText Decoded { get; }
 
     public override IReadOnlyList<Sheet> Sheets { get; }
-
-    private static ReadOnlyMemory<byte> ToUtf8(ArraySegment<byte> file, Encoding encoding)
-    {
-        if (encoding is UTF8Encoding && Utf8.IsValid(file))
-            return file.AsMemory();
-
-        try
-        {
-            using var source = new MemoryStream(file.Array!, file.Offset, file.Count);
-            using var converter = Encoding.CreateTranscodingStream(source, encoding, StrictUtf8);
-            // An accented letter needs two bytes.
-            using var utf8 = new MemoryStream(file.Count + file.Count / 8);
-            converter.CopyTo(utf8);
-            return utf8.GetBuffer().AsMemory(0, (int)utf8.Length);
-        }
-        catch (DecoderFallbackException)
-        {
-            throw UnknownFormat();
-        }
-    }
 
     /// <summary>Returns the rows that have values.</summary>
     public static IEnumerable<SheetRow> ReadRows(ReadOnlyMemory<byte> utf8, char? separator = null)
@@ -142,11 +99,11 @@ public sealed class TextFile : Spreadsheet
                 continue;
 
             if (value.Length > SheetLimits.MaxCellCharacters)
-                SheetLimits.CheckCellLength(StrictUtf8.GetCharCount(value));
+                SheetLimits.CheckCellLength(Encoding.UTF8.GetCharCount(value));
 
-            var text = StrictUtf8.GetString(value);
+            var text = Encoding.UTF8.GetString(value);
             if (!string.IsNullOrWhiteSpace(text))
-                cells.Add(new Cell(column, text) { IsError = text[0] == '#' && Errors.Contains(text) });
+                cells.Add(new Cell(column, text) { IsError = text[0] == '#' && FailedFormula.IsMatch(text) });
         }
     }
 
@@ -166,4 +123,11 @@ public sealed class TextFile : Spreadsheet
             );
         }
     }
+
+    /// <summary>
+    /// What spreadsheet programs write for a formula that failed, in any language: capitals before ! or ?, as in #REF! and #ИМЯ?, two letters
+    /// as in #N/A and #NV, or only number signs for a value that doesn't fit its column.
+    /// </summary>
+    [GeneratedRegex(@"^#([¡¿]?\p{Lu}[\p{Lu}/0.\ _]{1,20}[!?]|\p{Lu}/\p{Lu}|NV|YOK|#{3,})\z", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex FailedFormula { get; }
 }

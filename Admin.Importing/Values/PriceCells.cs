@@ -27,10 +27,7 @@ internal sealed partial class PriceCells(IEnumerable<Cell> column, ImportFormat 
             );
         }
 
-        var written = PriceText.Parse(input.Text);
-        var value = ReadAmount(input, written);
-        var warning = PriceField.FindCurrencyWarning(input.Heading, written.Currency ?? input.Cell.Currency, currency);
-        return warning is null ? value : value with { Warning = $"{value.Warning} {warning}".Trim() };
+        return ReadAmount(input, PriceText.Parse(input.Text));
     }
 
     private CellValue ReadAmount(CellInput input, PriceText written)

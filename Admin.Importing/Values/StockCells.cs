@@ -42,42 +42,54 @@ public sealed partial class StockCells
     private static readonly Vocabulary BackOrdersAllowed = new("continue, notify, allow, allowed");
     private static readonly Vocabulary Ended = new("discontinued");
 
-    private readonly ILookup<ColumnMeaning?, int> _columns;
-    private readonly HashSet<int> _chosenStates;
+    private readonly Dictionary<Destination, int[]> _columns;
+    private readonly int[] _all;
+
+    /// <summary>The columns of the visibility, in which a word such as "sold out" counts too.</summary>
+    private readonly int[] _statuses;
     private readonly int? _tracking;
     private readonly int? _backOrders;
+    private readonly StockCells? _decisive;
 
-    /// <summary>Reads only the columns whose meaning the user has chosen, which win over the others. Null if that makes no difference.</summary>
-    private readonly StockCells? _preferred;
+    /// <param name="decisive">The column that wins over the others.</param>
+    public StockCells(ColumnUses uses, int? decisive)
+        : this(uses, _ => true) => _decisive = decisive is { } column ? ReadOnly(uses, column) : null;
 
-    /// <param name="states">Further columns in which a word such as "sold out" counts.</param>
-    public StockCells(StockColumns stock, IReadOnlyList<ColumnReading> readings, IEnumerable<int>? states = null)
+    private StockCells(ColumnUses uses, Predicate<int> isRead)
     {
-        var used = readings.Where(reading => reading.IsUsed).ToList();
-        _columns = used.Select(reading => (reading.Meaning, reading.Column))
-            .Concat((states ?? []).Select(column => (Meaning: (ColumnMeaning?)ColumnMeaning.State, Column: column)))
-            .ToLookup(pair => pair.Meaning, pair => pair.Column);
-        _chosenStates =
-        [
-            .. used.Where(reading => reading is { IsChosen: true, Meaning: ColumnMeaning.State }).Select(reading => reading.Column),
-        ];
-        var hasValues = HasQuantities || _columns.Contains(ColumnMeaning.InStock);
-        var rules = hasValues ? _columns[ColumnMeaning.StockRule].Cast<int?>().ToList() : [];
-        _tracking = rules.Contains(stock.Tracking) ? stock.Tracking : null;
-        _backOrders = rules.Contains(stock.BackOrders) ? stock.BackOrders : null;
-
-        var preferred = used.FindAll(reading => reading.IsChosen || reading.Meaning == ColumnMeaning.StockRule);
-        _preferred = preferred.Count < used.Count && used.Exists(reading => reading.IsChosen) ? new StockCells(stock, preferred) : null;
+        _statuses = Array.FindAll(uses.GetColumns(Destination.Visible), isRead);
+        _columns = Destination.Stocks.ToDictionary(kind => kind, kind => Array.FindAll(uses.GetColumns(kind), isRead));
+        HasColumns = _columns.Values.Any(columns => columns.Length > 0);
+        _columns[Destination.State] = [.. _columns[Destination.State], .. _statuses];
+        _all = [.. _columns.Values.SelectMany(columns => columns)];
+        _tracking = uses.Find(Destination.Tracking);
+        _backOrders = HasColumns ? uses.Find(Destination.BackOrders) : null;
     }
 
-    public bool HasQuantities => _columns.Contains(ColumnMeaning.Quantity);
+    /// <summary>Whether a column is only about the stock.</summary>
+    public bool HasColumns { get; }
+
+    public bool HasQuantities => _columns[Destination.Quantity].Length > 0;
+
+    /// <summary>Returns a reader of one column, with the rules for it.</summary>
+    public static StockCells ReadOnly(ColumnUses uses, int column) => new(uses, other => other == column);
+
+    /// <summary>Returns false if a destination is one of the stock, and doesn't know a word.</summary>
+    public static bool Understands(Destination destination, string word) =>
+        !Destination.Stocks.Contains(destination) || IsDash(word) || Interpret(destination, word) is not null;
 
     public static bool IsTracked(string text) => text.Length > 0 && YesNo.Parse(text) != false && !Untracked.Contains(text);
 
+    public bool HasValue(SheetRow row) =>
+        _all.Any(column => _statuses.Contains(column) ? StockWords.IsSoldOut(GetText(row[column])) is not null : !row[column].IsEmpty);
+
     public Stock Read(SheetRow row)
     {
-        var words = _columns.SelectMany(columns => columns).Select(column => StockWords.IsReserved(GetText(row[column])));
-        var stock = _preferred?.ReadSoldOut(row) is { IsSoldOut: not null } preferred ? preferred : ReadSoldOut(row);
+        if (_all.Length == 0)
+            return default;
+
+        var words = _all.Select(column => StockWords.IsReserved(GetText(row[column])));
+        var stock = _decisive?.ReadSoldOut(row) is { IsSoldOut: not null } decided ? decided : ReadSoldOut(row);
         // "Reserved" in one column wins over "available" in another.
         return stock with { IsReserved = words.Max() };
     }
@@ -85,17 +97,17 @@ public sealed partial class StockCells
     /// <summary>A statement such as "in stock" wins over the quantity, which programs also write for products that have none.</summary>
     private Stock ReadSoldOut(SheetRow row)
     {
-        var own = Read(row, ColumnMeaning.SoldOut, text => YesNo.Parse(text) ?? StockWords.IsSoldOut(text));
+        var own = Read(row, Destination.Sold);
         if (own.IsSoldOut is not null)
             return own with { IsExplicit = true };
 
         if (GetText(row[_backOrders]) is { Length: > 0 } rule && (YesNo.Parse(rule) ?? BackOrdersAllowed.Contains(rule)))
             return new Stock(false);
 
-        var availability = Read(row, ColumnMeaning.InStock, IsNoneLeft);
-        var state = Read(row, ColumnMeaning.State, StockWords.IsSoldOut);
+        var availability = Read(row, Destination.InStock);
+        var state = Read(row, Destination.State);
         var isUntracked = HasQuantities && _tracking is not null && !IsTracked(GetText(row[_tracking]));
-        var quantity = isUntracked ? new Stock(false) : Read(row, ColumnMeaning.Quantity, IsNoneLeft);
+        var quantity = isUntracked ? new Stock(false) : Read(row, Destination.Quantity);
         var isSoldOut = state.IsSoldOut == true ? true : availability.IsSoldOut ?? state.IsSoldOut ?? quantity.IsSoldOut;
         return new Stock(isSoldOut)
         {
@@ -117,16 +129,24 @@ public sealed partial class StockCells
 
     private static string GetText(Cell cell) => (cell.Number ?? cell.Text).Trim();
 
-    private Stock Read(SheetRow row, ColumnMeaning meaning, Func<string, bool?> isSoldOut)
+    /// <summary>Programs write a dash for a stock that they don't count.</summary>
+    private static bool IsDash(string text) => text is "-" or "–" or "—";
+
+    private static bool? Interpret(Destination kind, string text) =>
+        kind == Destination.Sold ? YesNo.Parse(text) ?? StockWords.IsSoldOut(text)
+        : kind == Destination.State ? StockWords.IsSoldOut(text)
+        : IsNoneLeft(text);
+
+    private Stock Read(SheetRow row, Destination kind)
     {
-        foreach (var column in _columns[meaning])
+        foreach (var column in _columns[kind])
         {
-            if (row[column] is not { IsEmpty: false } cell)
+            if (row[column] is not { IsEmpty: false } cell || IsDash(GetText(cell)))
                 continue;
 
-            var value = cell.IsError ? null : isSoldOut(GetText(cell));
+            var value = cell.IsError ? null : Interpret(kind, GetText(cell));
             // A status can also say whether a product is published.
-            if (value is not null || meaning != ColumnMeaning.State || _chosenStates.Contains(column))
+            if (value is not null || !_statuses.Contains(column))
                 return new Stock(value) { Unknown = value is null ? cell : null };
         }
 

@@ -54,7 +54,7 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
         using var visitor = await dashboard.VisitAsSuperuserAsync();
         var preview = await PreviewAsync(visitor, $"Name,Price\n{_word} mug,12");
 
-        var second = await ConfirmAsync(visitor, preview, ("shown", "plain"), ("format", "plain"), ("existing", "add"));
+        var second = await ConfirmAsync(visitor, preview, ("shown", "true"), ("existing", "add"));
 
         Assert.Contains("1 to add", second, StringComparison.Ordinal);
         Assert.Single(await ReadAsync());

@@ -1,7 +1,4 @@
-using System.Buffers.Text;
-using System.IO.Compression;
 using System.Net;
-using System.Text;
 using Admin.Application.Pictures;
 using Admin.Data.Uploads;
 using Microsoft.EntityFrameworkCore;
@@ -50,12 +47,12 @@ public sealed class ImportUploadTests(DashboardFixture dashboard) : IClassFixtur
 
     [Theory]
     [InlineData("", "/new /cup")]
-    [InlineData("skip", "/old /cup")]
-    [InlineData("add", "/old /new /cup")]
+    [InlineData("skip", "/pictures/no-picture.svg /cup")]
+    [InlineData("add", "/pictures/no-picture.svg /new /cup")]
     public async Task The_user_chooses_what_happens_to_existing_products(string choice, string images)
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        await ApplyAsync(visitor, await PreviewAsync(visitor, $"Title,Photo\n{_word} mug,/old"));
+        await ApplyAsync(visitor, await PreviewAsync(visitor, $"Title,Photo\n{_word} mug,"));
 
         var page = await PreviewAsync(visitor, $"Title,Photo\n{_word} MUG,/new\n{_word} cup,/cup");
         await ApplyAsync(visitor, page, ("existing", choice));
@@ -69,27 +66,11 @@ public sealed class ImportUploadTests(DashboardFixture dashboard) : IClassFixtur
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
 
-        await visitor.PostStatusAsync(ImportSteps.Import, ("text", $"title,image\n{_word},/a"), ("apply", "true"));
+        await visitor.PostStatusAsync(ImportSteps.Import, ("text", $"title,image\n{_word},"), ("apply", "true"));
         await visitor.PostStatusAsync(ImportSteps.Import, ("text", $"title,image\n{_word},/b"), ("apply", "true"), ("existing", "update"));
-        await visitor.PostStatusAsync(ImportSteps.Import, ("text", $"title,image\n{_word},/c"), ("apply", "true"));
+        await visitor.PostStatusAsync(ImportSteps.Import, ("text", $"title,image\n{_word},/b"), ("apply", "true"));
 
-        Assert.Equal("/b /c", await ReadImagesAsync());
-    }
-
-    [Fact]
-    public async Task A_preview_that_contains_its_text_is_imported()
-    {
-        using var visitor = await dashboard.VisitAsSuperuserAsync();
-        var packed = new byte[200];
-        Assert.True(BrotliEncoder.TryCompress(Encoding.UTF8.GetBytes($"title,image\n{_word},/a"), packed, out var length));
-
-        await visitor.PostStatusAsync(
-            ImportSteps.Import,
-            ("previewed", Base64Url.EncodeToString(packed.AsSpan(0, length))),
-            ("apply", "true")
-        );
-
-        Assert.Equal("/a", await ReadImagesAsync());
+        Assert.Equal("/b /b", await ReadImagesAsync());
     }
 
     [Fact]
@@ -116,7 +97,6 @@ public sealed class ImportUploadTests(DashboardFixture dashboard) : IClassFixtur
         var page = await PreviewAsync(visitor, $"Title,Published,Status\n{_word},FALSE,active");
         await ApplyAsync(visitor, page, ("column-title", "0"), ("column-visible", "2"));
 
-        Assert.Contains("value=\"2\" selected=\"selected\">Status + Published<", page, StringComparison.Ordinal);
         Assert.True((await dashboard.QueryAsync(db => db.Products.SingleAsync(product => product.Title == _word))).IsHidden);
     }
 

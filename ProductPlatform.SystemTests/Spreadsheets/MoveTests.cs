@@ -42,9 +42,7 @@ public sealed class MoveTests : IAsyncLifetime
         using var imported = await _second.Staff.PostAsync(
             ImportSteps.Import,
             ("previewed", ImportSteps.Previewed(preview)),
-            ("column-title", "1"),
-            ("column-image", "2"),
-            ("column-price", "6"),
+            ("ids", "foreign"),
             ("apply", "true"),
             ("copy", "true")
         );

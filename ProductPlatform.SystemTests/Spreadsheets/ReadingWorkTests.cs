@@ -63,7 +63,7 @@ public sealed class ReadingWorkTests
         const string Relationships = "xl/_rels/workbook.xml.rels";
         parts[Relationships] = parts[Relationships].Replace("Copy.xml", "./SHEET.xml", StringComparison.Ordinal);
 
-        using var file = Spreadsheet.Open(TestWorkbook.Zip(parts), CancellationToken.None);
+        using var file = Spreadsheet.Open(TestWorkbook.Zip(parts), encoding: null, CancellationToken.None);
 
         Assert.Equal("Sheet", Assert.Single(file.Sheets).Name);
     }
@@ -72,7 +72,7 @@ public sealed class ReadingWorkTests
     public void A_refused_sheet_leaves_the_others_usable()
     {
         var book = new TestWorkbook().Add(Repeat(6_100_000, "<a/>"), "Other").Add(Products);
-        using var file = Spreadsheet.Open(book.Build(), CancellationToken.None);
+        using var file = Spreadsheet.Open(book.Build(), encoding: null, CancellationToken.None);
 
         Assert.Throws<SpreadsheetException>(() => file.Sheets[0].Rows.Count());
         Assert.Equal(2, file.Sheets[1].Rows.Count());
@@ -94,7 +94,11 @@ public sealed class ReadingWorkTests
     public void A_large_sheet_with_links_can_be_read_again()
     {
         var row = $"<row>{Repeat(6, "<c r='A1' s='0' t='n'><v>1</v></c>")}</row>";
-        using var file = Spreadsheet.Open(new TestWorkbook().Add(Repeat(20_000, row), linked: "A20000").Build(), CancellationToken.None);
+        using var file = Spreadsheet.Open(
+            new TestWorkbook().Add(Repeat(20_000, row), linked: "A20000").Build(),
+            encoding: null,
+            CancellationToken.None
+        );
 
         Assert.Equal(TestWorkbook.Link, file.Sheets[0].Rows.Last()[0].Link);
         Assert.Equal(TestWorkbook.Link, file.Sheets[0].Rows.Last()[0].Link);
@@ -139,7 +143,7 @@ public sealed class ReadingWorkTests
 
     private static void Read(byte[] file, Action<SheetRow> use)
     {
-        using var source = Spreadsheet.Open(file, CancellationToken.None);
+        using var source = Spreadsheet.Open(file, encoding: null, CancellationToken.None);
         foreach (var row in source.Sheets[0].Rows)
             use(row);
     }

@@ -90,7 +90,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
 
         var text = Encoding.UTF8.GetString(await ExportAsync(visitor, "csv"));
 
-        Assert.EndsWith($",/i,0,False,,,,,,,False,,,False{new string(',', ProductField.Plain.Count)}\r\n", text, StringComparison.Ordinal);
+        Assert.Contains($",/i,0,False,,,,,,,False,,,False{new string(',', ProductField.Plain.Count)},r1-", text, StringComparison.Ordinal);
         var page = await ImportSteps.PreviewAsync(visitor, text.Replace("0,False", "0,yes", StringComparison.Ordinal));
         Assert.Contains("Becomes visible", page, StringComparison.Ordinal);
     }
@@ -103,10 +103,10 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     {
         using var visitor = await dashboard.VisitAsSuperuserAsync();
         await AddAsync(new ImportedProduct(null, new(_word, "/i"), 0));
-        Assert.Equal([All, All, Basic], await ReadColumnsAsync());
+        Assert.Equal([GetAll(format), GetAll(format), Basic], await ReadColumnsAsync());
 
         await AddAsync(new ImportedProduct(null, new($"{_word} 2", "/i") { Details = new() { Price = 5 } }, 0) { IsHidden = true });
-        Assert.Equal([All, All, Basic], await ReadColumnsAsync());
+        Assert.Equal([GetAll(format), GetAll(format), Basic], await ReadColumnsAsync());
 
         async Task<List<string>> ReadColumnsAsync()
         {
@@ -139,9 +139,12 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
         foreach (var format in (string[])["csv", "xlsx", "json"])
         {
             var address = page.QuerySelector($"a[href*='format={format}']")!.GetAttribute("href");
-            Assert.Equal(All.Split(','), GetColumns(format, await visitor.Http.GetByteArrayAsync(address)));
+            Assert.Equal(GetAll(format).Split(','), GetColumns(format, await visitor.Http.GetByteArrayAsync(address)));
         }
     }
+
+    /// <summary>Only a table can be imported, so JSON has no revision.</summary>
+    private static string GetAll(string format) => format == "json" ? All : $"{All},revision";
 
     /// <summary>In JSON, these are the members of the first product and of its details.</summary>
     private static IEnumerable<string> GetColumns(string format, byte[] file) =>

@@ -30,7 +30,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
     {
         var word = Guid.NewGuid().ToString("N");
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        var page = await ImportSteps.PreviewAsync(visitor, $"title,image\n{word} good,i\n,i\n{word} bad,\n");
+        var page = await ImportSteps.PreviewAsync(visitor, $"title,image\n{word} good,i\n,i\n,j\n");
         Assert.Contains("Import 1 product", page, StringComparison.Ordinal);
         var previewed = ImportSteps.Previewed(page);
 
@@ -43,7 +43,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
         using var rest = await visitor.PostAsync(imported.Headers.Location!.OriginalString, ("previewed", previewed), ("apply", "true"));
         var left = WebUtility.HtmlDecode(await rest.Content.ReadAsStringAsync());
         Assert.Contains(
-            $"title,image,reason\r\n,i,Line 3: title is missing.\r\n{word} bad,,Line 4: image is missing.",
+            "title,image,reason\r\n,i,Line 3: title is missing.\r\n,j,Line 4: title is missing.",
             left,
             StringComparison.Ordinal
         );
@@ -57,16 +57,16 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
     {
         var word = Guid.NewGuid().ToString("N");
         using var visitor = await dashboard.VisitAsSuperuserAsync();
-        var page = await ImportSteps.PreviewAsync(visitor, $"Title;Image\n{word} good;i\n=1+1 {word};\n");
+        var page = await ImportSteps.PreviewAsync(visitor, $"Title;Image\n{word} good;i\n;=1+1\n");
 
         using var response = await visitor.PostAsync($"{ImportSteps.Import}?handler=Wrong", ("previewed", ImportSteps.Previewed(page)));
         var file = await response.Content.ReadAsStringAsync();
         Assert.Equal("text/csv", response.Content.Headers.ContentType!.MediaType);
-        Assert.Equal($"Title,Image,reason\r\n'=1+1 {word},,Line 3: Image is missing.\r\n", file);
+        Assert.Equal("Title,Image,reason\r\n,'=1+1,Line 3: Title is missing.\r\n", file);
 
         var message = await ImportSteps.ImportAsync(
             visitor,
-            System.Text.Encoding.UTF8.GetBytes(file.Replace($"{word},,", $"{word},i,", StringComparison.Ordinal))
+            System.Text.Encoding.UTF8.GetBytes(file.Replace("\n,", $"\n'=1+1 {word},", StringComparison.Ordinal))
         );
         Assert.Contains("1 product added", message, StringComparison.Ordinal);
         Assert.Equal([$"=1+1 {word}"], await TitlesAsync(word));
@@ -113,7 +113,8 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
             visitor,
             System.Text.Encoding.UTF8.GetBytes(
                 $"id,title,image\n{back.Id},{word} uno,i\n{changed.Id},{word} due,i\n,{word} three,i\n,{word} four,i\n"
-            )
+            ),
+            ("ids", "own")
         );
         await dashboard.WithAsync(services =>
             services
@@ -155,7 +156,7 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
     private static string UndoAddress(string page) => "/admin/products/undo" + page.Split("action=\"/admin/products/undo")[1].Split('"')[0];
 
     [Theory]
-    [InlineData("Title,IMAGE\nt,\n", "IMAGE is missing.")]
+    [InlineData("TITLE,Image\n,i\n", "TITLE is missing.")]
     [InlineData("title;image;Likes\nt;i;-1\n", "Likes cannot be less than 0.")]
     [InlineData("title;image;Likes\nt;i;x\n", "Likes must be a whole number.")]
     [InlineData("title;image;Likes\nToo popular;i;4294967296\n", "Likes cannot be more than 4,294,967,295.")]

@@ -72,21 +72,6 @@ public sealed class ImportTests(DashboardFixture dashboard) : IClassFixture<Dash
         Assert.Equal(1, await dashboard.QueryAsync(db => db.Products.CountAsync(product => product.Title == title)));
     }
 
-    [Fact]
-    public async Task Text_of_Windows_is_read_with_a_request_to_check_it()
-    {
-        var product = await AddAsync($"Käse für Größe {Guid.NewGuid():N}");
-        using var visitor = await dashboard.VisitAsSuperuserAsync();
-
-        var page = await ImportSteps.PreviewAsync(
-            visitor,
-            Encoding.Latin1.GetBytes($"id,title,image,likes\r\n{product.Id},{product.Title},i,0\r\n")
-        );
-
-        Assert.Contains("Check the accents", page, StringComparison.Ordinal);
-        Assert.Contains("1 unchanged", page, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("", true)]
     [InlineData("Mugs", false)]

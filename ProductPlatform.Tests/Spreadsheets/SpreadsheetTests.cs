@@ -64,7 +64,7 @@ public sealed partial class SpreadsheetTests(DashboardFixture dashboard) : IClas
         var page = await ImportSteps.PreviewAsync(visitor, $"Ware,Foto,Gewicht\n{_word} lamp,/l.jpg,3\n");
         Assert.Contains("Choose the column with the titles.", page, StringComparison.Ordinal);
         Assert.Contains("2 columns are ignored", page, StringComparison.Ordinal);
-        (string, string)[] form = [("previewed", ImportSteps.Previewed(page)), ("column-title", "0"), ("column-image", "1")];
+        (string, string)[] form = [("previewed", ImportSteps.Previewed(page)), ("meaning-0", "title"), ("meaning-2", "unused")];
 
         using var preview = await visitor.PostAsync(ImportSteps.Import + "?handler=Columns", form);
         Assert.Contains("Import 1 product", await preview.Content.ReadAsStringAsync(), StringComparison.Ordinal);

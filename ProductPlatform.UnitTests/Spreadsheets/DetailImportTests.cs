@@ -134,11 +134,13 @@ public sealed class DetailImportTests
         Assert.Equal("Size <M> & <S>", Plan("Name|Description\nA|Size <M> & <S>").Products.Single().Content.Details.Description);
 
     [Fact]
-    public void Without_a_preview_an_invalid_optional_value_does_not_stop_a_program()
+    public void An_invalid_optional_value_stops_a_program_unless_it_accepts_the_loss()
     {
-        var plan = Plans.CreateBoth("Name\tPrice\tURL\tReference\nA\ton request\tmug\tx\nB\t5\t\tx", existing: ExistingProducts.UpdateById);
+        var plan = Plans.CreateBoth("Name\tPrice\tURL\tReference\nA\ton request\tmug\tx\nB\t5\t\tx");
 
         Assert.Equal([new() { Sku = "x" }, new() { Price = 5 }], plan.Products.Select(draft => draft.Content.Details));
+        Assert.StartsWith("Line 2: URL", plan.FindObstacle(isSeen: false, skipsErrors: false), StringComparison.Ordinal);
+        Assert.Null(plan.FindObstacle(isSeen: false, skipsErrors: true) ?? plan.FindObstacle(isSeen: true, skipsErrors: false));
     }
 
     private static ImportPlan Plan(string text, Product[]? stored = null) => Plans.CreateBoth(text.Replace('|', '\t'), stored);

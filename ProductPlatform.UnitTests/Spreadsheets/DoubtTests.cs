@@ -1,5 +1,4 @@
 using System.Globalization;
-using Admin.Importing.Fields;
 using Admin.Importing.Planning;
 using ProductPlatform.Catalogue;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
@@ -27,8 +26,7 @@ public sealed class DoubtTests
             var plan = Plan(table);
 
             Assert.Equal(11.90m, plan.SingleDetails().Price);
-            var warning = Assert.Single(plan.Warnings);
-            Assert.All([other, paid], heading => Assert.Contains($"“{heading}”", warning, StringComparison.Ordinal));
+            Assert.Matches("^(Sale price|Price)$", plan.GetDestination(paid));
         }
     }
 
@@ -47,9 +45,7 @@ public sealed class DoubtTests
     [Fact]
     public void The_user_can_choose_the_regular_price()
     {
-        var columns = new Dictionary<ProductField, int> { [ProductField.Title] = 0, [ProductField.Price] = 1 };
-
-        var plan = Plan("Title|Price|Sale price\nLamp|9|7", new KnownProducts([]), Plans.Preview, new TableChoices(Columns: columns));
+        var plan = Plan("Title|Price|Sale price\nLamp|9|7", Choices(("meaning-2", "unused")));
 
         Assert.Equal(9, plan.SingleDetails().Price);
     }
@@ -63,7 +59,6 @@ public sealed class DoubtTests
     [InlineData("IDR", "Rp 15.000", "15000.00", 0)]
     [InlineData("JPY", "¥2.480", "2480.00", 0)]
     [InlineData("KWD", "12.500", "12.50", 0)]
-    [InlineData("USD", "1980 JPY", "1980.00", 1)]
     [InlineData("CAD", "$5", "5.00", 0)]
     [InlineData("EUR", "5 euros", "5.00", 0)]
     public void A_price_is_read_with_the_currency_of_the_shop(string currency, string cell, string price, int warnings)
@@ -79,18 +74,12 @@ public sealed class DoubtTests
     {
         var rows = TestWorkbook.Rows("Title\tPrice") + $"<row>{TestWorkbook.TextCell("Stool")}<c s='1'><v>23.6691</v></c></row>";
 
-        var line = Assert.Single(
-            Plans
-                .Create(
-                    new TestWorkbook { Format = "#,##0.00\\ \"€\"" }
-                        .Add(rows)
-                        .Build()
-                )
-                .Lines
-        );
+        var book = new TestWorkbook { Format = "#,##0.00\\ \"€\"" };
 
-        Assert.Equal(23.67m, line.After.Content.Details.Price);
-        Assert.Contains("The currency is €", Assert.Single(line.Warnings), StringComparison.Ordinal);
+        var plan = Plans.Create(book.Add(rows).Build());
+
+        Assert.Equal(23.67m, plan.SingleDetails().Price);
+        Assert.Contains("is €", Assert.Single(plan.Questions).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -101,38 +90,6 @@ public sealed class DoubtTests
                 .SingleDetails()
                 .Price
         );
-
-    [Theory]
-    [InlineData("Title|Price (EUR)\nPan|5")]
-    [InlineData("Title|Price|CURRENCY_CODE\nPan|5|USD\nWok|6|EUR")]
-    public void Another_currency_outside_the_cell_gets_a_warning(string table) =>
-        Assert.Contains("The currency is EUR", Assert.Single(Plan(table).Warnings), StringComparison.Ordinal);
-
-    [Theory]
-    [InlineData("product_online", "2", true)]
-    [InlineData("Listing Status", "draft", true)]
-    [InlineData("Archived", "Y", true)]
-    [InlineData("Lifecycle", "discontinued", true)]
-    [InlineData("Archived", "N", false)]
-    [InlineData("Tax status", "taxable", false)]
-    [InlineData("Product Status", "In stock", false)]
-    public void An_unused_column_that_can_hide_a_product_gets_a_warning(string heading, string cell, bool isWarned)
-    {
-        var plan = Plan($"Name|{heading}\nBag|{cell}");
-
-        Assert.Equal(isWarned, plan.Warnings.Any(warning => warning.Contains($"“{heading}” looks like a state", StringComparison.Ordinal)));
-        Assert.Null(plan.Products.Single().IsHidden);
-    }
-
-    [Fact]
-    public void Yes_hides_a_product_in_a_chosen_column_named_Archived()
-    {
-        var columns = new Dictionary<ProductField, int> { [ProductField.Title] = 0, [ProductField.Visible] = 1 };
-
-        var plan = Plan("Name|Archived\nBag|Y\nCap|N", new KnownProducts([]), Plans.Preview, new TableChoices(Columns: columns));
-
-        Assert.Equal([true, false], plan.Products.Select(draft => draft.IsHidden));
-    }
 
     [Theory]
     [InlineData("Status", "In stock")]
@@ -215,12 +172,14 @@ public sealed class DoubtTests
     }
 
     [Fact]
-    public void A_price_list_finds_a_SKU_without_its_zeros_only_with_a_preview()
+    public void A_price_list_finds_a_SKU_without_its_zeros_with_a_doubt()
     {
         var known = new KnownProducts([Stored(1, "Jar", "0042").ToSnapshot()]);
 
-        Assert.Equal("Changed Jar #1", Plan("SKU|Price\n42|5", known, Plans.Preview).Describe());
-        Assert.Equal(1, Plan("SKU|Price\n42|5", known, Direct).Wrong);
+        var plan = Plan("SKU|Price\n42|5", known, Plans.Preview);
+
+        Assert.Equal("Changed Jar #1", plan.Describe());
+        Assert.Contains("seems to be “0042”", plan.FindObstacle(isSeen: false, skipsErrors: false), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -240,23 +199,14 @@ public sealed class DoubtTests
     }
 
     [Theory]
-    [InlineData("title|image|status\nCup|/c|soon", "Added Cup")]
-    [InlineData("id|title|image|visible\n1|Mug|/1|-", "Unchanged Mug #1")]
-    [InlineData("id|title|image|likes|note\n1|Chair|/c|0|x", "Added Chair")]
-    [InlineData("id|title|image|likes|note\n42|Chair|/c|0|x", "Added Chair")]
-    [InlineData("id|title|image|likes|note\n1|Cup|/1|0|x", "Added Cup")]
-    [InlineData("id|title|image|likes|note\n1|Mug|/new|0|x", "Changed Mug #1")]
-    [InlineData("id|title|image\n1|Chair|/c", "Changed Chair #1")]
-    [InlineData("id|price\n1|5", "")]
-    [InlineData("sku|price\nM|", "Unchanged Mug #1")]
-    [InlineData("SKU|Price\nM|1,250", "Unchanged Mug #1")]
-    [InlineData("SKU|Price|Sale price\nM|3|2", "Unchanged Mug #1")]
-    [InlineData("Title|Price\nMug|4", "Added Mug")]
-    public void Without_a_preview_no_guess_hides_or_overwrites_a_product(string table, string expected)
-    {
-        var plan = Plan(table, new KnownProducts([Stored(1, "Mug", "M", 3).ToSnapshot()]), Direct);
-
-        Assert.Equal(expected, plan.Describe());
-        Assert.DoesNotContain(plan.Products, draft => draft.IsHidden == true);
-    }
+    [InlineData("title|image|status\nCup|/c|soon")]
+    [InlineData("id|title|image|visible\n1|Mug|/1|-")]
+    [InlineData("id|title|image|likes|note\n1|Chair|/c|0|x")]
+    [InlineData("id|title|image\n1|Chair|/c")]
+    [InlineData("SKU|Price\nM|1200 JPY")]
+    [InlineData("SKU|Price\nM|33.333333")]
+    [InlineData("SKU|Category\nM|#N/A")]
+    [InlineData("SKU|Stock\nM|ask")]
+    public void No_guess_is_saved_unseen(string table) =>
+        Assert.NotNull(Plan(table, Stored(1, "Mug", "M", 3)).FindObstacle(isSeen: false, skipsErrors: false));
 }

@@ -1,4 +1,3 @@
-using Admin.Importing.Formats;
 using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
@@ -32,7 +31,7 @@ public sealed class FormatTests
     [InlineData("Title|Category|Parent\nMug|Cups|Kitchen", "plain")]
     [InlineData("Name|Type\nMug|Simple", "plain")]
     public void Several_headings_and_the_first_values_decide_the_format(string table, string format) =>
-        Assert.Equal(format, Plan(table).Table.Map.Format.Kind.GetName());
+        Assert.Equal(format, ImportChoices.GetValue(Plan(table).Table.Map.Format.Kind), ignoreCase: true);
 
     [Fact]
     public void A_column_named_Handle_or_Parent_does_not_change_an_ordinary_sheet()
@@ -55,7 +54,7 @@ public sealed class FormatTests
     [Fact]
     public void The_user_can_choose_another_format()
     {
-        var plan = Plan("Title|Handle\nPan|oak", new KnownProducts([]), Plans.Preview, new TableChoices(FormatKind.Shopify));
+        var plan = Plan("Title|Handle\nPan|oak", Choices(("format", "shopify")));
 
         Assert.Equal("oak", plan.SingleDetails().Sku);
     }

@@ -65,7 +65,11 @@ public sealed class ImportLimitTests
     public void Reading_stops_when_the_client_leaves(bool isWorkbook)
     {
         using var client = new CancellationTokenSource();
-        using var source = Spreadsheet.Open(isWorkbook ? TestWorkbook.From("Title\nMug") : "Title\nMug"u8.ToArray(), client.Token);
+        using var source = Spreadsheet.Open(
+            isWorkbook ? TestWorkbook.From("Title\nMug") : "Title\nMug"u8.ToArray(),
+            encoding: null,
+            client.Token
+        );
         using var rows = source.Sheets[0].Rows.GetEnumerator();
         Assert.True(rows.MoveNext());
 

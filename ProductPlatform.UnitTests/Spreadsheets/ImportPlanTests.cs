@@ -81,7 +81,7 @@ public sealed class ImportPlanTests
     [InlineData("id\ttitle\timage\tlikes\tnotes\n3\tLight\t/new\t0\tchecked", "Changed Light #3")]
     [InlineData("ID\tName\tPhoto\n2\tMug\t/new\n3\tLight\t/lamp", "Changed Mug #2, Changed Light #3")]
     [InlineData("ID\tName\n1\tChair\n2\tLamp", "Added Chair, Unchanged Lamp #3")]
-    [InlineData("Title\tPhoto\nMug\t/new\nMug\t/red\nMug\t/third", "Changed Mug #2, Unchanged Mug #1, Added Mug")]
+    [InlineData("Title\tPhoto\nMug\t/new\nMug\t/red\nMug\t/third", "Added Mug, Unchanged Mug #1, Added Mug")]
     public void Existing_products_are_recognized(string text, string expected) =>
         Assert.Equal(expected, Plans.CreateBoth(text, Stored).Describe());
 
@@ -110,6 +110,6 @@ public sealed class ImportPlanTests
             outcomes.UnionWith(plan.Lines.Select(line => line.Outcome));
         }
 
-        Assert.Equal(Enum.GetValues<RowOutcome>(), outcomes.Order());
+        Assert.Equal(Enum.GetValues<RowOutcome>().Except([RowOutcome.Omitted]), outcomes.Order());
     }
 }

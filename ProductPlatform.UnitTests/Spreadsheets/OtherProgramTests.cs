@@ -1,7 +1,5 @@
-using Admin.Importing.Fields;
 using Admin.Importing.Planning;
 using CsCheck;
-using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
@@ -87,7 +85,6 @@ public sealed class OtherProgramTests
         const string Table = "Title|SKU|Option Value 1|Price\nCap|C-S|S|9\n|C-M|M|9\n|X||4";
 
         Assert.Equal([RowOutcome.Added, RowOutcome.Variant, RowOutcome.Wrong], Plan(Table).Lines.Select(line => line.Outcome));
-        Assert.Equal(2, Plan(Table, new KnownProducts([]), Direct).Wrong);
     }
 
     [Theory]
@@ -135,9 +132,7 @@ public sealed class OtherProgramTests
     [Fact]
     public void The_variations_of_WooCommerce_are_recognized_in_any_language()
     {
-        var choices = new TableChoices(Columns: new Dictionary<ProductField, int> { [ProductField.Title] = 2 });
-
-        var plan = Plan("ID|Rodzaj|Nazwa\n7|variable|Czapka\n8|variation|Czapka - S", new KnownProducts([]), Plans.Preview, choices);
+        var plan = Plan("ID|Rodzaj|Nazwa\n7|variable|Czapka\n8|variation|Czapka - S", Choices(("column-title", "2")));
 
         Assert.Equal("Added Czapka, Variant Czapka - S", plan.Describe());
     }
@@ -155,18 +150,4 @@ public sealed class OtherProgramTests
     [InlineData("Sofa|/new", 1)]
     public void A_feed_that_replaces_a_whole_product_gets_a_warning(string cells, int warned) =>
         Assert.Equal(warned, Plan($"id|title|image_link|availability\n71|{cells}|in stock", Stored(1, "Kettle", "71")).Warned);
-
-    [Fact]
-    public void Of_two_columns_with_one_name_the_warning_gives_the_number() =>
-        Assert.Contains("not “Column 3”", Assert.Single(Plan("Name|Description|Description\nMug|Tall|Blue").Warnings));
-
-    [Fact]
-    public void Without_a_preview_a_heading_with_several_meanings_is_ignored()
-    {
-        const string Table = "title|image|Internal reference|Product type|Sales price\nMug|/m|R1|Seconds|3";
-
-        var plan = Plan(Table, new KnownProducts([Stored(1, "Bowl", "R1").ToSnapshot()]), Direct);
-
-        Assert.Equal(("Added Mug", new ProductContent("Mug", "/m")), (plan.Describe(), plan.Products.Single().Content));
-    }
 }

@@ -1,5 +1,4 @@
 using Admin.Data.Products;
-using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Fixtures.Typing;
@@ -92,7 +91,7 @@ public sealed class OtherShopTests
         var known = new KnownProducts(products.ConvertAll(product => product.ToSnapshot()));
         var plan = Plan(table, known, Plans.Preview);
         return plan.Questions is [var question]
-            ? plan.Answer(table, question.Answers.Single(answer => answer.Meaning == ColumnMeaning.Unused), known)
+            ? plan.Answer(table, question.Answers.Single(answer => answer.Label == "No, add its products"), known)
             : plan;
     }
 

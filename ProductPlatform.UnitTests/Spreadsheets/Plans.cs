@@ -3,37 +3,31 @@ using Admin.Data.Products;
 using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using Admin.Importing.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 
 /// <summary>Runs the stages of an import without a page and without a database.</summary>
 internal static class Plans
 {
-    internal static readonly ImportSettings Preview = new(HasPreview: true, "USD", new DateOnly(2026, 6, 15));
+    internal static readonly ImportSettings Preview = new(
+        "USD",
+        ShopCalendar.Utc,
+        new DateTimeOffset(2026, 6, 15, 12, 0, 0, TimeSpan.Zero)
+    );
 
-    /// <param name="existing">With <see cref="ExistingProducts.UpdateById"/>, the plan is that of a post without a preview.</param>
     internal static ImportPlan Create(byte[] file, Product[]? stored = null, ExistingProducts existing = ExistingProducts.Update) =>
         Create(
             file,
             new KnownProducts(Array.ConvertAll(stored ?? [], product => product.ToSnapshot())),
-            Preview with
-            {
-                HasPreview = existing != ExistingProducts.UpdateById,
-            },
-            existing
+            Preview,
+            Tables.Choices((ImportChoices.ExistingName, $"{existing}"))
         );
 
-    internal static ImportPlan Create(
-        byte[] file,
-        KnownProducts known,
-        ImportSettings settings,
-        ExistingProducts existing = ExistingProducts.Update,
-        TableChoices? choices = null
-    )
+    internal static ImportPlan Create(byte[] file, KnownProducts known, ImportSettings settings, ImportChoices? choices = null)
     {
-        using var source = Spreadsheet.Open(file, CancellationToken.None);
-        var table = ProductTable.Read(source.Sheets[TableLocation.FindSheet(source.Sheets)], settings, choices ?? new TableChoices());
-        return ImportPlanner.Plan(table, known, existing);
+        using var source = Spreadsheet.Open(file, choices?.Encoding, CancellationToken.None);
+        return ImportPlanner.Plan(ProductTable.Read(source, settings, choices ?? ImportChoices.None), known);
     }
 
     /// <summary>Plans lines with tabs as a text file and as a workbook, and checks that both agree.</summary>

@@ -1,5 +1,5 @@
 using Admin.Api.Dashboard.Products.Importing;
-using Admin.Importing.Fields;
+using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
@@ -10,23 +10,36 @@ namespace ProductPlatform.UnitTests.Spreadsheets;
 internal static class Previews
 {
     internal static ImportPlan Answer(this ImportPlan plan, string table, Answer answer, KnownProducts? known = null) =>
-        plan.Send(table, (ImportForm.AnswerName, ImportForm.GetValue(answer)), known);
+        Tables.Plan(table, known ?? new KnownProducts([]), plan.Table.Settings, plan.Submit(answer));
 
-    internal static ImportPlan Choose(this ImportPlan plan, string table, ProductField field, int column, KnownProducts? known = null) =>
-        plan.Send(table, (ImportForm.GetName(field), $"{column}"), known);
+    /// <summary>Selects the answer with this label, in the only question that has it.</summary>
+    internal static ImportPlan Answer(this ImportPlan plan, string table, string label, KnownProducts? known = null) =>
+        plan.Answer(table, plan.Questions.SelectMany(question => question.Answers).Single(answer => answer.Label == label), known);
 
-    internal static ImportPlan Send(this ImportPlan plan, string table, (string Name, string Value) change, KnownProducts? known = null)
+    internal static ImportPlan Choose(this ImportPlan plan, string table, int column, Destination destination) =>
+        plan.Send(table, (ImportChoices.GetName(column), destination.Name));
+
+    internal static ImportPlan Send(this ImportPlan plan, string table, (string Name, string Value) change, KnownProducts? known = null) =>
+        Tables.Plan(table, known ?? new KnownProducts([]), plan.Table.Settings, plan.Submit(answer: null, change));
+
+    /// <summary>Returns the choices that the form of a preview sends.</summary>
+    internal static ImportChoices Submit(this ImportPlan plan, Answer? answer, params (string Name, string Value)[] changes)
     {
-        var map = plan.Table.Map;
-        var form = ColumnSelect
-            .List(plan)
-            .ToDictionary(select => select.Name, select => new StringValues(select.Columns is [var first, ..] ? $"{first}" : ""));
-        foreach (var reading in map.Readings)
-            form[ImportForm.GetName(reading.Column)] = ColumnSelect.ListMeanings(reading).Single(option => option.IsSelected).Value;
-        foreach (var column in map.Confirmed)
-            form[ImportForm.GetName(column)] = "confirmed";
+        var form = ChoiceSelect
+            .ListForFile(plan)
+            .Concat(ChoiceSelect.ListForExisting(plan))
+            .Concat(ChoiceSelect.ListForColumns(plan))
+            .ToDictionary(select => select.Name, select => new StringValues(select.CurrentValue));
+        foreach (var (name, value) in plan.Table.Choices.Answers.Select(pair => (pair.Key, pair.Value)).Concat(changes))
+            form[name] = value;
 
-        form[change.Name] = change.Value;
-        return Tables.Plan(table, known ?? new KnownProducts([]), Plans.Preview, new ImportForm().ReadChoices(new FormCollection(form)));
+        var button = answer is { YieldsToChoices: true }
+            ? new ImportForm { Fallback = answer.Choices.ToJson() }
+            : new ImportForm { Answer = answer?.Choices.ToJson() };
+        return button.ReadChoices(new FormCollection(form));
     }
+
+    /// <summary>Returns the label of the destination that the preview shows for a column.</summary>
+    internal static string GetDestination(this ImportPlan plan, string heading) =>
+        ChoiceSelect.ListForColumns(plan).Single(select => select.Label == heading).Current.Label;
 }

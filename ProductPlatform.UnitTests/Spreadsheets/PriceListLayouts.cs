@@ -1,13 +1,15 @@
 using System.Globalization;
 using Admin.Importing.Columns;
-using static Admin.Importing.Columns.ColumnMeaning;
+using static Admin.Importing.Columns.Destination;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 
 /// <param name="Truths">The answers about this column that its author would give.</param>
-internal sealed record ListColumn(string Heading, Func<Piece, CultureInfo, string> Write, params ColumnMeaning[] Truths)
+internal sealed record ListColumn(string Heading, Func<Piece, CultureInfo, string> Write, params Destination[] Truths)
 {
     internal bool IsDate { get; init; }
+
+    internal DateOrder? Order { get; init; }
 
     internal bool IsStock { get; init; }
 }
@@ -48,9 +50,9 @@ internal static class PriceListLayouts
         [Regular("RRP"), Reduction("Discount"), Paid("Our price")],
         [Regular("Price"), Percentage("Discount", "%"), Paid("Price after discount")],
         [Regular("Price"), Sale("Sale price"), .. Dates("Sale starts", "Sale ends", "yyyy-MM-dd")],
-        [Regular("Price"), Sale("Special price"), .. Dates("Valid from", "Valid until", "d/M/yyyy", DayFirst)],
+        [Regular("Price"), Sale("Special price"), .. Dates("Valid from", "Valid until", "d/M/yyyy", DateOrder.DayFirst)],
         [Regular("Preis"), Sale("Aktionspreis"), .. Dates("Aktion von", "Aktion bis", "dd.MM.yyyy")],
-        [Regular("Price"), Percentage("Discount percent", ""), .. Dates("Discount from", "Discount to", "M/d/yyyy", MonthFirst)],
+        [Regular("Price"), Percentage("Discount percent", ""), .. Dates("Discount from", "Discount to", "M/d/yyyy", DateOrder.MonthFirst)],
         [
             Regular("Price tax included"),
             Reduction("Discount amount"),
@@ -67,20 +69,20 @@ internal static class PriceListLayouts
         [Pieces("在庫")],
         [Words("Op voorraad?", "1", "0", InStock)],
         [Words("Still available", "yes", "no", InStock)],
-        [Words("Weg", "nein", "ja", SoldOut)],
-        [Words("Unavailable", "no", "yes", SoldOut)],
+        [Words("Weg", "nein", "ja", Sold)],
+        [Words("Unavailable", "no", "yes", Sold)],
         [Words("Availability", "0-2 days", "no longer available", InStock)],
-        [Words("Gone", "0", "1", SoldOut)],
-        [Words("Sold out", "no", "yes", SoldOut)],
+        [Words("Gone", "0", "1", Sold)],
+        [Words("Sold out", "no", "yes", Sold)],
         [Words("Status", "Available", "Sold", State)],
         [Words("Remark", "disponible", "vendu", State)],
         [Pieces("Stock"), new("Sold", (piece, _) => $"{piece.Day % 2}")],
         [Pieces("Quantity"), new("Availability", (_, _) => "in stock")],
     ];
 
-    private static ListColumn Regular(string heading) => new(heading, (piece, culture) => Format(piece.Regular, culture), Confirmed);
+    private static ListColumn Regular(string heading) => new(heading, (piece, culture) => Format(piece.Regular, culture), Price);
 
-    private static ListColumn Paid(string heading) => new(heading, (piece, culture) => Format(piece.Reduced, culture), Confirmed);
+    private static ListColumn Paid(string heading) => new(heading, (piece, culture) => Format(piece.Reduced, culture), Price);
 
     private static ListColumn Cost(string heading) => new(heading, (piece, culture) => Format(piece.Regular / 2, culture));
 
@@ -95,15 +97,15 @@ internal static class PriceListLayouts
     private static ListColumn Reduction(string heading) =>
         new(heading, (piece, culture) => piece.Percent > 0 ? Format(piece.Regular - piece.Reduced, culture) : "", Amount);
 
-    private static ListColumn[] Dates(string start, string end, string format, params ColumnMeaning[] order) =>
+    private static ListColumn[] Dates(string start, string end, string format, DateOrder? order = null) =>
         [
-            new(start, (piece, _) => piece.Start.ToString(format, CultureInfo.InvariantCulture), order) { IsDate = true },
-            new(end, (piece, _) => piece.End.ToString(format, CultureInfo.InvariantCulture), order) { IsDate = true },
+            new(start, (piece, _) => piece.Start.ToString(format, CultureInfo.InvariantCulture)) { IsDate = true, Order = order },
+            new(end, (piece, _) => piece.End.ToString(format, CultureInfo.InvariantCulture)) { IsDate = true, Order = order },
         ];
 
     private static ListColumn Pieces(string heading) => new(heading, (piece, _) => $"{piece.Stock}", Quantity) { IsStock = true };
 
-    private static ListColumn Words(string heading, string available, string gone, ColumnMeaning meaning) =>
+    private static ListColumn Words(string heading, string available, string gone, Destination meaning) =>
         new(heading, (piece, _) => piece.Stock > 0 ? available : gone, meaning) { IsStock = true };
 
     private static string Format(decimal price, CultureInfo culture) => price.ToString("N2", culture);

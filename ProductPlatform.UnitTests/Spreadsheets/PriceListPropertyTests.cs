@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Importing.Fields;
+using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;
@@ -60,18 +60,26 @@ public sealed class PriceListPropertyTests
     private static ImportPlan Answer(string table, ListColumn[] columns)
     {
         var plan = Tables.Plan(table);
-        if (plan.FindColumn(ProductField.SoldOut) is null)
-            plan = plan.Choose(table, ProductField.SoldOut, Array.FindIndex(columns, column => column.IsStock) + 1);
+        if (Array.FindIndex(columns, column => column.IsStock) is var stock && !plan.Table.Map.Uses.IsUsed(stock + 1))
+            plan = plan.Choose(table, stock + 1, columns[stock].Truths[0]);
 
         for (var asked = 0; plan.Questions is [var question, ..]; asked++)
         {
-            var answer = question.Answers.FirstOrDefault(answer => columns[answer.Column - 1].Truths.Contains(answer.Meaning));
-            Assert.True(answer is not null && asked < 4, $"{table}\nhas no true answer to: {question.Text}");
+            var answer = question.Answers.FirstOrDefault(answer => IsTrue(answer.Choices, columns));
+            Assert.True(answer is not null && asked < 5, $"{table}\nhas no true answer to: {question.Text}");
             plan = plan.Answer(table, answer);
         }
 
         return plan;
     }
+
+    private static bool IsTrue(ImportChoices answer, ListColumn[] columns) =>
+        (answer.DateOrder is null || columns.Any(column => column.Order == answer.DateOrder))
+        && (answer.DecisiveStock is not { } stock || columns[stock - 1].IsStock)
+        && answer.Meanings.All(meaning =>
+            !meaning.Value.HasWords
+            && columns[meaning.Key - 1].Truths.DefaultIfEmpty(Destination.Unused).Contains(meaning.Value.Destination)
+        );
 
     private sealed record Layout(ListColumn[] Columns, CultureInfo Culture, bool IsReversed);
 }

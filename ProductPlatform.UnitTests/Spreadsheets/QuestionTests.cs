@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Importing.Fields;
+using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
@@ -40,7 +40,7 @@ public sealed class QuestionTests
 
         var answered = Assert.Single(plan.Questions).Answers.Select(answer => plan.Answer(table, answer)).ToList();
 
-        var updated = answered.ConvertAll(other => other.Choose(table, ProductField.Title, 0));
+        var updated = answered.ConvertAll(other => other.Choose(table, 0, Destination.Title));
         Assert.All(answered.Concat(updated), other => Assert.Empty(other.Questions));
         Assert.Equal(results, string.Join(',', updated.Select(Describe)));
     }
@@ -59,7 +59,7 @@ public sealed class QuestionTests
     {
         const string table = "Title|Price|Discount\nA|100|20";
 
-        Assert.Single(Plan(table).Choose(table, ProductField.Title, 0).Questions);
+        Assert.Single(Plan(table).Choose(table, 0, Destination.Title).Questions);
     }
 
     [Theory]
@@ -68,20 +68,10 @@ public sealed class QuestionTests
     [InlineData("Title|Price|Sale price\nA|100|80", "column-salePrice", "", "100 ")]
     [InlineData("Title|Price|Winter\nA|100|80", "column-salePrice", "2", "80 100")]
     [InlineData("Title|Price|Sale price|Sale ends\nA|100|80|2020-01-01", "meaning-3", "unused", "80 100")]
-    [InlineData("Title|Price|Stock\nA|5|1", "meaning-2", "soldOut", "5  sold")]
+    [InlineData("Title|Price|Stock\nA|5|1", "meaning-2", "sold", "5  sold")]
     [InlineData("Title|Price|Stock\nA|5|0", "meaning-2", "unused", "5 ")]
     public void Each_guess_can_be_changed_or_switched_off(string table, string name, string value, string result) =>
         Assert.Equal(result, Describe(Plan(table).Send(table, (name, value))));
-
-    [Fact]
-    public void A_program_that_names_the_column_of_sale_prices_gets_the_regular_prices_too()
-    {
-        var columns = new Dictionary<ProductField, int> { [ProductField.Title] = 0, [ProductField.Price] = 2 };
-
-        var plan = Plan("Title|Price|Sale price\nA|9|7\nB|5|", new KnownProducts([]), Plans.Preview, new TableChoices(Columns: columns));
-
-        Assert.Equal([7, 5], plan.Products.Select(draft => draft.Content.Details.Price));
-    }
 
     [Fact]
     public void A_date_that_cannot_be_read_is_named()
@@ -93,16 +83,12 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void WooCommerce_in_another_language_hides_its_drafts_or_warns()
+    public void WooCommerce_in_another_language_hides_its_drafts_or_asks()
     {
         var dutch = Plan("Type|SKU|Naam|Gepubliceerd|Reguliere prijs|Hoofd\nvariable|T|Trui|-1||\nvariation|S|Trui - S|1|40|T");
 
         Assert.Equal((true, 40), (Assert.Single(dutch.Products).IsHidden, dutch.SingleDetails().Price));
-        Assert.Contains(
-            "drafts become visible",
-            Assert.Single(Plan("Type|Name|Julkaistu\nsimple|A|-1").Warnings),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(2, Assert.Single(Plan("Type|Name|Julkaistu\nsimple|A|-1").Questions).Column);
     }
 
     private static string Describe(ImportPlan plan)

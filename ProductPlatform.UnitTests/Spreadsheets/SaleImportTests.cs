@@ -1,6 +1,5 @@
 using System.Globalization;
 using Admin.Data.Products;
-using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Fixtures.Typing;
@@ -38,7 +37,7 @@ public sealed class SaleImportTests
         var plan = Plan($"Name|Price|Discount\nMug|20|{discount}");
 
         Assert.Equal("20 ", Describe(plan.SingleDetails()));
-        Assert.Contains(plan.Warnings, warning => warning.Contains("“Discount”", StringComparison.Ordinal));
+        Assert.Contains("Discount", plan.FindObstacle(isSeen: false, skipsErrors: false), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -52,15 +51,14 @@ public sealed class SaleImportTests
             .Add(TestWorkbook.Rows("Name\tPrice\tDiscount %") + row)
             .Build();
 
-        Assert.Equal(
-            "87.5 100",
-            Describe(Plans.Create(file, new KnownProducts([]), Plans.Preview, ExistingProducts.Update, null).SingleDetails())
-        );
+        Assert.Equal("87.5 100", Describe(Plans.Create(file).SingleDetails()));
     }
 
-    [Fact]
-    public void Without_a_preview_no_discount_is_applied() =>
-        Assert.Equal("20 ", Describe(Plan("Name|Price|Discount\nMug|20|10 %", new KnownProducts([]), Direct).SingleDetails()));
+    [Theory]
+    [InlineData("Former price")]
+    [InlineData("Früherer Preis")]
+    public void A_former_price_alone_keeps_the_price(string heading) =>
+        Assert.Equal("4.45 9", Describe(Plan($"SKU|{heading}\nM|9.00", Stored(1, "Cup", "M", 4.45m)).SingleDetails()));
 
     [Fact]
     public void A_sale_ends_only_with_a_file_that_has_former_prices()

@@ -61,7 +61,11 @@ public sealed class ShownNumberTests
 
     private static Cell Read(TestWorkbook book, int style, string stored)
     {
-        using var file = Spreadsheet.Open(book.Add($"<row><c s='{style}'><v>{stored}</v></c></row>").Build(), CancellationToken.None);
+        using var file = Spreadsheet.Open(
+            book.Add($"<row><c s='{style}'><v>{stored}</v></c></row>").Build(),
+            encoding: null,
+            CancellationToken.None
+        );
         return file.Sheets[0].Rows.Single()[0];
     }
 }

@@ -1,6 +1,4 @@
 using Admin.Data.Products;
-using Admin.Importing.Fields;
-using Admin.Importing.Planning;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
@@ -84,20 +82,18 @@ public sealed class StockImportTests
         Assert.Equal(table.EndsWith("ask", StringComparison.Ordinal), line.Warnings.Count == 1);
     }
 
-    [Theory]
-    [InlineData("Title|Stock in Leeds\nA|2\nB|0", "“Stock in Leeds” looks like the stock")]
-    [InlineData("Title|Remark\nA|sold out", "“Remark” looks like the stock")]
-    [InlineData("Title|Stock|Quantity\nA|1|0", "The column “Stock” is used, not “Quantity”")]
-    [InlineData("Handle|Title|Variant Inventory Tracker\na|A|shopify", "has no quantities")]
-    public void A_column_that_is_recognized_but_not_used_gets_a_warning(string table, string warning) =>
-        Assert.Contains(warning, Assert.Single(Plan(table).Warnings), StringComparison.Ordinal);
+    [Fact]
+    public void A_tracked_stock_without_quantities_gets_a_warning() =>
+        Assert.Contains(
+            "has no quantities",
+            Assert.Single(Plan("Handle|Title|Variant Inventory Tracker\na|A|shopify").Warnings),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void The_user_can_choose_a_column_for_the_stock()
     {
-        var choices = new TableChoices(Columns: new Dictionary<ProductField, int> { [ProductField.Title] = 0, [ProductField.SoldOut] = 1 });
-
-        var plan = Plan("Title|Stock in Leeds\nA|1\nB|0", new KnownProducts([]), Plans.Preview, choices);
+        var plan = Plan("Title|Stock in Leeds\nA|2\nB|0", Choices(("column-soldOut", "1")));
 
         Assert.Equal([false, true], plan.Products.Select(draft => draft.Content.Display.SoldOut));
         Assert.Empty(plan.Warnings);
@@ -113,13 +109,6 @@ public sealed class StockImportTests
 
         Assert.Equal(after, Assert.Single(plan.Products).Content.Display.Featured);
     }
-
-    [Theory]
-    [InlineData("Type|SKU|Name|Is featured?|In stock?|Images\nsimple|a|A|0|1|/1, /2")]
-    [InlineData("Handle|Title|Variant SKU|Variant Inventory Qty|Image Src\na|A|a|5|/1\na||||/2")]
-    [InlineData("Title|SKU|Status|Image|Image 2\nA|a|in stock|/1|/2")]
-    public void Without_a_preview_a_product_keeps_its_stock_its_place_and_its_gallery(string table) =>
-        Assert.Equal(RowOutcome.Unchanged, Plan(table, new KnownProducts([Arranged().ToSnapshot()]), Direct).Lines[0].Outcome);
 
     private static Product Arranged(int? place = 3) =>
         new()

@@ -9,13 +9,16 @@ namespace ProductPlatform.UnitTests.Spreadsheets;
 /// <summary>Plans tables whose cells are separated by bars.</summary>
 internal static class Tables
 {
-    internal static readonly ImportSettings Direct = Plans.Preview with { HasPreview = false };
+    internal static ImportChoices Choices(params (string Name, string Value)[] arguments) =>
+        ImportChoices.Parse(arguments.Select(argument => KeyValuePair.Create(argument.Name, argument.Value)));
+
+    internal static ImportPlan Plan(string table, ImportChoices choices) => Plan(table, new KnownProducts([]), Plans.Preview, choices);
 
     internal static ImportPlan Plan(string table, params Product[] stored) =>
         Plan(table, new KnownProducts(Array.ConvertAll(stored, product => product.ToSnapshot())), Plans.Preview);
 
-    internal static ImportPlan Plan(string table, KnownProducts known, ImportSettings settings, TableChoices? choices = null) =>
-        Plans.Create(ToBytes(table), known, settings, settings.HasPreview ? ExistingProducts.Update : ExistingProducts.UpdateById, choices);
+    internal static ImportPlan Plan(string table, KnownProducts known, ImportSettings settings, ImportChoices? choices = null) =>
+        Plans.Create(ToBytes(table), known, settings, choices);
 
     internal static byte[] ToBytes(string table) => Encoding.UTF8.GetBytes("sep=\t\n" + table.Replace('|', '\t'));
 

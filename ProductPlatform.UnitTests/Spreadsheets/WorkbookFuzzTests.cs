@@ -199,7 +199,7 @@ public sealed partial class WorkbookFuzzTests(ITestOutputHelper output)
 
     private static List<(int Row, Cell Cell)> Read(byte[] file)
     {
-        using var source = Spreadsheet.Open(file, CancellationToken.None);
+        using var source = Spreadsheet.Open(file, encoding: null, CancellationToken.None);
         return [.. source.Sheets.SelectMany(sheet => sheet.Rows).SelectMany(row => row.Cells.Select(cell => (row.Number, cell)))];
     }
 

@@ -77,7 +77,7 @@ public sealed class WorkbookTests
         var plan = Plans.Create(new TestWorkbook().Add(rows).Build());
 
         Assert.Equal("Added Mug", plan.Describe());
-        Assert.Equal([0, 16_383], plan.Table.Columns);
+        Assert.Equal([0, 16_383], plan.Table.Columns.Keys);
     }
 
     [Fact]

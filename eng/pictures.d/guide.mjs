@@ -60,7 +60,6 @@ async function start(page, take) {
 async function spreadsheets(page, take, shop) {
   await previewImport(page);
   await take('import', 'main', control(page, 'Import 5 products'));
-  await page.locator('summary', { hasText: 'Columns of your file' }).click();
   await take('columns', 'main details[open]');
   await page.route('https://old-shop.example/**', async route =>
     route.fulfill({ response: await page.request.get(`${shop}/pictures/mug-glazes.svg`) }),

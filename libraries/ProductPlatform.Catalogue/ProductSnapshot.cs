@@ -10,4 +10,8 @@ public sealed class ProductSnapshot(int id, ProductContent content, bool isHidde
     public bool IsHidden => isHidden;
 
     public ulong Likes => likes;
+
+    public long Version { get; init; }
+
+    public DateTime CreatedAt { get; init; }
 }

@@ -5,6 +5,9 @@ namespace Admin.Api.Dashboard.ProductViews;
 /// <summary>The picture of a product, rendered by <c>_Picture</c>. An icon replaces a picture that is missing or doesn't load.</summary>
 internal sealed record Picture(string? Image, bool Large = false)
 {
+    /// <summary>A page that shows pictures of other installations puts a predicate for their addresses into its view data.</summary>
+    internal const string ElsewhereKey = "IsPictureElsewhere";
+
     private readonly string? _parsed = PictureAddress.Parse(Image);
 
     internal string? Image { get; } = Image;
@@ -12,7 +15,10 @@ internal sealed record Picture(string? Image, bool Large = false)
     /// <summary>Whether the platform stores the picture. Its address then means nothing to people.</summary>
     internal bool IsUploaded => PictureName.FromAddress(_parsed) is not null;
 
-    internal string? Address => _parsed is null ? null : PictureAddress.Find(_parsed, small: !Large);
+    /// <summary>Whether this installation lacks the files of an uploaded picture.</summary>
+    internal bool IsElsewhere { get; init; }
+
+    internal string? Address => _parsed is null || IsElsewhere ? _parsed : PictureAddress.Find(_parsed, small: !Large);
 
     /// <summary>Whether the picture is so wide that dense screens need more than the small file.</summary>
     internal bool IsTile { get; init; }

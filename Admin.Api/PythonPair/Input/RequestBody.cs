@@ -1,5 +1,4 @@
 using System.Buffers;
-using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.PythonPair.Input;
 

@@ -15,8 +15,8 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.Page.FillAsync("textarea", $"Titel;Preis\n{word} Krug „Skåne“;30,50\n{word} Große Schüssel;1.040,00\n");
         await tab.Button("Preview").ClickAsync();
 
-        await Expect(tab.Page.GetByLabel("Format of the file")).ToHaveValueAsync("plain");
-        await Expect(tab.Page.Locator("select[name=column-title]")).ToBeHiddenAsync();
+        await Expect(tab.Page.GetByLabel("Format of the file").Locator(":checked")).ToHaveTextAsync("Plain table");
+        await Expect(tab.Page.GetByLabel("Preis 30,50 · 1.040,00").Locator(":checked")).ToHaveTextAsync("Price");
         await Expect(tab.Page.Locator("tbody tr").First).ToContainTextAsync($"{word} Große Schüssel");
         await tab.AssertAccessibleAsync();
         await tab.Button("Import 2 products").ClickAsync();
@@ -32,7 +32,7 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.GoAsync("/admin/products/import");
         await tab.Page.FillAsync("textarea", $"Title,Price,Discount,Stock\n{word} rug,200,20,1\n");
         await tab.Button("Preview").ClickAsync();
-        await Expect(tab.Page.GetByLabel("Meaning of “Stock”").Locator(":checked")).ToHaveTextAsync("Number of pieces in stock");
+        await Expect(tab.Page.GetByLabel("Stock 1").Locator(":checked")).ToHaveTextAsync("Number of pieces in stock");
         await Expect(tab.Button("Import 1 product")).ToHaveCountAsync(0);
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
@@ -46,6 +46,42 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task The_owner_answers_for_a_Polish_list_leaves_out_a_row_and_is_not_asked_again()
+    {
+        var word = BrowserFixture.Word();
+        var list = $"Nazwa;Pokaż {word}\r\n{word} Łyżka;tak\r\n{word} Misa;nie\r\n{word} Świeca;tak\r\n";
+        var file = new FilePayload
+        {
+            Name = "list.csv",
+            MimeType = "text/csv",
+            Buffer = Admin.Importing.Spreadsheets.TextEncodings.Find("windows-1250")!.GetBytes(list),
+        };
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await PreviewAsync();
+
+        await tab.Page.Locator("[data-question] button", new() { HasText = "Central European (windows-1250)" }).ClickAsync();
+        await tab.Button("“nie” means hidden").ClickAsync();
+        await tab.Page.GetByLabel("Leave out line 4").CheckAsync();
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+        await tab.Button("Import 3 products").ClickAsync();
+
+        await Expect(tab.Message).ToContainTextAsync("2 products added, 1 row skipped.");
+        await PreviewAsync();
+        await Expect(tab.Page.Locator("#import .badge")).ToHaveTextAsync(["1 to add", "2 unchanged"]);
+        await tab.Button("Forget my choices").ClickAsync();
+        await Expect(tab.Page.Locator("[data-question]")).ToContainTextAsync("encoding");
+        tab.AssertNoErrors();
+
+        async Task PreviewAsync()
+        {
+            await tab.GoAsync("/admin/products/import");
+            await tab.Page.SetInputFilesAsync("#id_file", file);
+            await tab.Button("Preview").ClickAsync();
+        }
+    }
+
+    [Fact]
     public async Task Another_format_suggests_its_columns_and_is_shown_before_it_is_saved()
     {
         var word = BrowserFixture.Word();
@@ -53,7 +89,7 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
         await tab.GoAsync("/admin/products/import");
         await tab.Page.FillAsync("textarea", $"Title,Price,Handle\n{word} pan,30,oak{word}\n");
         await tab.Button("Preview").ClickAsync();
-        await Expect(tab.Page.Locator("select[name=column-sku]")).ToBeVisibleAsync();
+        await Expect(tab.Page.Locator("select[name=meaning-2] :checked")).ToHaveTextAsync("not used");
 
         await tab.Page.GetByLabel("Format of the file").SelectOptionAsync("shopify");
         await tab.Button("Import 1 product").ClickAsync();

@@ -15,10 +15,10 @@ internal static class ImportSteps
     internal static string Previewed(string preview) => preview.Split("name=\"previewed\" value=\"")[1].Split('"')[0];
 
     /// <summary>Previews and imports a file. Returns the page with the result.</summary>
-    internal static async Task<string> ImportAsync(Visitor visitor, byte[] file)
+    internal static async Task<string> ImportAsync(Visitor visitor, byte[] file, params (string, string)[] answers)
     {
         var preview = await PreviewAsync(visitor, file);
-        using var imported = await visitor.PostAsync(Import, ("previewed", Previewed(preview)), ("apply", "true"));
+        using var imported = await visitor.PostAsync(Import, [("previewed", Previewed(preview)), ("apply", "true"), .. answers]);
         return await visitor.ReadAsync(imported.Headers.Location!.OriginalString);
     }
 

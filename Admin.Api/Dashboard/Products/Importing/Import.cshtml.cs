@@ -29,16 +29,29 @@ internal sealed class ImportModel(
     /// <summary>Editing a longer text in the page would be slow.</summary>
     private const int MaxEditableLength = 500_000;
 
+    /// <summary>Whether the request has choices of its own.</summary>
+    private bool _hasChoices;
+
     [BindProperty(Name = "")]
     public ImportForm Form { get; set; } = new();
 
-    internal Spreadsheet? Source => file.Source;
+    internal ImportSource? Source => file.Source;
+
+    internal bool HasEarlierChoices => Source?.HasEarlierChoices == true;
+
+    /// <summary>A wrong encoding can make a file unreadable, so that question also appears without a plan.</summary>
+    internal IEnumerable<Question> Questions =>
+        IsRest || Source is null ? []
+        : Plan is not null ? PreviewQuestions.Select(Plan)
+        : new[] { LetterQuestions.AskForEncoding(Source.File) }.OfType<Question>();
+
+    internal Predicate<string> IsElsewhere => copies.IsElsewhere;
 
     internal ShopIdentity Shop { get; private set; } = ShopIdentity.Default;
 
     internal ImportPlan? Plan { get; private set; }
 
-    /// <summary>Why the sheet can't be imported, or why an import without a preview has stopped.</summary>
+    /// <summary>Why the sheet can't be imported, or why a program's import has stopped.</summary>
     internal string? Refusal { get; private set; }
 
     /// <summary>Whether a confirmation has saved nothing, because <see cref="Plan"/> is no longer what the user saw.</summary>
@@ -63,21 +76,12 @@ internal sealed class ImportModel(
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
         await OpenAsync(cancellationToken);
-        var table = await ReadTableAsync(Form.HasPreview, cancellationToken);
+        var table = await ReadTableAsync(cancellationToken);
         if (Form.Apply && table is not null && await ImportAsync(table, cancellationToken) is { } result)
             return result;
 
-        if (table is { Settings.HasPreview: false })
-        {
-            // The preview can accept the rows that have stopped a program's import, so the page names the first reason.
-            Refusal = Plan
-                ?.Lines.Where(line => line.IsWrong)
-                .Select(line => T("Line {0}: {1}", line.Number, line.Errors[0]))
-                .FirstOrDefault();
-            table = await ReadTableAsync(hasPreview: true, cancellationToken);
-        }
-
-        await PlanAsync(table, cancellationToken);
+        if (Plan is null)
+            await PlanAsync(table, cancellationToken);
         return await PreviewAsync(cancellationToken);
     }
 
@@ -113,15 +117,18 @@ internal sealed class ImportModel(
     /// <summary>Returns null if nothing was saved.</summary>
     private async Task<IActionResult?> ImportAsync(ProductTable table, CancellationToken cancellationToken)
     {
-        var request = new ImportRequest(table, Form.Existing, plan => Form.Confirms(plan, Request.Form))
+        var request = new ImportRequest(table, PreviewToken.Parse(Form.Previewed)?.Seen)
         {
+            AppliesOtherChoices = _hasChoices && !Form.Shown,
             SkipsWrongRows = Form.Skip,
+            HeadingsKey = Source!.Key,
             CopiesPictures = Form.Copy,
             Upload = file.Upload,
         };
         var outcome = await imports.ImportAsync(this.Actor, request, cancellationToken);
         Plan = outcome.Plan;
         IsOutdated = outcome.IsOutdated;
+        Refusal = Form.Shown ? null : outcome.Obstacle;
         return outcome.Result is { } result ? ShowResult(result, outcome.OrderedPictures) : null;
     }
 
@@ -145,7 +152,7 @@ internal sealed class ImportModel(
     private async Task<byte[]?> WriteWrongRowsAsync(CancellationToken cancellationToken)
     {
         await OpenAsync(cancellationToken);
-        await PlanAsync(await ReadTableAsync(Form.HasPreview, cancellationToken), cancellationToken);
+        await PlanAsync(await ReadTableAsync(cancellationToken), cancellationToken);
         return Plan is { Wrong: > 0 } ? await WrongRows.WriteAsync(Plan, cancellationToken) : null;
     }
 
@@ -156,8 +163,15 @@ internal sealed class ImportModel(
 
         try
         {
-            await file.OpenAsync(Form, User.Name(), cancellationToken);
-            Form.Text = Source is TextFile text && file.Size <= MaxEditableLength ? text.Text : null;
+            var choices = Form.ReadChoices(Request.Form);
+            _hasChoices = !choices.IsEmpty;
+            // A program must ask for matches by title, because nobody checks them.
+            if (Form is { Apply: true, Previewed: null } && choices.Existing is null)
+                choices = choices.With(ImportChoices.ExistingName, ImportChoices.GetValue(ExistingProducts.UpdateById));
+
+            await file.OpenAsync(Form, choices, this.Actor, cancellationToken);
+            // A text with wrong letters would be pasted back as UTF-8, without the question about its encoding.
+            Form.Text = Source!.File is TextFile { Decoded.IsReliable: true } text && file.Size <= MaxEditableLength ? text.Text : null;
         }
         catch (SpreadsheetException exception)
         {
@@ -166,17 +180,16 @@ internal sealed class ImportModel(
     }
 
     /// <summary>Returns null if the page shows an error instead.</summary>
-    private async Task<ProductTable?> ReadTableAsync(bool hasPreview, CancellationToken cancellationToken)
+    private async Task<ProductTable?> ReadTableAsync(CancellationToken cancellationToken)
     {
         if (Source is null || !ModelState.IsValid)
             return null;
 
         Shop = await shop.ReadAsync(cancellationToken);
-        var settings = new ImportSettings(hasPreview, Shop.Currency, ShopCalendar.For(Shop).GetToday(time));
+        var settings = new ImportSettings(Shop.Currency, ShopCalendar.For(Shop), time.GetUtcNow());
         try
         {
-            Form.Sheet ??= TableLocation.FindSheet(Source.Sheets);
-            return ProductTable.Read(Source.Sheets.ElementAtOrDefault(Form.Sheet.Value), settings, Form.ReadChoices(Request.Form));
+            return ProductTable.Read(Source.File, settings, Source.Choices);
         }
         catch (SpreadsheetException exception)
         {
@@ -187,17 +200,18 @@ internal sealed class ImportModel(
 
     private async Task PlanAsync(ProductTable? table, CancellationToken cancellationToken)
     {
-        // Frees the previous plan before the next one is made.
-        Plan = null;
         if (table is not null)
-            Plan = await imports.PlanAsync(this.Actor, table, Form.Existing, cancellationToken);
+            Plan = await imports.PlanAsync(this.Actor, table, cancellationToken);
     }
 
     /// <summary>Shows the page, and keeps the file if the page offers to continue with it.</summary>
     private async Task<PageResult> PreviewAsync(CancellationToken cancellationToken)
     {
-        if (Plan is not null || Source is { Sheets.Count: > 1 })
-            Form.Previewed = PreviewToken.Create(await file.KeepAsync(this.Actor, cancellationToken), Plan, Form).ToString();
+        if (Plan is not null || Source is { File.Sheets.Count: > 1 } || Questions.Any())
+        {
+            var upload = await file.KeepAsync(this.Actor, cancellationToken);
+            Form.Previewed = new PreviewToken(upload, Plan is null ? null : SeenImport.From(Plan)).ToString();
+        }
 
         return Page();
     }

@@ -9,7 +9,7 @@ internal static class ImportReport
 {
     internal static Flash CreateFlash(PageModel page, ImportPlan plan, ImportResult result)
     {
-        var skipped = plan.Wrong + plan.Count(RowOutcome.Skipped);
+        var skipped = plan.Wrong + plan.Count(RowOutcome.Skipped) + plan.Count(RowOutcome.Omitted);
         string?[] parts =
         [
             result.Created > 0 ? Counted(result.Created, "{0} product added", "{0} products added") : null,

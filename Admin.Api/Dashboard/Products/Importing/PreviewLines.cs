@@ -1,5 +1,4 @@
 using Admin.Importing.Planning;
-using Admin.Importing.Spreadsheets;
 
 namespace Admin.Api.Dashboard.Products.Importing;
 
@@ -15,16 +14,15 @@ internal static class PreviewLines
             .. Order.SelectMany(outcome =>
                 plan.Lines.Where(line => line.Outcome == outcome).OrderByDescending(NeedsAttention).Take(MaxOfEachKind)
             ),
+            // The form must keep each of them.
+            .. plan.Lines.Where(line => line.Outcome == RowOutcome.Omitted),
         ];
 
     /// <summary>Returns the row that shows most of what the choices decide: a reduced one, or else one with a price.</summary>
-    internal static (SheetRow Row, ImportLine Line)? FindExample(ImportPlan plan) =>
+    internal static ImportLine? FindExample(ImportPlan plan) =>
         plan
             .Lines.Where(line => line.IsImported)
-            .MaxBy(line => (line.After.Content.Details.GetPricing().IsReduced, line.After.Content.Details.Price is not null))
-            is { } example
-            ? (plan.Table.Products.First(row => row.Number == example.Number).Cells, example)
-            : null;
+            .MaxBy(line => (line.After.Content.Details.GetPricing().IsReduced, line.After.Content.Details.Price is not null));
 
     private static bool NeedsAttention(ImportLine line) =>
         line.Warnings.Count > 0 || line.BecomesVisible || line.BecomesHidden || line.FindReversals().Any();

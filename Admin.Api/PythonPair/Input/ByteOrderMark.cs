@@ -1,6 +1,6 @@
-namespace Admin.Importing.Spreadsheets;
+namespace Admin.Api.PythonPair.Input;
 
-public static class ByteOrderMark
+internal static class ByteOrderMark
 {
     // Check the longer marks first: the UTF-32 mark begins with the UTF-16 mark.
     private static readonly Encoding[] Encodings =
@@ -13,5 +13,5 @@ public static class ByteOrderMark
     ];
 
     /// <summary>Returns the encoding, which throws an exception for invalid bytes; null if the text has no byte order mark.</summary>
-    public static Encoding? Find(byte[] text) => Array.Find(Encodings, encoding => text.AsSpan().StartsWith(encoding.Preamble));
+    internal static Encoding? Find(byte[] text) => Array.Find(Encodings, encoding => text.AsSpan().StartsWith(encoding.Preamble));
 }

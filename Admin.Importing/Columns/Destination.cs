@@ -1,0 +1,101 @@
+using Admin.Importing.Fields;
+
+namespace Admin.Importing.Columns;
+
+/// <summary>What an import does with the cells of a column. The names are the values of the arguments <c>meaning-N</c>.</summary>
+public sealed class Destination(string name, Func<string> getLabel)
+{
+    public static readonly Destination Unused = new("unused", () => T("not used"));
+
+    /// <summary>A handle, the ID of another program, or a column by which the format recognizes variants.</summary>
+    public static readonly Destination Structure = new("structure", () => T("Identifies a product or a variant"));
+
+    public static readonly Destination SalePrice = new("salePrice", () => T("Sale price"));
+    public static readonly Destination SaleStart = new("saleStart", () => T("Start of the sale"));
+    public static readonly Destination SaleEnd = new("saleEnd", () => T("End of the sale"));
+    public static readonly Destination SalePeriod = new("salePeriod", () => T("Start and end of the sale"));
+    public static readonly Destination OnSale = new("onSale", () => T("No means that the sale price doesn’t apply"));
+    public static readonly Destination ShowsPrice = new("showsPrice", () => T("No means that the shop shows no price"));
+    public static readonly Destination Currency = new("currency", () => T("Currency"));
+
+    /// <summary>A discount whose unit is in its cell or its heading.</summary>
+    public static readonly Destination Discount = new("discount", () => T("Subtract a discount")) { TakesSeveral = true };
+    public static readonly Destination Percent = new("percent", () => T("Subtract a percentage")) { TakesSeveral = true };
+    public static readonly Destination Amount = new("amount", () => T("Subtract an amount")) { TakesSeveral = true };
+    public static readonly Destination Fraction = new("fraction", () => T("Subtract a fraction (0.2 is 20 %)")) { TakesSeveral = true };
+    public static readonly Destination DiscountUnit = new("discountUnit", () => T("Unit of the discount"));
+    public static readonly Destination IncludedDiscount = new("includedDiscount", () => T("Discount that the price already has"));
+
+    public static readonly Destination Visible = new(ProductField.Visible.Name, () => T("Visibility or status")) { TakesSeveral = true };
+
+    /// <summary>One of the next four, whichever the heading and the values show.</summary>
+    public static readonly Destination Availability = new(ProductField.SoldOut.Name, () => T("Availability")) { TakesSeveral = true };
+    public static readonly Destination Quantity = new("quantity", () => T("Number of pieces in stock")) { TakesSeveral = true };
+    public static readonly Destination InStock = new("inStock", () => T("Yes or 1 means in stock")) { TakesSeveral = true };
+    public static readonly Destination Sold = new("sold", () => T("Yes or 1 means sold")) { TakesSeveral = true };
+    public static readonly Destination State = new("state", () => T("Available, reserved or sold")) { TakesSeveral = true };
+    public static readonly Destination Tracking = new("tracking", () => T("Whether the stock is counted"));
+    public static readonly Destination BackOrders = new("backOrders", () => T("Whether it can be ordered without stock"));
+
+    private static readonly Dictionary<ProductField, Destination> ByField = ProductField.All.ToDictionary(field => field, Create);
+
+    public static readonly Destination Title = Of(ProductField.Title);
+    public static readonly Destination Price = Of(ProductField.Price);
+    public static readonly Destination Reserved = Of(ProductField.Reserved);
+
+    public static readonly IReadOnlyList<Destination> Discounts = [Discount, Percent, Amount, Fraction];
+
+    public static readonly IReadOnlyList<Destination> Stocks = [Quantity, InStock, Sold, State];
+
+    /// <summary>The first of the three groups from which the user can choose.</summary>
+    public static readonly IReadOnlyList<Destination> ForDetails =
+    [
+        Title,
+        .. new ProductField[] { ProductField.Description, ProductField.Image, ProductField.Gallery, ProductField.Category }.Select(Of),
+        .. new ProductField[] { ProductField.Sku, ProductField.Link, ProductField.Featured }
+            .Concat(ProductField.Plain)
+            .Select(Of),
+        Of(ProductField.Likes),
+        Of(ProductField.Id),
+    ];
+
+    public static readonly IReadOnlyList<Destination> ForPrices =
+    [
+        Price,
+        SalePrice,
+        Of(ProductField.FormerPrice),
+        .. Discounts,
+        SaleStart,
+        SaleEnd,
+        SalePeriod,
+        OnSale,
+        ShowsPrice,
+        Currency,
+    ];
+
+    public static readonly IReadOnlyList<Destination> ForStates = [Visible, Availability, .. Stocks, Reserved, Tracking, BackOrders];
+
+    public string Name => name;
+
+    public string Label => getLabel();
+
+    /// <summary>Whether a chosen column joins the other ones of this destination. Otherwise, it replaces them.</summary>
+    public bool TakesSeveral { get; private init; }
+
+    public static Destination Of(ProductField field) => ByField[field];
+
+    /// <summary>Returns null unless the user can choose a destination with this name.</summary>
+    public static Destination? Find(string name) =>
+        ForDetails.Concat(ForPrices).Concat(ForStates).Append(Unused).FirstOrDefault(destination => destination.Name == name);
+
+    public override string ToString() => name;
+
+    private static Destination Create(ProductField field) =>
+        field switch
+        {
+            VisibleField => Visible,
+            SoldOutField => Availability,
+            IdField => new(field.Name, () => T("ID in this shop")),
+            _ => new(field.Name, () => field.Label) { TakesSeveral = field is GalleryField },
+        };
+}
