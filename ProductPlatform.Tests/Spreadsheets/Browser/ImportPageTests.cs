@@ -56,6 +56,7 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
             MimeType = "text/csv",
             Buffer = Admin.Importing.Spreadsheets.TextEncodings.Find("windows-1250")!.GetBytes(list),
         };
+        await dashboard.AddOwnAccountAsync();
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
         await PreviewAsync();
 
@@ -68,6 +69,7 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
 
         await Expect(tab.Message).ToContainTextAsync("2 products added, 1 row skipped.");
         await PreviewAsync();
+        await Expect(tab.Page.Locator(".remembered")).ToBeVisibleAsync();
         await Expect(tab.Page.Locator("#import .badge")).ToHaveTextAsync(["1 to add", "2 unchanged"]);
         await tab.Button("Forget my choices").ClickAsync();
         await Expect(tab.Page.Locator("[data-question]")).ToContainTextAsync("encoding");
