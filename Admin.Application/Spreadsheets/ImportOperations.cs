@@ -88,7 +88,7 @@ public sealed class ImportOperations(
             return refusal ?? new ImportOutcome(plan!) { IsOutdated = true };
 
         if (request is { Seen: not null, HeadingsKey: { } key })
-            await sources.RememberAsync(actor, key, request.Table.Choices, CancellationToken.None);
+            await sources.RememberAsync(actor, key, request.Table, CancellationToken.None);
         return new ImportOutcome(plan!, result)
         {
             OrderedPictures = request.CopiesPictures ? await OrderCopiesAsync(actor, plan!, result) : 0,

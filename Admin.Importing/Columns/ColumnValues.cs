@@ -1,14 +1,16 @@
+using System.Text.RegularExpressions;
 using Admin.Importing.Fields;
 using Admin.Importing.Spreadsheets;
 
 namespace Admin.Importing.Columns;
 
 /// <summary>The first different values of a column, from all rows of a table. They show what the column can mean, in any language.</summary>
-public sealed class ColumnValues
+public sealed partial class ColumnValues
 {
     private const int MaxKept = 20;
     private const int MaxLength = 60;
     private const int MaxStateLength = 30;
+    private const int MaxUnknownStates = 4;
 
     /// <summary>A longer number is a barcode.</summary>
     private const int MaxAmountDigits = 11;
@@ -27,12 +29,21 @@ public sealed class ColumnValues
     /// <summary>Whether the column tells two kinds of products apart. An empty cell can be the second state.</summary>
     public bool HasTwoStates => HasFewStates && (_different.Count == 2 || HasGaps);
 
-    /// <summary>Whether at least half of the values can be prices. Lists have texts such as "on request" among them.</summary>
-    public bool HasAmounts => _different.Count(IsAmount) is > 0 and var amounts && 2 * amounts >= _different.Count;
+    /// <summary>Whether a few short words repeat, as "for sale", "reserved" and "sold" do.</summary>
+    public bool HasSeveralStates =>
+        _different.Count is > 2 and <= MaxUnknownStates
+        && FilledProducts >= 2 * _different.Count
+        && _different.TrueForAll(text => CanBeState(text) && text.Any(char.IsLetter));
+
+    /// <summary>Whether some products have a date and others have none, as in a dealer's list of what was sold.</summary>
+    public bool HasSomeDates => HasGaps && 2 * _different.Count(Date.IsMatch) > _different.Count;
+
+    /// <summary>Whether the values can be prices. Lists have a few texts such as "on request" among them.</summary>
+    public bool HasAmounts =>
+        _different.Count(IsAmount) is > 0 and var amounts && (2 * amounts >= _different.Count || _different.Count - amounts <= 2);
 
     /// <summary>Whether the values can be numbers of pieces, of which some product has none.</summary>
-    public bool HasQuantities =>
-        HasZero && _different.Count > 1 && 2 * _different.Count(text => text.All(char.IsAsciiDigit)) > _different.Count;
+    public bool HasQuantities => HasZero && _different.Count > 1 && 2 * _different.Count(Quantity.IsMatch) > _different.Count;
 
     private bool HasZero { get; set; }
 
@@ -63,19 +74,25 @@ public sealed class ColumnValues
         }
     }
 
-    private static bool CanBeState(string text) =>
+    internal static bool CanBeState(string text) =>
         text.Length <= MaxStateLength
         && text[0] != '/'
         && !text.Contains("://", StringComparison.Ordinal)
         && !text.Any(char.IsControl)
-        && (text.Count(char.IsDigit) < 2 || YesNo.Parse(text) is not null);
+        && text.Count(char.IsDigit) < 2;
 
-    private static bool IsAmount(string text) => text.Count(char.IsDigit) <= MaxAmountDigits && PriceText.Parse(text).GetValue('.') > 0;
+    /// <summary>A text such as "12 €/piece" is no valid price, but it shows that its column has the prices.</summary>
+    private static bool IsAmount(string text) =>
+        text is not "1"
+        && text.Count(char.IsDigit) is > 0 and <= MaxAmountDigits
+        && (PriceText.Parse(text).GetValue('.') > 0 || (text.Length <= MaxStateLength && text.Any(IsCurrencySign)));
+
+    private static bool IsCurrencySign(char sign) => char.GetUnicodeCategory(sign) == UnicodeCategory.CurrencySymbol;
 
     private void Add(Cell cell)
     {
         var text = cell.Text.AsSpan().Trim();
-        HasZero |= text is "0";
+        HasZero |= text is "0" or "0.0" or "0,0" or "0.00" or "0,00" or "０";
         if (_different.Count == MaxKept || cell.IsError)
             return;
 
@@ -88,4 +105,10 @@ public sealed class ColumnValues
 
         _different.Add(start.ToString());
     }
+
+    [GeneratedRegex(@"^\d{1,4}([-./年]\s?\d{1,2}[-./月]\s?|\.?[- ]\p{L}{3,10}\.?[- ])\d{1,4}\b", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex Date { get; }
+
+    [GeneratedRegex(@"^[-<>]?\s?\d{1,6}([.,]0+|\+)?\z", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex Quantity { get; }
 }

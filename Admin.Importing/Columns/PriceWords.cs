@@ -13,7 +13,9 @@ internal static class PriceWords
     /// <summary>These name a price only as a whole heading.</summary>
     internal static readonly Vocabulary BarePrice = new("now, jetzt, list, retail");
 
-    internal static readonly Vocabulary NoAmount = new("type, measure, view, ID, ratio, percent, date, data, Datum, fecha, currency");
+    internal static readonly Vocabulary NoAmount = new(
+        "type, measure, view, ID, ratio, percent, date, data, Datum, fecha, currency, cents"
+    );
 
     /// <summary>A price that already has its discounts in it.</summary>
     internal static readonly Vocabulary Sale = new(

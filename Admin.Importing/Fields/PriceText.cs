@@ -54,6 +54,9 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             _ => null,
         };
 
+    internal static string ToAsciiDigits(string text) =>
+        Ascii.IsValid(text) ? text : string.Concat(text.Select(sign => char.IsDigit(sign) ? ToAscii(sign) : sign));
+
     /// <summary>Japanese and Arabic keyboards have digits and separators of their own. Shift JIS has a backslash for the yen.</summary>
     private static char ToAscii(char sign) =>
         sign switch

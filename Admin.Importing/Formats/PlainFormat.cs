@@ -48,6 +48,12 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
         if (field == ProductField.Category)
             columns = columns.Where(column => !HasTechnicalTypes(column) && !HasCategoryCodes(column));
 
+        // A program can have a rarely used attribute with such a heading.
+        if (field == ProductField.Title && Table.Samples is [var first, ..])
+            columns = columns.Where(column =>
+                column == _titleColumn || !first[column].IsEmpty || 2 * Table.GetSamples(column).Count() > Table.Samples.Count
+            );
+
         return field is PriceField or VisibleField or SoldOutField
             ? [.. columns]
             :

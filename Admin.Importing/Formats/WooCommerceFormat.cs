@@ -108,7 +108,7 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     /// <summary>In a language whose headings aren't known, only the values show which column has the types.</summary>
     private static int? FindTypes(TableLocation table)
     {
-        var isOtherLanguage = table.Headings.Contains("ID") && table.FindColumn(ProductField.Title.Headings) is null;
+        var isOtherLanguage = table.FindColumn(ProductField.Title.Headings) is null;
         var columns = isOtherLanguage ? table.Header.Cells.Select(cell => cell.Column) : table.FindColumns(Type).Take(1);
         return columns.Where(column => HasTypes(table, column)).Cast<int?>().FirstOrDefault();
     }

@@ -43,7 +43,9 @@ public sealed class ColumnMap
             : AreIdsConfirmed || Uses.IsChosen(own) ? IdOrigin.Chosen
             : format.Ids;
 
-        _translated = choices.Meanings.Where(choice => choice.Value.HasWords || IsDropped(choice.Key)).ToDictionary();
+        _translated = choices
+            .Meanings.Where(choice => IsDropped(choice.Key) || (choice.Value.HasWords && Uses.IsUsed(choice.Key)))
+            .ToDictionary();
         _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
 
         bool IsStructure(int column) => Uses.GetUse(column).Destination == Destination.Structure;
@@ -90,13 +92,15 @@ public sealed class ColumnMap
 
     public IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
+    public bool Has(ProductValue value) => value == ProductValue.State ? Stock.HasColumns : Find(value.Field) is not null;
+
     /// <summary>Whether a row keeps the cell of a column.</summary>
     public bool IsKept(int column) => Uses.IsUsed(column) || column == HandleColumn || column == FormerSkuColumn;
 
     public bool IsReason(int column) =>
         !Uses.IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Applies the user's choices to a row. Her words become yes and no, and the columns that she has switched off disappear.</summary>
+    /// <summary>Applies the user's choices to a row. Her words become those of the import, and the columns that she has switched off disappear.</summary>
     /// <param name="isProduct">An empty cell can be a state of a product. In a variant, it says nothing.</param>
     public SheetRow Translate(SheetRow row, bool isProduct)
     {
@@ -105,10 +109,10 @@ public sealed class ColumnMap
 
         var states =
             from choice in _translated
-            where choice.Value.HasWords
+            where Uses.IsUsed(choice.Key)
             let cell = row[choice.Key]
             where isProduct || !cell.IsEmpty
-            select choice.Value.Read(cell.Text.Trim()) is { } isYes ? new Cell(choice.Key, isYes ? "yes" : "no") : cell;
+            select choice.Value.Translate(cell.Text.Trim()) is { } word ? new Cell(choice.Key, word) : cell;
         return row with
         {
             Cells = [.. row.Cells.Where(cell => !_translated.ContainsKey(cell.Column)), .. states.Where(cell => !cell.IsEmpty)],

@@ -31,7 +31,7 @@ internal static class ColumnProposals
     }
 
     private static ColumnUse Resolve(int column, ColumnUse use, StockColumns stock) =>
-        use.Destination == Destination.Availability && stock.Guess(column) is { } kind ? use with { Destination = kind } : use;
+        use.Destination == Destination.Availability && stock.Guess(column) is { } kind ? new ColumnUse(kind) : use;
 
     /// <summary>Proposes the best column of each kind. The rules count only beside a column that needs them.</summary>
     private static void ProposeStock(ColumnUses uses, ImportFormat format)

@@ -5,7 +5,7 @@ using Admin.Importing.Formats;
 namespace Admin.Importing.Planning;
 
 /// <summary>Asks about the columns whose values can hide a product, sell it out or be its price. No heading can silence these questions.</summary>
-public sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, ColumnValues> columns)
+internal sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, ColumnValues> columns)
 {
     /// <summary>A column with more values is no state, even if one of them is "yes".</summary>
     private const int MaxStates = 5;
@@ -18,99 +18,108 @@ public sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, Colu
     private readonly bool _hasKnownStates =
         map.Format.Kind is FormatKind.Shopify or FormatKind.WooCommerce && map.Format.FindColumns(ProductField.Visible).Length > 0;
 
+    /// <summary>Null if the rows weren't read.</summary>
+    internal FurtherPrices? FurtherPrices { get; init; }
+
     private bool LacksPrices => map.Prices.Price is null;
-
-    /// <summary>Returns what the words of a column can mean, the most likely meanings first.</summary>
-    public static IEnumerable<ColumnUse> ListSwitches(ColumnValues values)
-    {
-        if (!values.HasFewStates)
-            return [];
-
-        var words = values.Different;
-        (string? Word, string? Other)[] pairs = words is [var one, var other]
-            ? [(one, other), (other, one)]
-            : [(words[0], values.HasGaps ? "" : null), (values.HasGaps ? "" : null, words[0])];
-        var marked = pairs.Where(pair => pair.Word is { Length: > 0 }).ToList();
-        return
-        [
-            .. pairs.Select(pair => new ColumnUse(Destination.Visible, pair.Other, pair.Word)),
-            .. pairs.Select(pair => new ColumnUse(Destination.Sold, pair.Word, pair.Other)),
-            .. marked.Select(pair => new ColumnUse(Destination.Reserved, pair.Word, pair.Other)),
-            .. marked.Select(pair => new ColumnUse(Destination.ShowsPrice, pair.Other, pair.Word)),
-            .. marked.Select(pair => new ColumnUse(Destination.BackOrders, pair.Word, pair.Other)),
-        ];
-    }
 
     internal Question AskForTitles() =>
         new(
             $"{T("Choose the column with the titles.")} {T("If it contains whole lines, save the file as an Excel workbook, or with commas, semicolons or tabs between the values.")}",
-            [.. Offer(columns.Keys.Where(column => columns[column].Different.Any(text => text.Any(char.IsLetter))), Destination.Title)]
+            [
+                .. Offer(columns.Keys.Where(column => columns[column].Different.Any(text => text.Any(char.IsLetter))), Destination.Title),
+                new Answer(T("The first row is a product"), ImportChoices.HeaderName, "0"),
+            ]
         );
 
     internal List<Question> Ask()
     {
-        var open = columns.Keys.Where(column => _uses.IsUsed(column) ? IsNotUnderstood(column) : CanDecide(column)).ToList();
+        var open = columns.Keys.Select(AskAbout).OfType<Question>().ToList();
         var amounts = columns
             .Keys.Where(column => LacksPrices && IsUnexplained(column) && columns[column].HasAmounts)
-            .Except(open)
+            .Where(column => !open.Exists(question => question.Column == column))
             .ToList();
-        return
-        [
-            .. AskAboutRivals(),
-            .. amounts.Count > 0 ? [AskForPrices(amounts)] : Array.Empty<Question>(),
-            .. open.Select(AskForMeaning),
-        ];
+        return [.. AskAboutRivals(), .. amounts.Count > 0 ? [AskForPrices(amounts)] : Array.Empty<Question>(), .. open];
     }
+
+    /// <summary>Finds the words that say a state in a known language, also if all products have the same one.</summary>
+    internal static IEnumerable<string> FindStateWords(IReadOnlyList<string> words) =>
+        words.Where(word =>
+            StateWords.IsHiding(word)
+            || StockWords.IsSoldOut(word) == true
+            || StockWords.IsReserved(word) == true
+            || (words.Count <= MaxStates && !word.Any(char.IsDigit) && YesNo.Parse(word) is not null)
+            || (word is "0" or "-1" or "'-1" && words.All(other => YesNo.Parse(other) is not null))
+        );
+
+    private Question? AskAbout(int column)
+    {
+        var (use, values) = (_uses.GetUse(column), columns[column]);
+        if (!_uses.IsUsed(column))
+        {
+            // A column that she has declined in an earlier file can get a state.
+            var hasNewState = use.HasWords && FindStateWords(values.Different).Any(word => use.Read(word) is null);
+            return hasNewState || (IsUnexplained(column) && !_hasKnownStates && CanDecide(column)) ? AskForMeaning(column) : null;
+        }
+
+        if (use.Destination == Destination.Availability)
+            return AskForMeaning(column);
+
+        var unknown = values.Different.Where(word => use.Read(word) is null && !IsKnown(use, word)).ToList();
+        if (unknown.Count == 0)
+            return null;
+        if (!use.HasWords && values.HasFewStates && use.Destination != Destination.State)
+            return AskForMeaning(column);
+
+        // Among many values, an unknown one is a remark or a typing error, and its row gets a warning.
+        return (use.HasWords || values.Different.Count <= MaxStates) && unknown.Find(ColumnValues.CanBeState) is { } word
+            ? AskForWord(column, word)
+            : null;
+    }
+
+    /// <summary>The user's own words can reverse yes and no, as under the heading "Hide", so these are then asked about too.</summary>
+    private bool IsKnown(ColumnUse use, string word) =>
+        map.Understands(use.Destination, word)
+        && !(use.HasWords && (YesNo.Parse(word) is not null || use.Destination == Destination.BackOrders));
 
     private bool IsUnexplained(int column) => _uses.IsFree(column) && !map.IsReason(column) && !map.Format.IsOwnColumn(column);
 
     private bool CanDecide(int column)
     {
-        if (_hasKnownStates || !IsUnexplained(column))
-            return false;
-
         var values = columns[column];
-        return values.HasTwoStates || HasStateWords(values.Different) || (values.HasQuantities && !map.Stock.HasColumns);
+        return values.HasTwoStates
+            || FindStateWords(values.Different).Any()
+            || ListFurtherPrices(column).Length > 0
+            || (!map.Stock.HasColumns && (values.HasQuantities || values.HasSomeDates))
+            || (!map.Stock.HasColumns && _uses.Find(Destination.Visible) is null && values.HasSeveralStates);
     }
 
-    /// <summary>Finds the columns in which all products have the same state, or which have more than two.</summary>
-    private static bool HasStateWords(IReadOnlyList<string> words) =>
-        words.Any(word => StateWords.IsHiding(word) || StockWords.IsSoldOut(word) == true || StockWords.IsReserved(word) == true)
-        || (words.Count <= MaxStates && words.Any(word => !word.Any(char.IsDigit) && YesNo.Parse(word) is not null))
-        || (words.Any(word => YesNo.Parse(word) == false) && words.All(word => YesNo.Parse(word) is not null));
-
-    /// <summary>With more than two states, only the rows that have an unknown word get a warning.</summary>
-    private bool IsNotUnderstood(int column)
-    {
-        var (use, values) = (_uses.GetUse(column), columns[column]);
-        if (use.HasWords)
-            return values.Different.Any(word => use.Read(word) is null);
-
-        return use.Destination == Destination.Availability
-            || (values.HasFewStates && !values.Different.All(word => map.Understands(use.Destination, word)));
-    }
+    private Destination[] ListFurtherPrices(int column) =>
+        LacksPrices && columns[column].HasAmounts && (columns[column].HasFewStates || columns[column].HasQuantities)
+            ? [Destination.Price]
+            : FurtherPrices?.ListMeanings(column) ?? [];
 
     private Question AskForMeaning(int column)
     {
         var values = columns[column];
-        var uses = ListSwitches(values)
-            .Where(use => use.Destination == Destination.Visible || use.Destination == Destination.Sold)
-            .ToList();
-        if (!values.HasFewStates && !values.HasQuantities)
-            uses.AddRange(
-                new[] { Destination.Visible, Destination.InStock, Destination.Sold, Destination.State }.Select(kind => new ColumnUse(kind))
-            );
-        if (values.Different.All(text => text.All(char.IsAsciiDigit)) || values.HasQuantities)
-            uses.Add(new ColumnUse(Destination.Quantity));
-        if (LacksPrices && values.HasAmounts)
-            uses.Add(new ColumnUse(Destination.Price));
-
-        var text = T("What does the column “{0}” mean? It has {1}.", map.Table.GetHeading(column), Quote(values.Different.Take(MaxStates)));
-        return new Question(text, [.. uses.Select(use => Answer.Use(column, use)), Answer.Ignore([column], T("Don’t use it"))])
+        var prices = ListFurtherPrices(column);
+        var (heading, examples) = (map.Table.GetHeading(column), Quote(values.Different.Take(MaxStates)));
+        var text =
+            prices.Length > 0 && !values.HasFewStates && !values.HasQuantities
+                ? T("Is the column “{0}” a price that customers see? It has {1}.", heading, examples)
+                : T("Does the column “{0}” say whether a product is hidden or sold? It has {1}.", heading, examples);
+        var uses = prices.Select(price => new ColumnUse(price)).Concat(ColumnAnswers.ListStates(values));
+        return new Question(text, [.. uses.Select(use => Answer.Use(column, use)), Answer.Ignore([column], T("No, don’t use it"))])
         {
             Column = column,
         };
     }
+
+    private Question AskForWord(int column, string word) =>
+        new(
+            T("What does “{0}” in the column “{1}” mean?", word, map.Table.GetHeading(column)),
+            [.. ColumnAnswers.ListForWord(column, _uses.GetUse(column), word), Answer.Ignore([column], T("Don’t use this column"))]
+        );
 
     /// <summary>Columns with a currency or with decimal places come first.</summary>
     private Question AskForPrices(List<int> amounts) =>

@@ -12,6 +12,10 @@ namespace Admin.Importing.Planning;
 public sealed class ImportChoices
 {
     public const string EncodingName = "encoding";
+
+    /// <summary>The encoding that was detected in the file for which the user has chosen one.</summary>
+    public const string GuessName = "guess";
+
     public const string SheetName = "sheet";
     public const string HeaderName = "header";
     public const string FormatName = "format";
@@ -22,6 +26,7 @@ public sealed class ImportChoices
     public const string NoVariants = "none";
     public const string Keep = "keep";
     public const string Replace = "replace";
+    public const string Undo = "undo";
 
     internal const string DatesName = "dates";
     internal const string StockName = "stock";
@@ -140,14 +145,14 @@ public sealed class ImportChoices
     private static bool? IsValid(string name, string value) =>
         name switch
         {
-            EncodingName => TextEncodings.Find(value) is not null,
+            EncodingName or GuessName => TextEncodings.Find(value) is not null,
             SheetName or HeaderName or StockName => ParseNumber(value) is not null,
             FormatName => ParseName<FormatKind>(value) is not null,
             ExistingName => ParseName<ExistingProducts>(value) is not null,
             DatesName => ParseName<DateOrder>(value) is not null,
             VariantsName => value == NoVariants || ParseNumber(value) is not null,
             OmitName => value.Split(',').All(row => ParseNumber(row) is not null),
-            LaterName => value is Keep or Replace,
+            LaterName => value is Keep or Undo or Replace,
             IdsName => value is Own or Foreign,
             MarksName => value is Keep,
             _ when HasPrefix(name, CurrencyPrefix) => value is Keep or Skip,

@@ -71,7 +71,7 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
             map.Format.Kind,
             map.HandleColumn,
             choices.Existing ?? ExistingProducts.Update,
-            choices.Find(ImportChoices.LaterName) == ImportChoices.Replace,
+            choices.Find(ImportChoices.LaterName) ?? ImportChoices.Keep,
             .. Table.Columns.Keys.Select(map.Uses.GetUse),
             .. choices.Answers,
         ];

@@ -78,7 +78,7 @@ public sealed class ImportPlanner
     /// <summary>The encoding and the titles come alone, because their answers change all other questions.</summary>
     private Question?[] Ask(ImportPlan plan)
     {
-        if (LetterQuestions.AskForEncoding(_table.File) is { } encoding)
+        if ((LetterQuestions.AskForEncoding(_table.File) ?? LetterQuestions.AskAboutMisreading(plan.Lines, _table)) is { } encoding)
             return [encoding];
         if (plan.NeedsTitles)
             return [new ColumnQuestions(_table.Map, _table.Columns).AskForTitles()];
@@ -113,6 +113,11 @@ public sealed class ImportPlanner
         if (outcome == RowOutcome.Changed && match?.Doubt is { } doubt)
             notes.AddDoubt(doubt);
 
+        if (match is { IsByTitle: true, Product.Content: var before } && CanBeAnotherPiece(before, draft.Content))
+            notes.AddDoubt(
+                T("Only the title matches, and the description changes. If this is another piece, give it another title, or leave it out.")
+            );
+
         notes.Errors.AddRange(new[] { row.Error, match?.Error }.OfType<string>());
         if (notes.Errors.Count > 0)
             return new ImportLine(row.Number, RowOutcome.Wrong, draft) { Before = stored, Errors = notes.Errors };
@@ -143,6 +148,11 @@ public sealed class ImportPlanner
         else if (_existing != ExistingProducts.Add && _matcher.FindNamesake(row) is { } namesake)
             notes.Warnings.Add(T("#{0} has the same title, but counts as another product.", namesake.Id));
     }
+
+    private static bool CanBeAnotherPiece(ProductContent stored, ProductContent content) =>
+        stored.Details.Description is not null
+        && stored.Details.Description != content.Details.Description
+        && (stored.Display.SoldOut || stored.Details.Sku != content.Details.Sku);
 
     /// <summary>The feeds of two suppliers can have the same IDs.</summary>
     private bool IsReplacedByForeignKey(ProductRow row, ProductSnapshot stored, ProductContent content) =>

@@ -3,6 +3,11 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Planning;
 
+/// <param name="LastImport">The last change by an import since the export.</param>
+public sealed record ExportedState(ProductSnapshot Product, ImportedChange? LastImport = null);
+
+public sealed record ImportedChange(ProductSnapshot Before, ProductSnapshot After);
+
 /// <summary>The part of the catalogue that a table can refer to.</summary>
 public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
 {
@@ -30,7 +35,7 @@ public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
     public IReadOnlyList<string> Categories { get; init; } = [];
 
     /// <summary>What products were like when the table was exported, if they have another version now.</summary>
-    public IReadOnlyDictionary<int, ProductSnapshot> Earlier { get; set; } = new Dictionary<int, ProductSnapshot>();
+    public IReadOnlyDictionary<int, ExportedState> Earlier { get; set; } = new Dictionary<int, ExportedState>();
 
     /// <summary>Returns the texts as which a cell can be stored. The routes of the Python services don't change line breaks.</summary>
     public static IEnumerable<string> GetStoredForms(string text) =>
@@ -50,9 +55,9 @@ public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
         row.Revision.Length > 0 && FindById(row.Id) is { } product ? RevisionField.FindVersion(row.Revision, product) : null;
 
     /// <summary>Returns the product of a row as it was exported; null if that isn't known.</summary>
-    public ProductSnapshot? FindExported(ProductRow row) =>
+    public ExportedState? FindExported(ProductRow row) =>
         FindExportedVersion(row) is { } version && FindById(row.Id) is { } product
-            ? (product.Version == version ? product : Earlier.GetValueOrDefault(product.Id))
+            ? (product.Version == version ? new ExportedState(product) : Earlier.GetValueOrDefault(product.Id))
             : null;
 
     public ProductSnapshot? FindBySku(string sku) =>

@@ -22,7 +22,7 @@ internal sealed class LaterChanges(ProductTable table, KnownProducts known, RowR
     /// <summary>Reads a row, and applies its edits to the current product.</summary>
     internal ImportedProduct Read(ProductRow row, ProductSnapshot stored, RowNotes notes)
     {
-        if (!usesIds || known.FindExported(row) is not { } exported)
+        if (!usesIds || known.FindExported(row) is not var (exported, lastImport))
             return KeepStates(reader.Read(row, stored, notes), row, stored);
 
         var later = ProductValue.FindChanged(exported.Content, stored.Content).ToList();
@@ -38,12 +38,49 @@ internal sealed class LaterChanges(ProductTable table, KnownProducts known, RowR
         foreach (var value in edits.Intersect(later).Where(value => value.Differs(edited.Content, stored.Content)))
             notes.AddDoubt(T("{0}: This has also changed in the shop since the export. The value of the file replaces it.", value.Label));
 
-        return edited with
+        var isHidden = edited.IsHidden == exported.IsHidden ? null : edited.IsHidden;
+        // The user can have imported this file before, and now corrects a cell to what it was.
+        var imported = later.FindAll(value => !edits.Contains(value) && IsFromImport(value, lastImport, stored) && table.Map.Has(value));
+        var isVisibilityImported =
+            edited.IsHidden == !stored.IsHidden
+            && lastImport?.Before.IsHidden == edited.IsHidden
+            && lastImport?.After.IsHidden == stored.IsHidden;
+        if (_answer == ImportChoices.Undo)
         {
-            Content = ProductValue.CreatePatch(edits, edited.Content)(stored.Content),
-            IsHidden = edited.IsHidden == exported.IsHidden ? null : edited.IsHidden,
-        };
+            edits.AddRange(imported);
+            isHidden = isVisibilityImported ? edited.IsHidden : isHidden;
+        }
+        else if (_answer is null && (imported.Count > 0 || (isVisibilityImported && isHidden is null)))
+        {
+            Question ??= AskAboutImport(row, stored, imported.FirstOrDefault()?.Label ?? ProductField.Visible.Label);
+        }
+
+        var kept = later.Except(edits).Select(value => value.Label).ToList();
+        if (exported.IsHidden != stored.IsHidden && isHidden is null)
+            kept.Add(ProductField.Visible.Label);
+        if (kept.Count > 0)
+            notes.Warnings.Add(T("This has changed since the export, and stays: {0}.", string.Join(", ", kept)));
+        return edited with { Content = ProductValue.CreatePatch(edits, edited.Content)(stored.Content), IsHidden = isHidden };
     }
+
+    private static bool IsFromImport(ProductValue value, ImportedChange? import, ProductSnapshot stored) =>
+        import is not null
+        && value.Differs(import.Before.Content, import.After.Content)
+        && !value.Differs(import.After.Content, stored.Content);
+
+    private static Question AskAboutImport(ProductRow row, ProductSnapshot stored, string label) =>
+        new(
+            T(
+                "Since this export, an import has changed “{1}” of “{2}”, and line {0} has the value from before. Have you corrected the file?",
+                row.Number,
+                label,
+                stored.Content.Title
+            ),
+            [
+                new Answer(T("Yes, take back what that import has changed"), ImportChoices.LaterName, ImportChoices.Undo),
+                new Answer(T("No, keep what it has changed"), ImportChoices.LaterName, ImportChoices.Keep),
+            ]
+        );
 
     /// <summary>Without the exported state, only the user knows whether a row is meant to offer a product again.</summary>
     private ImportedProduct KeepStates(ImportedProduct draft, ProductRow row, ProductSnapshot stored)

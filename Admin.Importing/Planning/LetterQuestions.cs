@@ -41,10 +41,46 @@ public static class LetterQuestions
             select T(
                 "In line {0}, “{1}” has question marks. Excel’s plain CSV writes them for letters of other languages. Save the original as a workbook (.xlsx) or as CSV UTF-8, and import that.",
                 line.Number,
-                Excerpt.From(text, maxLength: 80)
+                Shorten(text)
             );
         return damaged.FirstOrDefault() is { } cause
             ? new Question(cause, [new Answer(T("The question marks are right"), ImportChoices.MarksName, ImportChoices.Keep)])
             : null;
     }
+
+    /// <summary>Asks about the first change that only reads the bytes of the stored text in another encoding.</summary>
+    internal static Question? AskAboutMisreading(IEnumerable<ImportLine> lines, ProductTable table)
+    {
+        if (
+            table.File is not TextFile { Decoded.Encoding: var used }
+            || DecodedText.IsUnicode(used)
+            || table.Choices.Find(ImportChoices.MarksName) is not null
+        )
+            return null;
+
+        var misread =
+            from line in lines
+            where line.Outcome == RowOutcome.Changed
+            from field in Texts
+            let text = field.Format(line.After.Content)
+            let stored = field.Format(line.Before!.Content)
+            where text != stored && !Ascii.IsValid(text)
+            from other in TextEncodings.Usual
+            where other.GetString(used.GetBytes(text)) == stored
+            select new Question(
+                T(
+                    "In line {0}, only the encoding makes “{1}” differ from the stored “{2}”. Which is right?",
+                    line.Number,
+                    Shorten(text),
+                    Shorten(stored)
+                ),
+                [
+                    new Answer($"{Shorten(stored)} · {TextEncodings.GetLabel(other)}", ImportChoices.EncodingName, other.WebName),
+                    new Answer($"{Shorten(text)} · {TextEncodings.GetLabel(used)}", ImportChoices.MarksName, ImportChoices.Keep),
+                ]
+            );
+        return misread.FirstOrDefault();
+    }
+
+    private static string Shorten(string text) => Excerpt.From(text, maxLength: 80);
 }

@@ -7,7 +7,11 @@ using ProductPlatform.Catalogue;
 namespace Admin.Importing.Planning;
 
 /// <param name="Doubt">Why the row could also mean another product.</param>
-internal sealed record ProductMatch(ProductSnapshot? Product, string? Error = null, string? Doubt = null);
+internal sealed record ProductMatch(ProductSnapshot? Product, string? Error = null, string? Doubt = null)
+{
+    /// <summary>Whether nothing but the title confirms the product.</summary>
+    internal bool IsByTitle { get; init; }
+}
 
 /// <summary>Finds the existing product of each row, by the strongest evidence first. No two rows get the same product.</summary>
 internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
@@ -82,14 +86,19 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
     private void MatchOwnIds()
     {
         var heading = _map.Table.GetHeading(_map.IdColumn!.Value);
-        foreach (var row in OpenRows.Where(row => !row.Cells[_map.IdColumn].IsEmpty))
+        // A copied row keeps the ID of its original, and gets another title.
+        var rows = OpenRows.Where(row => !row.Cells[_map.IdColumn].IsEmpty);
+        foreach (var row in rows.OrderBy(row => known.FindById(row.Id)?.Content.Title != _map.ReadText(row.Cells, ProductField.Title)))
         {
             var id = Excerpt.From(_map.ReadText(row.Cells, ProductField.Id));
             _matches[row] = known.FindById(row.Id) switch
             {
                 null => new(null, T("{0}: There is no product {1}. Leave the id empty to add one.", heading, id)),
                 var product when _taken.Add(product.Id) => new(product),
-                var product => new(product, T("{0}: Product {1} is in this file twice.", heading, product.Id)),
+                var product => new(
+                    product,
+                    T("{0}: Product {1} is in this file twice. Leave the id of a copy empty to add it.", heading, product.Id)
+                ),
             };
         }
     }
@@ -113,6 +122,7 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             OpenRows.Where(row => row.Handle.Length > 0).ToLookup(row => (GetTitle(row), GetImage(row))),
             FreeProducts.ToLookup(product => (GetTitle(product), product.Content.Image))
         );
+        var confirmed = _matches.Keys.ToHashSet();
         // Products with different handles are different, even if they have the same title.
         PairUnlessSkusDiffer(
             GetTitle,
@@ -120,6 +130,8 @@ internal sealed class ProductMatcher(ProductTable table, KnownProducts known)
             FreeProducts.Where(product => _map.HandleColumn is null || !known.Handles.ContainsKey(product.Id)),
             CanHavePicturesOf
         );
+        foreach (var row in _matches.Keys.Except(confirmed).ToList())
+            _matches[row] = _matches[row] with { IsByTitle = true };
     }
 
     /// <summary>

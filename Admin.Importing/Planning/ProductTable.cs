@@ -33,6 +33,22 @@ public sealed record ProductTable(
 
     public bool HasTitles => Map.Find(ProductField.Title) is not null;
 
+    /// <summary>Returns the choices for the next file with the same headings, with what must be the same for them to apply.</summary>
+    public ImportChoices ChooseForNextFile()
+    {
+        var choices = Choices.ForNextFile();
+        foreach (var (column, values) in Columns.Where(column => Map.Uses.IsChosen(column.Key) && !Map.Uses.IsUsed(column.Key)))
+        {
+            var use = Map.Uses.GetUse(column);
+            var words = ColumnQuestions.FindStateWords(values.Different).Append("").Where(word => use.Read(word) is null).ToList();
+            choices = choices.With(Answer.Use(column, words.Aggregate(use, (all, word) => all.With(WordMeaning.Ignored, word))).Choices);
+        }
+
+        return File is TextFile text && Choices.Encoding is not null
+            ? choices.With(ImportChoices.GuessName, text.Decoded.Guess.WebName)
+            : choices;
+    }
+
     /// <summary>Reads a sheet. Without a column of titles, SKUs or IDs, the table has only its columns.</summary>
     /// <exception cref="SpreadsheetException">The sheet is empty, damaged or above a limit.</exception>
     public static ProductTable Read(Spreadsheet file, ImportSettings settings, ImportChoices choices)
@@ -60,6 +76,7 @@ public sealed record ProductTable(
         var warnings = new TableWarnings(map);
         var priceQuestions = new PriceQuestions(map);
         var stockQuestions = new StockQuestions(map, choices);
+        var furtherPrices = new FurtherPrices(map);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
         foreach (var written in map.Table.Sheet.Rows.Where(row => row.Number != map.Table.Header.Number))
@@ -75,6 +92,7 @@ public sealed record ProductTable(
             warnings.Check(row);
             priceQuestions.Check(row);
             stockQuestions.Check(row);
+            furtherPrices.Check(row);
             if (line is not null)
                 variants.Add(row, products.LastOrDefault());
             else if (products.Count < MaxProducts)
@@ -90,7 +108,12 @@ public sealed record ProductTable(
             products = [.. products.OrderBy(row => row.Id ?? int.MaxValue)];
 
         var columns = values.Complete();
-        Question?[] questions = [.. priceQuestions.All, stockQuestions.Find(), .. new ColumnQuestions(map, columns).Ask()];
+        Question?[] questions =
+        [
+            .. priceQuestions.All,
+            stockQuestions.Find(),
+            .. new ColumnQuestions(map, columns) { FurtherPrices = furtherPrices }.Ask(),
+        ];
         return new ProductTable(file, choices, map, columns, products, others)
         {
             Questions = [.. questions.OfType<Question>()],

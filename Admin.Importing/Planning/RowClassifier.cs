@@ -73,6 +73,10 @@ internal sealed class RowClassifier(ColumnMap map)
             _titlesByHandle[handle] = title;
         }
 
+        // A title that is merged over several rows names one product.
+        if (map.GetCell(row, ProductField.Title).IsRepeated)
+            return title;
+
         var type = row[_typeColumn].Text.Split(',', 2)[0];
         var belongsToAnother = title.Length == 0 || (type == "variation" && _typeColumn != map.Find(ProductField.Title));
         return map.Format.IsVariant(row) || (belongsToAnother && VariantTypes.Contains(type)) ? title : null;

@@ -28,7 +28,7 @@ internal sealed class RowStates(ColumnMap map)
     /// <returns>Null if the row doesn't say.</returns>
     internal bool? IsHidden(ProductRow row, ProductSnapshot? stored, RowNotes notes)
     {
-        bool? isHidden = null;
+        bool? isHidden = map.Stock.Hides(row.Cells) ? true : null;
         foreach (var column in map.GetColumns(ProductField.Visible))
         {
             var input = map.Read(row.Cells[column], ProductField.Visible);

@@ -64,7 +64,7 @@ internal sealed class StockQuestions
     private Question AskAboutAll(int column) =>
         new(
             T("The column “{0}” makes all products sold out. What does it mean?", _table.GetHeading(column)),
-            [Answer.Use(column, Destination.Quantity), Answer.Ignore([column], T("Don’t use it"))]
+            [Answer.Use(column, Destination.Quantity), Answer.Ignore([column], T("Don’t use this column"))]
         );
 
     private Answer Prefer(int column) =>

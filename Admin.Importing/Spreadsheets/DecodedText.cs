@@ -7,12 +7,13 @@ namespace Admin.Importing.Spreadsheets;
 public sealed class DecodedText
 {
     private readonly byte[] _file;
+    private Encoding? _guess;
 
     /// <param name="chosen">Null to detect the encoding.</param>
     public DecodedText(byte[] file, Encoding? chosen)
     {
         _file = file;
-        Encoding = chosen ?? Detect(file);
+        Encoding = chosen ?? Guess;
         var isUtf8 = Encoding is UTF8Encoding or ASCIIEncoding && Utf8.IsValid(file);
         var text = isUtf8 ? file : Convert(file, Encoding);
         Bytes = text.Span.StartsWith(Encoding.UTF8.Preamble) ? text[Encoding.UTF8.Preamble.Length..] : text;
@@ -21,6 +22,9 @@ public sealed class DecodedText
     }
 
     public Encoding Encoding { get; }
+
+    /// <summary>The detected encoding, also if the user has chosen another one.</summary>
+    public Encoding Guess => _guess ??= Detect(_file);
 
     /// <summary>Whether only a reader can confirm the encoding. The old encodings of Windows give other letters for the same bytes.</summary>
     public bool IsGuessed { get; }
@@ -42,12 +46,19 @@ public sealed class DecodedText
         var readings = TextEncodings.Usual.Select(usual => (Encoding: usual, Words: TextEncodings.Show(sample, usual))).ToList();
         if (!readings.Exists(reading => reading.Words == detected))
             readings.Add((Encoding, detected));
+        // A short sample has all accents of the file, so encodings that agree on it give the same text.
+        if (sample.Count < TextEncodings.SampleWords)
+            readings = [.. readings.DistinctBy(reading => reading.Words)];
 
         return from reading in readings
             where reading.Words is not null && (InvalidLine is null || reading.Encoding.CodePage != Encoding.CodePage)
             orderby reading.Words != detected
             select (reading.Encoding, reading.Words!);
     }
+
+    /// <summary>Whether the first accented words of the file look the same in another encoding.</summary>
+    public bool LooksSameIn(Encoding other) =>
+        TextEncodings.TakeSample(_file) is var sample && TextEncodings.Show(sample, other) == TextEncodings.Show(sample, Encoding);
 
     internal int GetLine(int position) => Bytes.Span[..position].Count((byte)'\n') + 1;
 

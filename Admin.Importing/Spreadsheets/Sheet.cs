@@ -66,6 +66,9 @@ public sealed record Cell(int Column, string Text)
     /// <summary>Whether the cell has a formula that failed or was never calculated.</summary>
     public bool IsError { get; init; }
 
+    /// <summary>Whether the cell is merged with the one above, and has its value.</summary>
+    public bool IsRepeated { get; init; }
+
     public bool IsEmpty => string.IsNullOrWhiteSpace(Text);
 
     private sealed record Amount(decimal? Number, string? Currency)

@@ -3,7 +3,7 @@ namespace Admin.Importing.Spreadsheets;
 /// <summary>The encodings from which the user can choose.</summary>
 public static class TextEncodings
 {
-    private const int SampleWords = 5;
+    internal const int SampleWords = 5;
     private const int SampleWordBytes = 24;
 
     private static readonly (string Name, string Script)[] Offered =

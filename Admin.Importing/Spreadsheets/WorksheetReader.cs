@@ -6,11 +6,13 @@ namespace Admin.Importing.Spreadsheets;
 internal sealed class WorksheetReader(ArchivePart part, SharedStrings strings, CellFormats formats)
 {
     private readonly Lazy<Hyperlinks.Link[]> _links = new(() => Hyperlinks.Read(part));
+    private readonly Lazy<ILookup<int, MergedCells.Range>> _merged = new(() => MergedCells.Read(part));
 
     /// <summary>Returns the rows that have values.</summary>
     internal IEnumerable<SheetRow> Read()
     {
         var links = new Hyperlinks(_links.Value);
+        var merged = new MergedCells(_merged.Value);
         using var reader = part.Open();
         if (!reader.MoveTo("sheetData"))
             yield break;
@@ -26,8 +28,11 @@ internal sealed class WorksheetReader(ArchivePart part, SharedStrings strings, C
                 continue;
 
             ReadCells(reader, number, links, cells);
-            if (cells.Count > 0)
-                yield return new SheetRow(number, [.. cells]);
+            if (cells.Count == 0)
+                continue;
+
+            merged.Complete(number, cells);
+            yield return new SheetRow(number, [.. cells]);
         }
     }
 

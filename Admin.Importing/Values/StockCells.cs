@@ -76,9 +76,15 @@ public sealed partial class StockCells
 
     /// <summary>Returns false if a destination is one of the stock, and doesn't know a word.</summary>
     public static bool Understands(Destination destination, string word) =>
-        !Destination.Stocks.Contains(destination) || IsDash(word) || Interpret(destination, word) is not null;
+        !Destination.Stocks.Contains(destination)
+        || IsDash(word)
+        || IsHiding(word)
+        || Interpret(destination, PriceText.ToAsciiDigits(word)) is not null;
 
     public static bool IsTracked(string text) => text.Length > 0 && YesNo.Parse(text) != false && !Untracked.Contains(text);
+
+    /// <summary>A column of the stock can have a state such as "draft".</summary>
+    public bool Hides(SheetRow row) => _all.Any(column => !_statuses.Contains(column) && IsHiding(GetText(row[column])));
 
     public bool HasValue(SheetRow row) =>
         _all.Any(column => _statuses.Contains(column) ? StockWords.IsSoldOut(GetText(row[column])) is not null : !row[column].IsEmpty);
@@ -127,10 +133,13 @@ public sealed partial class StockCells
         return Zero.IsMatch(amount);
     }
 
-    private static string GetText(Cell cell) => (cell.Number ?? cell.Text).Trim();
+    private static string GetText(Cell cell) => PriceText.ToAsciiDigits((cell.Number ?? cell.Text).Trim());
 
     /// <summary>Programs write a dash for a stock that they don't count.</summary>
     private static bool IsDash(string text) => text is "-" or "–" or "—";
+
+    private static bool IsHiding(string text) =>
+        text is [not (>= '0' and <= '9'), ..] && StateWords.IsHiding(text) && !Ended.Contains(text);
 
     private static bool? Interpret(Destination kind, string text) =>
         kind == Destination.Sold ? YesNo.Parse(text) ?? StockWords.IsSoldOut(text)
@@ -141,7 +150,7 @@ public sealed partial class StockCells
     {
         foreach (var column in _columns[kind])
         {
-            if (row[column] is not { IsEmpty: false } cell || IsDash(GetText(cell)))
+            if (row[column] is not { IsEmpty: false } cell || IsDash(GetText(cell)) || IsHiding(GetText(cell)))
                 continue;
 
             var value = cell.IsError ? null : Interpret(kind, GetText(cell));

@@ -23,15 +23,18 @@ public sealed class ImportChoiceTests(DashboardFixture dashboard) : IClassFixtur
         using var colleague = await dashboard.VisitAsSuperuserAsync();
         byte[] List(string title, Encoding encoding) => encoding.GetBytes($"Nazwa;Pokaż\n{_word} {title};tak\n{_word} szkic {title};nie\n");
         var polish = TextEncodings.Find("windows-1250")!;
-        var first = await ImportSteps.PreviewAsync(owner, List("łyżka", polish));
+        var first = await ImportSteps.PreviewAsync(owner, List("łyżka żółta", polish));
         Assert.Contains("its encoding is uncertain", first, StringComparison.Ordinal);
         Assert.Equal(302, await ConfirmAsync(owner, first, ("encoding", "windows-1250"), ("meaning-1", Hides)));
 
-        var second = await ImportSteps.PreviewAsync(owner, List("świeca", polish));
+        var second = await ImportSteps.PreviewAsync(
+            owner,
+            List("łyżka żółta", polish).Concat(polish.GetBytes($"{_word} żółw;nie\n")).ToArray()
+        );
 
         Assert.Contains("Your choices for the last file", second, StringComparison.Ordinal);
         Assert.Equal(302, await ConfirmAsync(owner, second));
-        Assert.Equal(["łyżka", "szkic łyżka hidden", "świeca", "szkic świeca hidden"], await ReadAsync());
+        Assert.Equal(["łyżka żółta", "szkic łyżka żółta hidden", "żółw hidden"], await ReadAsync());
         Assert.Contains("data-question", await ImportSteps.PreviewAsync(colleague, List("misa", polish)), StringComparison.Ordinal);
     }
 
@@ -45,6 +48,33 @@ public sealed class ImportChoiceTests(DashboardFixture dashboard) : IClassFixtur
         await ImportSteps.ImportAsync(owner, Encoding.UTF8.GetBytes($"Title\n{_word} Öl\n"));
 
         Assert.Equal(["Käse", "Öl"], await ReadAsync());
+    }
+
+    [Fact]
+    public async Task Another_sender_with_the_same_headings_is_asked_for_its_encoding()
+    {
+        using var owner = await dashboard.VisitAsSuperuserAsync();
+        var polish = TextEncodings.Find("windows-1250")!.GetBytes("SKU;Title\nE1;Łyżka żółta, śliwa i świeca\n");
+        await ConfirmAsync(owner, await ImportSteps.PreviewAsync(owner, polish), ("encoding", "windows-1250"));
+
+        var french = await ImportSteps.PreviewAsync(owner, Encoding.Latin1.GetBytes("SKU;Title\nE2;Crème brûlée à côté de la fenêtre\n"));
+
+        Assert.Contains("its encoding is uncertain", french, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_cell_that_is_corrected_after_the_import_of_its_export_is_asked_about()
+    {
+        using var owner = await dashboard.VisitAsSuperuserAsync();
+        await ImportSteps.ImportAsync(owner, Encoding.UTF8.GetBytes($"Title,Price\n{_word} chair,29.90"));
+        var export = await owner.Http.GetStringAsync($"/admin/products/export?format=csv&q={_word}");
+        await ImportSteps.ImportAsync(owner, Encoding.UTF8.GetBytes(export.Replace(",29.90,", ",2990,", StringComparison.Ordinal)));
+
+        var preview = await ImportSteps.PreviewAsync(owner, export);
+
+        Assert.Contains("Have you corrected the file?", preview, StringComparison.Ordinal);
+        Assert.Equal(302, await ConfirmAsync(owner, preview, ("later", "undo")));
+        Assert.Equal(["chair 29.9"], await ReadAsync());
     }
 
     [Fact]

@@ -35,13 +35,18 @@ public sealed class ColumnQuestionTests
     [InlineData("Lifecycle\nA|current\nB|planned\nC|discontinued")]
     [InlineData("Remark\nA|boxed\nB|signed\nC|sold out")]
     [InlineData("Leeds\nA|12\nB|0\nC|30")]
+    [InlineData("Saldo\nA|5\nB|0\nC|-1\nD|>10")]
+    [InlineData("Verkauft am\nA|3.1.2026\nB|\nC|14.2.2026")]
+    [InlineData("Hinta\nA|12,50 €/kpl\nB|7 €/kpl")]
     [InlineData("Näytä\nA|kyllä\nB|#N/A\nC|ei")]
-    public void One_state_a_known_word_or_a_stock_is_asked_about_too(string column) =>
-        Assert.Equal(1, Assert.Single(Plan($"Title|{column}").Questions).Column);
+    public void One_state_a_known_word_a_stock_or_a_date_is_asked_about_too(string column) =>
+        Assert.Contains($"“{column.Split('\n')[0]}”", Assert.Single(Plan($"Title|{column}").Questions).Text, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Title|Price|Colour\nA|5|red\nB|6|blue\nC|7|green")]
     [InlineData("Title|Price|Vendor|Weight\nA|5|Ann|120\nB|6|Ann|340")]
+    [InlineData("Title|Price|Weight\nA|5|0.0\nB|6|\nC|7|0.0")]
+    [InlineData("Title|Price|Stock\nA|5|０\nB|6|3")]
     [InlineData("Title|Barcode\nA|4006381333931\nB|4006381333948")]
     [InlineData("Handle|Title|Status|Gift Card|Option1 Value|Variant Grams|Variant Price\na|A|active|FALSE|S|0|5\nb|B|draft|TRUE|M|90|6")]
     [InlineData("Type|Name|Published|Tax status|Sold individually?|Regular price\nsimple|A|1|taxable|0|5\nsimple|B|-1|none|1|6")]
@@ -70,7 +75,7 @@ public sealed class ColumnQuestionTests
         const string table = "Product ID|Nom|Montant HT|Montant TTC\n9101|Bol|19.900000|23,88\n9102|Vase|62.500000|75,00";
         var plan = Plan(table);
 
-        var answered = plan.Answer(table, "Montant TTC · 23,88");
+        var answered = plan.Answer(table, "Montant TTC · 23,88").Answer(table, "No, don’t use it");
 
         Assert.Equal([23.88m, 75m], answered.Products.Select(draft => draft.Content.Details.Price));
         Assert.Empty(answered.Questions.Concat(plan.Answer(table, "None of them").Questions));
@@ -107,6 +112,8 @@ public sealed class ColumnQuestionTests
     [InlineData("Title|Price (EUR)\nPan|1200", "EUR")]
     [InlineData("Title|Price|CURRENCY_CODE\nWok|6|USD\nPan|1200|EUR", "EUR")]
     [InlineData("Title|Price\nPan|\\1,200", "¥")]
+    [InlineData("Title|Cena (zł)\nPan|1200", "zł")]
+    [InlineData("Title|Price (kr)\nPan|1200", "kr")]
     public void A_foreign_currency_is_a_question(string table, string sign)
     {
         var plan = Plan(table);

@@ -71,6 +71,21 @@ public sealed class EncodingTests
         );
     }
 
+    [Fact]
+    public void A_chosen_encoding_that_would_garble_a_stored_title_is_a_question()
+    {
+        var known = new KnownProducts([Stored(1, "Crème brûlée", "E2").ToSnapshot()]);
+
+        var plan = Plans.Create(
+            Encoding.Latin1.GetBytes("SKU;Title\nE2;Crème brûlée"),
+            known,
+            Plans.Preview,
+            Choices(("encoding", "windows-1250"))
+        );
+
+        Assert.Equal("windows-1252", Assert.Single(plan.Questions).Answers[0].Choices.Encoding!.WebName);
+    }
+
     [Theory]
     [InlineData("Чашка синяя", "????? ?????", "Чашка синяя", 0)]
     [InlineData("Żółta filiżanka", "?ó?ta fili?anka", "Żółta filiżanka", 0)]

@@ -97,7 +97,8 @@ public sealed class InventedLanguageTests
         internal bool IsTrue(Answer answer) =>
             answer.Choices.Encoding is { } encoding
                 ? encoding.WebName == Encoding
-                : answer.Choices.Meanings.All(meaning => meaning.Value == GetTruth(Order[meaning.Key]));
+                : answer.Choices.HeaderRow is null
+                    && answer.Choices.Meanings.All(meaning => $"{meaning.Value}" == $"{GetTruth(Order[meaning.Key])}");
 
         public override string ToString() => $"{Encoding}:\n{Write(';')}";
 
@@ -106,8 +107,8 @@ public sealed class InventedLanguageTests
             {
                 Title => new(Destination.Title),
                 Price => new(Destination.Price),
-                Shown => new(Destination.Visible, Visibility.Shown, Visibility.Hidden),
-                Stock => HasQuantities ? new(Destination.Quantity) : new(Destination.Sold, Words[7], Words[8]),
+                Shown => ColumnUse.Switch(Destination.Visible, Visibility.Shown, Visibility.Hidden),
+                Stock => HasQuantities ? new(Destination.Quantity) : ColumnUse.Switch(Destination.Sold, Words[7], Words[8]),
                 _ => ColumnUse.Unused,
             };
 

@@ -44,7 +44,7 @@ public sealed class LaterChangeTests
                     var plan = Plan(Export(Apply(1)), Know(Apply(2)), Plans.Preview);
 
                     Assert.Equal(Apply(1, 2), Save(plan, Apply(2)));
-                    Assert.Equal(0, plan.Questions.Count + plan.Warned);
+                    Assert.Null(plan.FindObstacle(isSeen: false, skipsErrors: false));
                 },
                 count: 200
             );
@@ -108,6 +108,24 @@ public sealed class LaterChangeTests
         );
 
     [Fact]
+    public void A_new_SKU_with_another_description_does_not_replace_a_namesake_unseen()
+    {
+        var chest = Stored(1, "Oak chest");
+        chest.Content = ProductMembers.Description.Write(chest.Content, "Oak, 1830");
+
+        var plan = Plan("SKU|Title|Description\nN77|Oak chest|Pine, 1950", chest);
+
+        Assert.StartsWith("Only the title matches", plan.Lines[0].Doubt, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_copy_above_its_original_does_not_rename_the_product() =>
+        Assert.Equal(
+            "Wrong Stool #1, Unchanged Chair #1",
+            Plan("id|title|image|likes\n1|Stool|/1|0\n1|Chair|/1|0", Stored(1, "Chair")).Describe()
+        );
+
+    [Fact]
     public void A_row_can_be_left_out_without_a_new_preview()
     {
         const string table = "Title\nMug\nCup";
@@ -126,7 +144,7 @@ public sealed class LaterChangeTests
         new(1, state.Content, state.IsHidden, likes: 0) { Version = version, CreatedAt = DateTime.UnixEpoch };
 
     private static KnownProducts Know(State now) =>
-        new([ToSnapshot(now, version: 2)]) { Earlier = new Dictionary<int, ProductSnapshot> { [1] = ToSnapshot(Exported, version: 1) } };
+        new([ToSnapshot(now, version: 2)]) { Earlier = new Dictionary<int, ExportedState> { [1] = new(ToSnapshot(Exported, version: 1)) } };
 
     private static string Export(State state, ProductField? deleted = null)
     {

@@ -99,7 +99,11 @@ internal sealed record ChoiceSelect(string Name, string Label, ChoiceOption Curr
                 ImportChoices.LaterName,
                 Counted(plan.ChangedSinceExport, "{0} product has changed since the export", "{0} products have changed since the export"),
                 choices.Find(ImportChoices.LaterName) ?? ImportChoices.Keep,
-                [new(ImportChoices.Keep, T("Keep these changes")), new(ImportChoices.Replace, T("Go back to the file"))]
+                [
+                    new(ImportChoices.Keep, T("Keep these changes")),
+                    new(ImportChoices.Undo, T("Take back only those of the last import")),
+                    new(ImportChoices.Replace, T("Go back to the file")),
+                ]
             );
         }
     }
@@ -120,7 +124,7 @@ internal sealed record ChoiceSelect(string Name, string Label, ChoiceOption Curr
             var isOpen = !isChosen && plan.Questions.Any(question => question.Column == column);
             var isForeignId = column == map.Find(ProductField.Id) && !plan.UsesIds && !isChosen;
             var use = isForeignId ? new ColumnUse(Destination.Structure) : map.Uses.GetUse(column);
-            var switches = ColumnQuestions.ListSwitches(values).Select(words => ToOption(words, T("The words of this column")));
+            var switches = ColumnAnswers.ListSwitches(values).Select(words => ToOption(words, T("The words of this column")));
             var current = isOpen ? new ChoiceOption("", T("Choose its meaning")) : ToOption(use);
             yield return new ChoiceSelect(
                 ImportChoices.GetName(column),

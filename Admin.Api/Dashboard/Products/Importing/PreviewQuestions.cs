@@ -16,7 +16,7 @@ internal static class PreviewQuestions
 
         var columns = unused.ConvertAll(question => question.Column!.Value);
         var text = T(
-            "These columns can say that a product is hidden or sold: {0}. If one of them does, choose its meaning under “Columns of your file” first.",
+            "These columns can be a price, or say that a product is hidden or sold: {0}. If one of them does, choose its meaning under “Columns of your file” first.",
             string.Join(", ", columns.Select(column => T("“{0}”", map.Table.GetHeading(column))))
         );
         return

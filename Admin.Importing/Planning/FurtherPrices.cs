@@ -1,0 +1,57 @@
+using Admin.Importing.Columns;
+using Admin.Importing.Fields;
+using Admin.Importing.Spreadsheets;
+
+namespace Admin.Importing.Planning;
+
+/// <summary>Finds the unused columns whose amounts stay close to the price in each row, such as sale prices under an unknown heading.</summary>
+internal sealed class FurtherPrices(ColumnMap map)
+{
+    private const int ComparedRows = 20;
+    private const decimal LowestShare = 0.3m;
+    private const decimal HighestShare = 2m;
+
+    /// <summary>The amounts of each column, divided by the prices. A price with a known heading has been weighed against the others.</summary>
+    private readonly Dictionary<int, List<decimal>> _shares = map
+        .Table.Header.Cells.Select(cell => cell.Column)
+        .Where(column => map.Prices.Price is not null && map.Uses.IsFree(column) && !map.Format.Prices.Candidates.Contains(column))
+        .ToDictionary(column => column, _ => new List<decimal>());
+
+    internal void Check(SheetRow row)
+    {
+        foreach (var cell in _shares.Count == 0 ? [] : row.Cells)
+        {
+            // Programs write 0 for a product without a sale price.
+            if (
+                _shares.GetValueOrDefault(cell.Column) is { Count: < ComparedRows } shares
+                && cell.Text != "0"
+                && ReadShare(row, cell) is { } share
+            )
+                shares.Add(share);
+        }
+    }
+
+    /// <summary>Returns what a column can be besides the price; nothing if its values don't follow the prices.</summary>
+    internal Destination[] ListMeanings(int column)
+    {
+        var shares = _shares.GetValueOrDefault(column, []);
+        if (
+            5 * shares.Count(share => share is >= LowestShare and <= HighestShare) < 4 * shares.Count
+            || shares.TrueForAll(share => share == 1)
+        )
+            return [];
+
+        return shares.Average() < 1
+            ? [Destination.SalePrice, Destination.Price]
+            : [Destination.Price, Destination.Of(ProductField.FormerPrice)];
+    }
+
+    /// <summary>Returns 0 for a text, and null if there is nothing to compare.</summary>
+    private decimal? ReadShare(SheetRow row, Cell cell) =>
+        (PriceColumns.ReadAmount(cell), PriceColumns.ReadAmount(row[map.Prices.Price])) switch
+        {
+            (null, _) => 0,
+            (> 0 and var amount, >= 0.01m and var price) => Math.Min(amount, 100 * Math.Min(price, int.MaxValue)) / price,
+            _ => null,
+        };
+}
