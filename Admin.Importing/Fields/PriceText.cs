@@ -11,6 +11,8 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
     /// <summary>What keyboards make of the Swiss separator of thousands.</summary>
     private const string Apostrophes = "'’‘`´′";
 
+    private static readonly PriceText None = new(null, null);
+
     /// <summary>The symbol, code or name of the currency in the text; null if it has none.</summary>
     public string? Currency { get; init; }
 
@@ -27,14 +29,24 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 
     public static PriceText Parse(string text)
     {
+        if (text.Length == 0)
+            return None;
+
+        // An import reads each price several times, and most have this form.
+        if (Plain.IsMatch(text))
+        {
+            var value = NumberRule.Parse(text.Replace(',', '.'));
+            return new PriceText(text.Contains(',') ? null : value, text.Contains('.') ? null : value);
+        }
+
         text = text.Length > MaxLength ? text : string.Concat(PastedText.Clean(text).Select(ToAscii));
         if (text.Length > MaxLength || Parts.Match(text) is not { Success: true } parts)
-            return new PriceText(null, null);
+            return None;
 
         var (before, after) = (parts.Groups["before"].Value, parts.Groups["after"].Value);
         var currency = before + after == "" ? null : CurrencySigns.Find(before, after);
         if (currency is null && before + after != "")
-            return new PriceText(null, null);
+            return None;
 
         var number = CentsAfterCode.Match(text) is { Success: true } cents ? cents.Groups[1].Value : parts.Groups["number"].Value;
         return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency };
@@ -76,6 +88,9 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 
         return NumberRule.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
     }
+
+    [GeneratedRegex(@"^[0-9]{1,12}([.,][0-9]{1,2})?\z", RegexOptions.ExplicitCapture, 5000)]
+    private static partial Regex Plain { get; }
 
     /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–", "1’250.—" and "120:-".</summary>
     [GeneratedRegex(

@@ -33,8 +33,12 @@ public sealed partial class Vocabulary(params string[] lines)
     /// <summary>Returns the position of a term; null if it is unknown.</summary>
     public int? FindRank(string text) => text.Length <= MaxLength && _ranks.TryGetValue(Simplify(text), out var rank) ? rank : null;
 
-    // Normalize throws for invalid characters, so they are removed first. The second pass removes the accents that it has split off.
-    private static string Simplify(string text) => KeepLetters(KeepLetters(text).Normalize(NormalizationForm.FormKD)).ToLowerInvariant();
+    private static string Simplify(string text)
+    {
+        // Normalize throws for invalid characters, so they are removed first. The second pass removes the accents that it has split off.
+        var letters = KeepLetters(text);
+        return (Ascii.IsValid(letters) ? letters : KeepLetters(letters.Normalize(NormalizationForm.FormKD))).ToLowerInvariant();
+    }
 
     private static string KeepLetters(string text) =>
         text.All(char.IsLetterOrDigit) ? text : string.Concat(text.Where(char.IsLetterOrDigit));

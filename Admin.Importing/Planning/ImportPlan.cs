@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Security.Cryptography;
 using Admin.Importing.Fields;
 using Admin.Importing.Spreadsheets;
@@ -85,6 +86,8 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
     public string GetFingerprint()
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var buffer = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(buffer);
         hash.AppendData(BitConverter.GetBytes(Originals));
         foreach (var line in Lines.Where(line => line.HasChanges))
         {
@@ -95,9 +98,12 @@ public sealed record ImportPlan(ProductTable Table, IReadOnlyList<ImportLine> Li
                 line.After.Id,
                 line.After.IsHidden,
                 before is null ? line.After.InitialLikes : null,
-                .. ProductValue.ReduceToChanges(before ?? ProductContent.Empty, after),
+                .. before is null ? [after] : ProductValue.ReduceToChanges(before, after),
             ];
-            hash.AppendData(JsonSerializer.SerializeToUtf8Bytes(values));
+            JsonSerializer.Serialize(json, values);
+            hash.AppendData(buffer.WrittenSpan);
+            buffer.ResetWrittenCount();
+            json.Reset();
         }
 
         return Convert.ToHexStringLower(hash.GetHashAndReset().AsSpan(0, 16));

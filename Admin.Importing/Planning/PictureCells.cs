@@ -34,6 +34,9 @@ public sealed class PictureCells(ColumnMap map, KnownProducts known)
     {
         var written = GetFurther(map, row).Select(picture => FindPhoto(picture, stored) ?? picture);
         var pictures = (map.Format.Kind == FormatKind.Export ? written : written.Except([image])).ToList();
+        if (pictures.Count == 0)
+            return new CellValue("");
+
         var kept = pictures.Where(picture => !ProductMembers.Image.Check(picture).Any()).Take(Gallery.MaxCount).ToList();
         var leftOut = T(
             "{0} of the pictures are left out. A product can have {1}, with addresses of up to {2} characters.",
