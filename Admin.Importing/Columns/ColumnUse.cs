@@ -39,10 +39,8 @@ public sealed class ColumnUse(Destination destination, params (WordMeaning Meani
         List<(WordMeaning, string)> parsed = [];
         foreach (var part in parts.Skip(1))
         {
-            if (
-                part.Split('=', 2) is not [[>= 'a', ..] name, var word]
-                || !Enum.TryParse<WordMeaning>(name, ignoreCase: true, out var meaning)
-            )
+            var named = part.Split('=', 2);
+            if (named is not [[>= 'a', ..] name, var word] || !Enum.TryParse<WordMeaning>(name, true, out var meaning))
                 return null;
 
             parsed.Add((meaning, Uri.UnescapeDataString(word)));

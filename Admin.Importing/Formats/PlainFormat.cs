@@ -50,9 +50,7 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
 
         // A program can have a rarely used attribute with such a heading.
         if (field == ProductField.Title && Table.Samples is [var first, ..])
-            columns = columns.Where(column =>
-                column == _titleColumn || !first[column].IsEmpty || 2 * Table.GetSamples(column).Count() > Table.Samples.Count
-            );
+            columns = columns.Where(column => column == _titleColumn || !first[column].IsEmpty || IsMostlyFilled(column));
 
         return field is PriceField or VisibleField or SoldOutField
             ? [.. columns]
@@ -81,6 +79,8 @@ internal sealed partial class PlainFormat(TableLocation table, ImportSettings se
         var areForeign = table.Headings.Count(FeedHeadings.Contains) > 1 || ids.Exists(id => id.Any(char.IsLetter));
         return areForeign && table.FindColumn(ProductField.Sku.Headings) is null ? column : null;
     }
+
+    private bool IsMostlyFilled(int column) => 2 * Table.GetSamples(column).Count() > Table.Samples.Count;
 
     /// <summary>A feed can name a category by its number in a standard list.</summary>
     private bool HasCategoryCodes(int column) =>

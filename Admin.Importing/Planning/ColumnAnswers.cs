@@ -34,9 +34,8 @@ public static class ColumnAnswers
     {
         if (values.HasFewStates || values.HasSomeDates)
         {
-            foreach (
-                var use in ListSwitches(values).Where(use => use.Destination == Destination.Visible || use.Destination == Destination.Sold)
-            )
+            Destination[] likely = [Destination.Visible, Destination.Sold];
+            foreach (var use in ListSwitches(values).Where(use => likely.Contains(use.Destination)))
                 yield return use;
         }
         else if (!values.HasQuantities && !values.HasAmounts)

@@ -38,7 +38,7 @@ internal sealed class ForeignCurrencies(ProductTable table)
         if (input.Cell.IsEmpty)
             return null;
 
-        var own = input.Text.AsSpan().ContainsAnyExcept("0123456789.,") ? PriceText.Parse(input.Text).Currency : null;
+        var own = PriceText.Parse(input.Text).Currency;
         if ((own ?? input.Cell.Currency ?? (ofRow.IsEmpty ? null : Excerpt.From(ofRow.Text.Trim(), MaxSignLength))) is { } sign)
             return sign;
 

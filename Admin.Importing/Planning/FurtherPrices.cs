@@ -10,6 +10,7 @@ internal sealed class FurtherPrices(ColumnMap map)
     private const int ComparedRows = 20;
     private const decimal LowestShare = 0.3m;
     private const decimal HighestShare = 2m;
+    private const decimal CloseRows = 0.8m;
 
     /// <summary>The amounts of each column, divided by the prices. A price with a known heading has been weighed against the others.</summary>
     private readonly Dictionary<int, List<decimal>> _shares = map
@@ -21,12 +22,7 @@ internal sealed class FurtherPrices(ColumnMap map)
     {
         foreach (var cell in _shares.Count == 0 ? [] : row.Cells)
         {
-            // Programs write 0 for a product without a sale price.
-            if (
-                _shares.GetValueOrDefault(cell.Column) is { Count: < ComparedRows } shares
-                && cell.Text != "0"
-                && ReadShare(row, cell) is { } share
-            )
+            if (_shares.GetValueOrDefault(cell.Column) is { Count: < ComparedRows } shares && ReadShare(row, cell) is { } share)
                 shares.Add(share);
         }
     }
@@ -35,10 +31,8 @@ internal sealed class FurtherPrices(ColumnMap map)
     internal Destination[] ListMeanings(int column)
     {
         var shares = _shares.GetValueOrDefault(column, []);
-        if (
-            5 * shares.Count(share => share is >= LowestShare and <= HighestShare) < 4 * shares.Count
-            || shares.TrueForAll(share => share == 1)
-        )
+        var close = shares.Count(share => share is >= LowestShare and <= HighestShare);
+        if (close < CloseRows * shares.Count || shares.TrueForAll(share => share == 1))
             return [];
 
         return shares.Average() < 1
@@ -46,7 +40,7 @@ internal sealed class FurtherPrices(ColumnMap map)
             : [Destination.Price, Destination.Of(ProductField.FormerPrice)];
     }
 
-    /// <summary>Returns 0 for a text, and null if there is nothing to compare.</summary>
+    /// <summary>Returns 0 for a text, and null if there is nothing to compare. Programs write 0 for no sale price.</summary>
     private decimal? ReadShare(SheetRow row, Cell cell) =>
         (PriceColumns.ReadAmount(cell), PriceColumns.ReadAmount(row[map.Prices.Price])) switch
         {

@@ -114,9 +114,11 @@ public sealed class ImportPlanner
             notes.AddDoubt(doubt);
 
         if (match is { IsByTitle: true, Product.Content: var before } && CanBeAnotherPiece(before, draft.Content))
+        {
             notes.AddDoubt(
                 T("Only the title matches, and the description changes. If this is another piece, give it another title, or leave it out.")
             );
+        }
 
         notes.Errors.AddRange(new[] { row.Error, match?.Error }.OfType<string>());
         if (notes.Errors.Count > 0)

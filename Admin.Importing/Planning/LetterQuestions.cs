@@ -51,11 +51,8 @@ public static class LetterQuestions
     /// <summary>Asks about the first change that only reads the bytes of the stored text in another encoding.</summary>
     internal static Question? AskAboutMisreading(IEnumerable<ImportLine> lines, ProductTable table)
     {
-        if (
-            table.File is not TextFile { Decoded.Encoding: var used }
-            || DecodedText.IsUnicode(used)
-            || table.Choices.Find(ImportChoices.MarksName) is not null
-        )
+        var isConfirmed = table.Choices.Find(ImportChoices.MarksName) is not null;
+        if (isConfirmed || table.File is not TextFile { Decoded.Encoding: var used } || DecodedText.IsUnicode(used))
             return null;
 
         var misread =

@@ -9,9 +9,10 @@ namespace Admin.Importing.Planning;
 /// <summary>A row with a product, and the values by which it finds the stored one.</summary>
 public sealed class ProductRow
 {
+    /// <param name="row">Only the cells that the import uses, so that ignored columns need no memory.</param>
     public ProductRow(SheetRow row, ColumnMap map)
     {
-        Cells = row with { Cells = Array.FindAll(row.Cells, cell => map.IsKept(cell.Column)) };
+        Cells = row;
         Id = Numbers.ParsePositive(ProductField.Id.Read(row[map.IdColumn]).Trim());
         Handle = row[map.HandleColumn].Text.Trim();
         Revision = map.GetCell(row, ProductField.Revision).Text;
@@ -22,7 +23,6 @@ public sealed class ProductRow
         Stock = map.Stock.Read(row);
     }
 
-    /// <summary>Only the cells that the import uses, so that ignored columns need no memory.</summary>
     public SheetRow Cells { get; private set; }
 
     public int Number => Cells.Number;

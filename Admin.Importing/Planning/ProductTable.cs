@@ -77,6 +77,7 @@ public sealed record ProductTable(
         var priceQuestions = new PriceQuestions(map);
         var stockQuestions = new StockQuestions(map, choices);
         var furtherPrices = new FurtherPrices(map);
+        var cells = new SharedCells(map);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
         foreach (var written in map.Table.Sheet.Rows.Where(row => row.Number != map.Table.Header.Number))
@@ -96,7 +97,7 @@ public sealed record ProductTable(
             if (line is not null)
                 variants.Add(row, products.LastOrDefault());
             else if (products.Count < MaxProducts)
-                products.Add(new ProductRow(row, map) { Error = classifier.CheckValueCount(written) });
+                products.Add(new ProductRow(row with { Cells = cells.Keep(row) }, map) { Error = classifier.CheckValueCount(written) });
             else
                 throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Numbers.Format(MaxProducts)));
         }

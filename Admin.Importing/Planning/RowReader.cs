@@ -76,10 +76,9 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
 
         // A new product needs no picture, even in an export.
         var isRemoved = _format.EmptyCellsRemove && stored is not null;
-        if (
-            (value.Text is "" && field != ProductField.Title && !isRemoved)
-            || HasLostLetters(row, input.Heading, value.Text, current, notes)
-        )
+        if (value.Text is "" && field != ProductField.Title && !isRemoved)
+            return content;
+        if (HasLostLetters(row, input.Heading, value.Text, current, notes))
             return content;
 
         List<string> errors = value.Error is null ? [] : [value.Error];
@@ -109,11 +108,9 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
 
         var value = _pictures.ReadGallery(row, content.Image, stored);
         var isRemoved = _format.EmptyCellsRemove && _map.Find(ProductField.Gallery) is not null;
-        if (
-            value.Text == current
-            || (value.Text is "" && !isRemoved)
-            || HasLostLetters(row, ProductField.Gallery.Label, value.Text, current, notes)
-        )
+        if (value.Text == current || (value.Text is "" && !isRemoved))
+            return content;
+        if (HasLostLetters(row, ProductField.Gallery.Label, value.Text, current, notes))
             return content;
 
         notes.Warnings.AddRange(value.Warning is { } warning && !notes.Warnings.Contains(warning) ? [warning] : []);

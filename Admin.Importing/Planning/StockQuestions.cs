@@ -75,11 +75,8 @@ internal sealed class StockQuestions
     {
         foreach (var (column, cells) in _compared)
         {
-            if (
-                row[column] is { IsEmpty: false } cell
-                && cells.Read(row).IsSoldOut == isSoldOut
-                && !StockWords.NeedsNoStock(cell.Text.Trim())
-            )
+            var text = row[column].Text.Trim();
+            if (text.Length > 0 && cells.Read(row).IsSoldOut == isSoldOut && !StockWords.NeedsNoStock(text))
                 return column;
         }
 

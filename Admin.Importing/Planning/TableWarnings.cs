@@ -23,9 +23,11 @@ internal sealed class TableWarnings(ColumnMap map)
         }
 
         if (_stock is null && _tracking is { } column && StockCells.IsTracked(row[column].Text.Trim()))
+        {
             _stock = T(
                 "The file tracks the stock (“{0}”), but has no quantities. No product becomes sold out.",
                 map.Table.GetHeading(column)
             );
+        }
     }
 }

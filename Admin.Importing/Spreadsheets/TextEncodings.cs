@@ -54,10 +54,11 @@ public static class TextEncodings
         {
             var word = file[range];
             word = word[..Math.Min(word.Length, SampleWordBytes)];
-            if (Ascii.IsValid(word) || word.ToArray().Count(part => part > sbyte.MaxValue && seen.Add(part)) == 0)
+            if (Ascii.IsValid(word) || seen.IsSupersetOf(word.ToArray().Where(part => part > sbyte.MaxValue)))
                 continue;
 
             words.Add(word.ToArray());
+            seen.UnionWith(words[^1]);
             if (words.Count == SampleWords)
                 break;
         }

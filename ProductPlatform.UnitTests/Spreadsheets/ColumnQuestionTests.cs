@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Products.Importing;
 using Admin.Importing.Columns;
-using Admin.Importing.Planning;
 using Admin.Importing.Spreadsheets;
 using static ProductPlatform.UnitTests.Spreadsheets.Tables;
 
