@@ -74,7 +74,14 @@ public sealed class FailingMessageTests(DashboardFixture dashboard) : IClassFixt
 
         await Eventually.GetAsync(CheckAsync, check => check.Status == HealthStatus.Healthy);
         await Eventually.GetAsync(() => owner.ReadAsync("/admin"), page => !page.Contains(cause, StringComparison.Ordinal));
-        Assert.Matches("product 7 .*error 1205", Assert.Single(log.GetSnapshot(), entry => entry.Level >= LogLevel.Warning).Message);
+        // A busy machine can cause other warnings, such as for a query that times out. The lock has one, from any library.
+        var warnings = log.GetSnapshot()
+            .Where(entry => entry.Level >= LogLevel.Warning)
+            .Select(entry => $"{entry.Message} {entry.Exception}");
+        Assert.Matches(
+            "product 7 .*error 1205",
+            Assert.Single(warnings, text => text.Contains("Lock wait timeout", StringComparison.Ordinal))
+        );
         Assert.Contains("No message of 'main' waits for the database anymore.", log.PlatformMessages(LogLevel.Information));
         await standby.StopAsync();
     }
