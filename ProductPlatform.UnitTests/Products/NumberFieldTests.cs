@@ -30,6 +30,17 @@ public sealed class NumberFieldTests
     public void A_message_has_a_typed_number_without_needless_zeros(string text, string? sent) =>
         Assert.Equal(sent, Weight.Format(Parse(text)));
 
+    [Fact]
+    public void A_number_that_is_invalid_with_both_meanings_gets_no_choice_between_them()
+    {
+        var litres = new NumberMember(33, "litres", "Litres", new NumberRule(max: 500, decimals: 2), _ => null, (details, _) => details);
+        List<string> errors = [];
+
+        new NumberField(litres).Parse("1.234", ProductContent.Empty, "Litres", errors);
+
+        Assert.Equal(["Litres can have up to 2 decimal places."], errors);
+    }
+
     [Theory]
     [InlineData("1,250", "Weight: “1,250” can mean 1250.00 or 1.25. Write one of these.")]
     [InlineData("2 kg", "Weight: “2 kg” is not a number. Write it without a unit.")]
