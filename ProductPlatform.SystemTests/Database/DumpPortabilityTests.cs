@@ -64,6 +64,28 @@ public sealed class DumpPortabilityTests : IDisposable
         Assert.Equal(rows, await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared)));
     }
 
+    /// <summary>deploy/backup of version 1.4.0 has written these from MariaDB 10.11 and MySQL 9.6, with the data of that release's backup.</summary>
+    [Theory]
+    [InlineData("mariadb")]
+    [InlineData("mysql")]
+    public async Task A_backup_of_the_released_script_has_all_rows_and_its_photo(string server)
+    {
+        var shared = await ServerPair.SharedAsync();
+        var release = ReleasedVersions.GetFolder("de9c23d");
+        var source = await Operations.Backups.Backup.OpenAsync(Path.Combine(release, "backup"), CancellationToken.None);
+        var expected = await LoadAsync(source.Folder, shared);
+
+        var backup = await Operations.Backups.Backup.OpenAsync(Path.Combine(release, "script-backups", server), CancellationToken.None);
+        var restored = await LoadAsync(backup.Folder, shared);
+
+        var rows = await ReadRowsAsync(restored);
+        Assert.Contains(rows, row => row.StartsWith("product_user ", StringComparison.Ordinal));
+        Assert.Equal(await ReadRowsAsync(expected), rows);
+        Assert.Equal(await ReadSchemasAsync(expected), await ReadSchemasAsync(restored));
+        var photo = $"pictures/{Assert.Single(backup.ListPictureNames())}.webp";
+        Assert.Equal(source.ReadChecksums()[photo], backup.ReadChecksums()[photo]);
+    }
+
     private static async Task<Scenario> CreateAsync(ServerPair servers) =>
         new()
         {
