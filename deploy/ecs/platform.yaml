@@ -73,6 +73,10 @@ Resources:
     UpdateReplacePolicy: Retain
     Properties:
       PublicAccessBlockConfiguration: { BlockPublicAcls: true, BlockPublicPolicy: true, IgnorePublicAcls: true, RestrictPublicBuckets: true }
+      # No backup contains the bucket, so it keeps each deleted or replaced file.
+      VersioningConfiguration: { Status: Enabled }
+      LifecycleConfiguration:
+        Rules: [{ Status: Enabled, NoncurrentVersionExpiration: { NoncurrentDays: 90 }, ExpiredObjectDeleteMarker: true }]
 
   # Allows the processes to read the database secret again when the password changes, and to use the bucket with the pictures.
   TaskRole:
