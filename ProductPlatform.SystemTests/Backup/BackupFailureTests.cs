@@ -121,6 +121,42 @@ public sealed class BackupFailureTests : IAsyncLifetime
         );
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("pho")]
+    [InlineData("phoxo")]
+    public async Task An_expired_backup_stays_until_its_lost_or_damaged_picture_is_back(string? damaged)
+    {
+        using var files = new TemporaryData();
+        files.Add("pictures/a.webp", "photo");
+        files.Add("pictures/unused.webp", "photo");
+        await DatabaseImage.QueryAsync(
+            _scenario.AdminDatabase,
+            "INSERT INTO pictures (name, width, height, size, actor, uploaded_at) VALUES ('a', 1, 1, 5, '', NOW())"
+        );
+        var pictures = Path.Combine(files.Folder, "pictures");
+        (string, string)[] settings = [("Pictures__Folder", pictures), ("KEEP_DAYS", "30")];
+        var intact = await CreateAsync("20200101T021700Z", exitCode: 0);
+        Array.ForEach(Directory.GetFiles(pictures), File.Delete);
+        if (damaged is not null)
+            files.Add("pictures/a.webp", damaged);
+
+        await CreateAsync("99990101T021700Z", exitCode: 1);
+
+        File.Copy(Path.Combine(intact, "pictures", "a.webp"), Path.Combine(pictures, "a.webp"), overwrite: true);
+        await CreateAsync("99990102T021700Z", exitCode: 0);
+        Assert.False(Directory.Exists(intact));
+
+        async Task<string> CreateAsync(string name, int exitCode)
+        {
+            var result = await BackupScript.RunWithAsync(_scenario, settings, "create", _folder);
+            Assert.True(result.ExitCode == exitCode, $"Exit code {result.ExitCode}. {result.StandardError}");
+            var backup = Path.Combine(_folder, name);
+            Directory.Move(result.StandardOutput.Trim(), backup);
+            return backup;
+        }
+    }
+
     [Fact]
     public async Task Command_lines_contain_no_passwords()
     {
