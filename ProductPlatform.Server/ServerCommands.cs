@@ -51,7 +51,7 @@ internal static class ServerCommands
             CreateLogs(),
             new Command(
                 "repair",
-                "Repairs the broker and the accounts, ends an interrupted command, and brings the shop and the dashboard into agreement."
+                "Repairs the broker, the accounts and the photos, ends an interrupted command, and brings the shop and the dashboard into agreement."
             ).Changing((_, token) => Repair.RunAsync(token)),
             new Command("backup", "Saves both databases, the pictures and the secrets.").Changing(
                 (_, token) => NightlyBackup.RunAsync(InstalledPlatform.OpenRunning(), token)

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Text.Json;
 using Admin.Data.Pictures;
 using Microsoft.EntityFrameworkCore;
@@ -44,7 +45,7 @@ internal sealed class PictureInventory(
     internal static Command CreateCommand() =>
         new Command(
             "inventory",
-            "Prints the numbers of products and pictures as JSON, and the pictures whose files are missing."
+            "Prints the numbers of products and pictures as JSON, and the pictures whose files are missing or cut off."
         ).WithAction<AdminWorker>(
             (builder, _) => Add(builder),
             async (services, parse, cancellationToken) =>
@@ -102,11 +103,21 @@ internal sealed class PictureInventory(
     }
 
     /// <summary>The large file stands in for a missing medium one or preview.</summary>
-    private async Task<bool> HasFilesAsync(string name, CancellationToken cancellationToken)
+    private async Task<bool> HasFilesAsync(string name, CancellationToken cancellationToken) =>
+        await IsCompleteAsync(PictureName.LargeFile(name), cancellationToken)
+        && await IsCompleteAsync(PictureName.SmallFile(name), cancellationToken);
+
+    /// <summary>A WebP file begins with the number of bytes that follow its header.</summary>
+    private async Task<bool> IsCompleteAsync(string file, CancellationToken cancellationToken)
     {
-        await using var large = await storage.OpenAsync(PictureName.LargeFile(name), cancellationToken);
-        await using var small = await storage.OpenAsync(PictureName.SmallFile(name), cancellationToken);
-        return large?.Length > 0 && small?.Length > 0;
+        var header = new byte[8];
+        await using var stream = await storage.OpenAsync(file, cancellationToken);
+        if (stream is null || stream.Length <= header.Length)
+            return false;
+
+        await stream.ReadExactlyAsync(header, cancellationToken);
+        return header.AsSpan().StartsWith("RIFF"u8)
+            && BinaryPrimitives.ReadUInt32LittleEndian(header.AsSpan(4)) <= stream.Length - header.Length;
     }
 
     private sealed record Kept(Inventory Inventory, DateTimeOffset Until);

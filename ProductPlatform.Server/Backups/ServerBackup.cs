@@ -27,13 +27,29 @@ internal static class ServerBackup
         }
     }
 
-    /// <summary>Only creates a backup. It deletes none, because a restore may be about to read an expired one.</summary>
+    /// <summary>Creates a backup and records the outcome. It deletes none, because a restore may be about to read an expired one.</summary>
     public static async Task<Backup> CreateAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         platform.RefuseLinkedPictures();
         var writer = new BackupWriter(platform, platform.Options.BackupFolder, Console.Error, TimeProvider.System);
         var backup = await writer.CreateAsync(BackupSecrets.Collect(platform.Settings), cancellationToken);
-        (BackupStatus.Read() with { LastGood = backup.Time }).Save();
+        BackupStatus.Read().After(backup, PictureLoss.Describe(platform, backup, backup.ReadInventory())).Save();
         return backup;
+    }
+
+    /// <summary>Ends a command that has brought data back, so that <c>status</c> describes that data. A failure is only a warning.</summary>
+    public static async Task<Backup?> TryCreateAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        Progress.Step("Making a backup");
+        try
+        {
+            return await CreateAsync(platform, cancellationToken);
+        }
+        catch (OperationException exception)
+        {
+            (BackupStatus.Read() with { Problem = exception.Message }).Save();
+            Console.WriteLine($"  Warning: {exception.Message}");
+            return null;
+        }
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using Command = System.CommandLine.Command;
@@ -36,7 +37,7 @@ internal static class RestoreCommand
                     ? await OffSiteDownload.RunAsync(RepositoryAddress.Parse(repository), parse.GetValue(copy), token)
                     : null;
                 Progress.Step("Verifying the backup");
-                var backup = download?.Backup ?? await Backup.OpenAsync(parse.GetValue(folder)!, token);
+                var backup = download?.Backup ?? await OpenAsync(parse.GetValue(folder)!, token);
                 if (DescribeVersion(backup.Version, (Release.Current ?? Release.Own).Version) is { } version)
                     Console.WriteLine($"  {version}");
 
@@ -57,11 +58,24 @@ internal static class RestoreCommand
         );
     }
 
+    /// <exception cref="OperationException">The folder is no backup, or it is damaged.</exception>
+    internal static async Task<Backup> OpenAsync(string folder, CancellationToken cancellationToken)
+    {
+        var isRepository = File.Exists(Path.Combine(folder, "config")) && Directory.Exists(Path.Combine(folder, "snapshots"));
+        if (!isRepository)
+            return await Backup.OpenAsync(folder, cancellationToken);
+
+        var path = Path.GetFullPath(folder);
+        throw new OperationException(
+            $"{path} is a repository of copies. Run: sudo productplatform restore --from {PrintedCommands.Quote(path)}"
+        );
+    }
+
     /// <summary>A backup without an inventory doesn't say which photos its shop had. Only a restore finds that out.</summary>
     private static string DescribeContent(Backup backup)
     {
         var photos = backup.ListPictureNames().Count;
-        return backup.ReadInventory() switch
+        return backup.ReadContent() switch
         {
             null =>
                 $"The backup {backup.Folder} is complete as it was made. Photos: {photos}. It doesn't record whether the shop had more.",

@@ -63,23 +63,19 @@ internal static class ServerRestore
             await download.ContinueSeriesAsync(platform.Site, cancellationToken);
 
         // An interrupted attempt on a new server can have installed the services without publishing them.
-        if (
-            !await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken)
-            || !await Installer.IsPublishedAsync(platform.Site, cancellationToken)
-        )
-        {
+        var isPublished =
+            await Systemd.IsActiveAsync(Units.BackupTimer, cancellationToken)
+            && await Installer.IsPublishedAsync(platform.Site, cancellationToken);
+        if (!isPublished)
             await Installer.PublishAsync(platform, cancellationToken);
-        }
-        else if (found != DatabaseState.Working)
-        {
-            // The latest backup can have failed, or have only what was left of the data.
-            Progress.Step("Making a backup");
-            new BackupStatus((await ServerBackup.CreateAsync(platform, cancellationToken)).Time, Problem: null).Save();
-        }
 
         // The copy tells the repository what this server was restored from.
-        if (OffSiteSettings.Find() is { } copies && (copies.WaitsFor is not null || copies.Keys.Repository == download?.Keys.Repository))
-            await ContinueCopiesAsync(platform, cancellationToken);
+        var continuesCopies =
+            OffSiteSettings.Find() is { } copies && (copies.WaitsFor is not null || copies.Keys.Repository == download?.Keys.Repository);
+        // The latest backup can have failed, or have only what was left of the data. Publishing has made a new one.
+        var saved = isPublished || continuesCopies ? await ServerBackup.TryCreateAsync(platform, cancellationToken) : null;
+        if (continuesCopies && saved is not null)
+            await ContinueCopiesAsync(platform, saved, cancellationToken);
 
         Progress.End();
         // Only the latest link works, so it is created last.
@@ -137,17 +133,12 @@ internal static class ServerRestore
     }
 
     /// <summary>The shop is back, so a failure is only a warning. <c>status</c> keeps reporting it.</summary>
-    private static async Task ContinueCopiesAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    private static async Task ContinueCopiesAsync(InstalledPlatform platform, Backup backup, CancellationToken cancellationToken)
     {
         Progress.Step("Continuing the copies");
         try
         {
-            await OffSiteUpload.RunAsync(
-                platform,
-                await ServerBackup.CreateAsync(platform, cancellationToken),
-                prunes: false,
-                cancellationToken
-            );
+            await OffSiteUpload.RunAsync(platform, backup, prunes: false, cancellationToken);
         }
         catch (OperationException exception)
         {

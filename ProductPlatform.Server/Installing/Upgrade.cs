@@ -1,4 +1,5 @@
 using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
@@ -43,6 +44,8 @@ internal static class Upgrade
         }
 
         await ReplaceAsync(installed, next, known, "upgrade", cancellationToken);
+        if (File.Exists(OffSiteSettings.File))
+            Console.WriteLine($"To restore the next copies, you need {OffSiteSetup.DescribePrograms(next.Version)}.");
         Console.WriteLine($"Version {next.Version} runs.");
     }
 

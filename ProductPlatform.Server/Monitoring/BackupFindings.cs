@@ -19,6 +19,8 @@ internal static class BackupFindings
             return new(subject, "The running command makes the first one.");
 
         var last = Describe(now - status.LastGood, options.BackupFolder);
+        if (status.NeedsRepair())
+            return new(subject, $"Last good one: {last}. {status.Problem}", Alert.Backup);
         return status.Problem is null && now - status.LastGood < MaxAge
             ? new(subject, last)
             : new(subject, $"{status.Problem ?? "No recent backup."} Last good one: {last}. {Remedy}", Alert.Backup);
@@ -43,7 +45,9 @@ internal static class BackupFindings
         if (settings is { WaitsFor: { } host })
             return Note($"None until {host} leads to this server. The next backup after that is copied.");
         if (settings is null && string.IsNullOrEmpty(options.CopyCommand))
-            return Note($"None. The backups are only on this server, and would be lost with it. Run: {SetCommand}");
+            return Note(
+                $"None. The backups are only on this server, and would be lost with it. If this is the real shop, run: {SetCommand}"
+            );
         if (settings is null)
         {
             // A failure of the command counts as one of the backup.

@@ -1,4 +1,5 @@
 using ProductPlatform.Server.OffSite;
+using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
 
@@ -6,7 +7,8 @@ namespace ProductPlatform.Server.Monitoring;
 internal static class ShopFindings
 {
     /// <param name="inventory">Null if Admin.Worker hasn't answered.</param>
-    public static Finding DescribePhotos(Inventory? inventory, string folder)
+    /// <param name="damaged">The names of the photos whose damage only a comparison with a backup shows.</param>
+    public static Finding DescribePhotos(Inventory? inventory, IEnumerable<string> damaged, string folder)
     {
         const string subject = "Photos";
         if (inventory is null)
@@ -15,11 +17,14 @@ internal static class ShopFindings
             return new(subject, advice) { IsNote = true };
         }
 
-        if (inventory.ListLost() is not [_, ..] lost)
+        var lost = inventory.ListLost();
+        var count = lost.Select(picture => picture.Name).Union(damaged).Count();
+        if (count == 0)
             return new(subject, $"{inventory.Pictures} in {folder}");
 
-        var remedy = $"Check that its disk is mounted. Copy them from a backup, {PictureLoss.Remedy}.";
-        return new(subject, $"Missing or empty in {folder}: {lost.Count}. {inventory.DescribeUses()} {remedy}", Alert.Photos);
+        const string remedy = $"Check that its disk is mounted. To bring them back, run: {InstalledPlatform.Repair}";
+        var uses = lost is [] ? "" : $"{inventory.DescribeUses()} ";
+        return new(subject, $"Missing or damaged in {folder}: {count}. {uses}{remedy}", Alert.Photos);
     }
 
     public static Finding DescribeReplacement()

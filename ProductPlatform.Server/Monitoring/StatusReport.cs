@@ -46,7 +46,14 @@ internal static class StatusReport
         var sending = hasOutage ? null : await health.FindSendingAsync(cancellationToken);
         Finding[] photos =
             !hasOutage && platform.PictureFolder is { } pictures
-                ? [ShopFindings.DescribePhotos(await health.FindInventoryAsync(cancellationToken), pictures)]
+                ?
+                [
+                    ShopFindings.DescribePhotos(
+                        await health.FindInventoryAsync(cancellationToken),
+                        await PictureDamage.FindRemainingAsync(options.BackupFolder, pictures, cancellationToken),
+                        pictures
+                    ),
+                ]
                 : [];
         List<Finding> findings =
         [

@@ -36,7 +36,7 @@ internal sealed record OffSiteBackup(string Id, DateTimeOffset Time, [property: 
     /// <summary>Returns the tags as restic takes them, separated by commas.</summary>
     public static string CreateTags(Backup backup, OffSiteSeries series)
     {
-        var inventory = backup.ReadInventory();
+        var inventory = backup.ReadContent();
         (string Prefix, object? Value)[] tags =
         [
             (VersionTag, backup.Version?.Replace(',', '-')),

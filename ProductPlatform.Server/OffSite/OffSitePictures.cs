@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace ProductPlatform.Server.OffSite;
 
-/// <summary>Finds the pictures that a restored backup lacks in the off-site backups, the latest first.</summary>
+/// <summary>Finds the pictures that a shop lacks in the off-site backups, the latest first.</summary>
 internal static class OffSitePictures
 {
     /// <summary>
@@ -12,7 +12,7 @@ internal static class OffSitePictures
 
     private static readonly string EmptyChecksum = Convert.ToHexStringLower(SHA256.HashData([]));
 
-    /// <summary>The restore goes on after a failure, and names what is still missing.</summary>
+    /// <summary>The command goes on after a failure, and names what is still missing.</summary>
     /// <param name="folder">The folder of the backups, which gets the downloads for a moment.</param>
     public static async Task SearchAsync(
         OffSiteRepository repository,

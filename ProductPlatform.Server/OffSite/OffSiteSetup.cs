@@ -50,15 +50,15 @@ internal static class OffSiteSetup
         (status with { LastCopy = backup.Time, LastCheck = status.LastCheck ?? backup.Time, Problem = null }).Save();
 
         Console.WriteLine("The first copy is complete. From now on, each nightly backup is copied.");
-        if (backup.ReadInventory()?.ListLost() is [_, ..] lost)
-            Console.WriteLine($"Warning: it lacks photos, because this server does: {lost.Count}. Run: sudo productplatform status");
+        if (backup.ReadContent()?.ListLost() is [_, ..] lost)
+            Console.WriteLine($"Warning: it lacks photos, because this server does: {lost.Count}. Run: {platform.RepairCommand}");
         if (settings.IsOnSameDisk)
             Console.WriteLine("Warning: this folder is on the disk of the backups, so it would be lost with them.");
         if (former is not null && former.Password != keys.Password)
             Console.WriteLine($"The copies in {former.Repository} still need their own password. Keep that one too.");
         if (hasOthers)
             Console.WriteLine("The repository also has copies of other servers, which this one never deletes.");
-        PrintWhatToKeep(keys, showsPassword: FindUnseenPassword(address) == keys.Password);
+        PrintWhatToKeep(keys, platform.Version, showsPassword: FindUnseenPassword(address) == keys.Password);
         SetUnseenPassword(address, password: null);
     }
 
@@ -74,6 +74,10 @@ internal static class OffSiteSetup
         if (OffSiteSettings.Find() is { WaitsFor: not null })
             OffSiteSettings.Delete();
     }
+
+    /// <summary>No copy has the programs that restore it.</summary>
+    public static string DescribePrograms(string version) =>
+        $"ProductPlatform {version} or later. Keep its archive, or the address of its source, away from the server";
 
     private static async Task<OffSiteKeys> OpenOrCreateAsync(
         RepositoryAddress address,
@@ -122,7 +126,7 @@ internal static class OffSiteSetup
             AtomicFile.WritePrivate(UnseenFile, Files.ToJson(unseen));
     }
 
-    private static void PrintWhatToKeep(OffSiteKeys keys, bool showsPassword)
+    private static void PrintWhatToKeep(OffSiteKeys keys, string version, bool showsPassword)
     {
         var access = keys.Address.Kind switch
         {
@@ -140,6 +144,7 @@ internal static class OffSiteSetup
               Repository  {keys.Repository}
               Password    {(showsPassword ? $"{keys.Password} (it isn't shown again)" : "the one that you already have")}
               Access      {access}
+              Programs    {DescribePrograms(version)}
               Restore     in an archive:  {sudo} ./productplatform restore --from {PrintedCommands.Quote(keys.Repository)}
                           in a clone:     {sudo} deploy/install restore --from {PrintedCommands.Quote(keys.Repository)}
             """

@@ -21,12 +21,8 @@ internal static class OffSiteUpload
                 return;
 
             var repository = new OffSiteRepository(settings.Keys);
-            if (await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken) is not { } series)
-            {
-                await Console.Error.WriteLineAsync($"The backup was not copied. {LiveShop.Refusal}", CancellationToken.None);
-                return;
-            }
-
+            var series = await LiveShop.OpenSeriesAsync(repository, platform.Site, cancellationToken)
+                ?? throw new OperationException(LiveShop.Refusal);
             await repository.AddAsync(backup, series, cancellationToken);
             (OffSiteStatus.Read() with { LastCopy = backup.Time, Problem = null }).Save();
             await Console.Error.WriteLineAsync($"Copied the backup to {settings.Keys.Repository}.", CancellationToken.None);

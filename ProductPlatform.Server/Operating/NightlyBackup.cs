@@ -22,12 +22,12 @@ internal static class NightlyBackup
             try
             {
                 // If the comparison has failed, its repetition has the reason.
-                PictureLoss.Check(platform, backup, backup.ReadInventory() ?? await Inventory.TakeAsync(platform, cancellationToken));
+                var inventory = backup.ReadInventory() ?? await Inventory.TakeAsync(platform, cancellationToken);
+                PictureLoss.Check(platform, backup, inventory);
                 // A refused file can be an attempt to keep the backups longer.
                 mayDelete = !platform.HasRefusedFile;
-                var oldest = backup.Time!.Value.AddDays(-options.KeepDays);
-                foreach (var expired in Backup.List(options.BackupFolder).Where(earlier => mayDelete && earlier.Time < oldest))
-                    Disk.DeleteFolder(expired.Folder);
+                if (mayDelete)
+                    await BackupExpiry.DeleteAsync(backup, inventory, options.KeepDays, cancellationToken);
             }
             finally
             {
@@ -54,7 +54,7 @@ internal static class NightlyBackup
 
     private static async Task CopyAsync(string command, Backup backup, CancellationToken cancellationToken)
     {
-        const string failure = "The backup was made, but Server__CopyCommand has not copied it.";
+        const string failure = BackupStatus.CopyCommandFailure;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(CopyTimeout);
         try

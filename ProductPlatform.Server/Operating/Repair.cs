@@ -1,3 +1,5 @@
+using ProductPlatform.Server.Backups;
+using ProductPlatform.Server.OffSite;
 using ProductPlatform.Server.Platform;
 using ProductPlatform.Server.Recovery;
 using ProductPlatform.Server.Servers;
@@ -37,9 +39,25 @@ internal static class Repair
         await platform.RunAsync(Service.AdminWorker, ["resync"], cancellationToken);
         Progress.Step("Comparing the likes");
         var likes = await platform.ReconcileAsync(cancellationToken);
+        await RepairPhotosAsync(platform, cancellationToken);
         Progress.End();
 
         Console.WriteLine($"The shop and the dashboard agree. Products: {likes.Products}. Likes: {likes.Likes}.");
         RepairNotes.Complete();
+    }
+
+    private static async Task RepairPhotosAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    {
+        Progress.Step("Checking the photos");
+        var folder = platform.Options.BackupFolder;
+        var repair = new PictureRepair(platform, folder, Console.Out) { SearchPicturesAsync = SearchCopiesAsync };
+        // The owner can also have uploaded the photos that the latest backup has reported.
+        if (await repair.RunAsync(cancellationToken) || BackupStatus.Read().NeedsRepair())
+            await ServerBackup.TryCreateAsync(platform, cancellationToken);
+
+        Task SearchCopiesAsync(PictureSearch search, CancellationToken token) =>
+            search.Missing.Count > 0 && OffSiteSettings.Find() is { } copies
+                ? OffSitePictures.SearchAsync(new OffSiteRepository(copies.Keys), search, folder, token)
+                : Task.CompletedTask;
     }
 }

@@ -6,6 +6,7 @@ namespace ProductPlatform.Server.Platform;
 internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFile Settings) : IPlatform
 {
     public const string User = "productplatform";
+    public const string Repair = "sudo productplatform repair";
 
     public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
 
@@ -17,6 +18,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
     public string RestoreMarker => Paths.RestoreMarker;
 
     public string CommandPrefix => PrintedCommands.ServerPrefix;
+
+    public string RepairCommand => Repair;
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 
@@ -33,7 +36,8 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
         Release.Current is { } release && Site.Find() is { } site
             ? new InstalledPlatform(release, site, SettingsFile.Read())
             : throw new OperationException(
-                "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>"
+                "ProductPlatform is not installed on this server. In the archive, run: sudo ./productplatform install <host> --email <address>\n"
+                    + "To bring back the shop of a lost server, run this instead: sudo ./productplatform restore --from <repository>"
             );
 
     /// <summary>Like <see cref="Open"/>, but if the owner's file is refused, it has the settings with which the services run.</summary>

@@ -28,6 +28,9 @@ public interface IPlatform
     /// <summary>The words that an operator types before the name of a worker, for messages.</summary>
     string CommandPrefix { get; }
 
+    /// <summary>The command that brings pictures back from the backups; null if the operator must copy them.</summary>
+    string? RepairCommand => null;
+
     /// <summary>Returns the program of a service with all its settings.</summary>
     Command GetProgram(Service service);
 

@@ -58,6 +58,9 @@ public sealed record Backup(string Folder)
             ]
             : [];
 
+    /// <summary>Returns the latest backup in a folder that has its checksums; null if there is none.</summary>
+    internal static Backup? FindLatest(string folder) => List(folder).FindLast(backup => File.Exists(backup.GetPath(ChecksumFile)));
+
     /// <summary>Returns a backup whose files are all complete and unchanged.</summary>
     /// <exception cref="OperationException">The folder is no backup, or it is damaged.</exception>
     public static async Task<Backup> OpenAsync(string folder, CancellationToken cancellationToken)
@@ -86,11 +89,21 @@ public sealed record Backup(string Folder)
     /// <summary>Returns the name of the picture to which a file belongs. The names of its smaller files have a hyphen.</summary>
     public static string GetPictureName(string file) => file.Split('-', '.')[0];
 
-    /// <summary>Returns the pictures that have their large and their small file.</summary>
+    /// <summary>Returns the pictures whose large and small files are complete.</summary>
     public HashSet<string> ListPictureNames()
     {
-        var files = ListPictures().Where(file => file.Length > 0).Select(file => file.Name).ToHashSet();
-        return [.. files.Select(GetPictureName).Where(name => files.Contains($"{name}.webp") && files.Contains($"{name}-small.webp"))];
+        var names = ListPictures().Select(file => GetPictureName(file.Name)).Distinct();
+        return [.. names.Where(name => PictureFile.ListRequired(name).All(file => PictureFile.IsComplete(GetPath($"{Pictures}/{file}"))))];
+    }
+
+    /// <summary>Returns the inventory with only those missing pictures that this backup lacks too; null if it has no inventory.</summary>
+    public Inventory? ReadContent()
+    {
+        if (ReadInventory() is not { } inventory)
+            return null;
+
+        var saved = inventory.Missing is [] ? [] : ListPictureNames();
+        return inventory with { Missing = [.. inventory.Missing.Where(picture => !saved.Contains(picture.Name))] };
     }
 
     /// <summary>False if a database was already lost when it was saved, or the beginning of its dump can't be read.</summary>

@@ -45,7 +45,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
 
     private async Task WriteAsync(Backup draft, IReadOnlyDictionary<string, byte[]> secrets, CancellationToken cancellationToken)
     {
-        var latest = Backup.List(folder).LastOrDefault(backup => File.Exists(backup.GetPath(Backup.ChecksumFile)));
+        var latest = Backup.FindLatest(folder);
         Dictionary<string, string> checksums = [];
         foreach (var (file, worker) in Backup.Dumps)
         {
@@ -56,27 +56,15 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
 
         var inventory = await Inventory.TryTakeAsync(platform, cancellationToken);
         // Copy the pictures last, so that the backup has those of all products in it.
-        var recorded = latest?.ReadChecksums() ?? [];
-        foreach (var picture in FindPictures())
-        {
-            var file = $"{Backup.Pictures}/{picture.Name}";
-            Directory.CreateDirectory(draft.GetPath(Backup.Pictures));
-            if (await CopyPictureAsync(picture, draft.GetPath(file), latest?.GetPath(file), cancellationToken) is not { } checksum)
-                continue;
-
-            checksums[file] = checksum;
-            if (picture.Length == 0 || recorded.GetValueOrDefault(file, checksum) != checksum)
-            {
-                await output.WriteLineAsync(
-                    $"The picture {picture.Name} is empty or has changed. If it is damaged, copy it from an earlier backup.",
-                    CancellationToken.None
-                );
-            }
-        }
+        var damaged = await CopyPicturesAsync(draft, latest, checksums, cancellationToken);
 
         Dictionary<string, byte[]> further = new(secrets) { [Backup.VersionFile] = Encoding.UTF8.GetBytes($"{platform.Version}\n") };
         if (inventory is not null)
+        {
+            inventory = inventory with { DamagedFiles = damaged };
             further[Backup.InventoryFile] = JsonSerializer.SerializeToUtf8Bytes(inventory, JsonSerializerOptions.Web);
+        }
+
         foreach (var (file, content) in further)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(draft.GetPath(file))!);
@@ -99,14 +87,51 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
             .RunAsync(cancellationToken, warnings: output);
     }
 
-    private IEnumerable<FileInfo> FindPictures()
+    /// <summary>Adds the pictures and their checksums. For a damaged file, it adds the intact one of the latest backup.</summary>
+    /// <returns>The names of the damaged files.</returns>
+    private async Task<List<string>> CopyPicturesAsync(
+        Backup draft,
+        Backup? latest,
+        Dictionary<string, string> checksums,
+        CancellationToken cancellationToken
+    )
     {
         if (platform.PictureFolder is not { } pictures)
         {
-            output.WriteLine("The backup has no pictures, because they are in a bucket. Turn on its versioning, or copy it.");
+            await output.WriteLineAsync(
+                "The backup has no pictures, because they are in a bucket. Turn on its versioning, or copy it.",
+                CancellationToken.None
+            );
             return [];
         }
 
+        var damage = latest is null ? null : new PictureDamage(latest, pictures);
+        List<string> damaged = [];
+        foreach (var picture in FindPictures(pictures))
+        {
+            var file = $"{Backup.Pictures}/{picture.Name}";
+            var target = draft.GetPath(file);
+            var earlier = latest?.GetPath(file);
+            Directory.CreateDirectory(draft.GetPath(Backup.Pictures));
+            if (await CopyPictureAsync(picture, target, earlier, cancellationToken) is not { } checksum)
+                continue;
+
+            if (damage is not null && await damage.IsDamagedAsync(picture.Name, checksum, cancellationToken))
+            {
+                damaged.Add(picture.Name);
+                File.Delete(target);
+                await Disk.LinkOrCopyAsync(earlier!, target, cancellationToken);
+                checksum = await Backup.HashAsync(target, cancellationToken);
+            }
+
+            checksums[file] = checksum;
+        }
+
+        return damaged;
+    }
+
+    private static IEnumerable<FileInfo> FindPictures(string pictures)
+    {
         // The folder is missing before the first upload. Unfinished uploads begin with a dot. A link could lead to a file that only the
         // user of the backup may read.
         return Directory.Exists(pictures)

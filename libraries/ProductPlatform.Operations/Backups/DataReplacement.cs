@@ -101,22 +101,10 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
 
     private async Task AddPictureAsync(FileInfo picture, CancellationToken cancellationToken)
     {
-        var unfinished = Path.Combine(platform.PictureFolder!, $".{Guid.NewGuid():n}");
         var target = Path.Combine(platform.PictureFolder!, picture.Name);
-        // A backup can have the empty file of a picture that was repaired since.
-        if (picture.Length == 0 && Path.Exists(target))
-            return;
-
-        try
-        {
-            await Disk.CopyAsync(picture.FullName, unfinished, cancellationToken);
-            if (!Path.Exists(target))
-                _addedPictures.Add(target);
-            File.Move(unfinished, target, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(unfinished);
-        }
+        var isNew = !Path.Exists(target);
+        await PictureFile.CopyAsync(picture, platform.PictureFolder!, cancellationToken);
+        if (isNew)
+            _addedPictures.Add(target);
     }
 }

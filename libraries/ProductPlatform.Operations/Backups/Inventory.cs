@@ -12,6 +12,9 @@ public sealed record Inventory(int Products, int Pictures, IReadOnlyList<Missing
     private const string Command = "inventory";
     private const int NamedUses = 10;
 
+    /// <summary>In a backup, the files that were damaged in the shop. The backup has their earlier content instead.</summary>
+    public IReadOnlyList<string> DamagedFiles { get; init; } = [];
+
     /// <summary>Returns the missing pictures that are in use. Replacing such a picture therefore ends its loss.</summary>
     public List<MissingPicture> ListLost() => [.. Missing.Where(picture => picture.Use is not null)];
 

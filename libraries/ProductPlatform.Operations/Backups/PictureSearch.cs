@@ -1,6 +1,6 @@
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>Takes the pictures that a restored backup lacks from other backups. A name is a hash, so it means the same picture in each.</summary>
+/// <summary>Takes the pictures that a shop lacks from backups. A name is a hash, so it means the same picture in each.</summary>
 /// <param name="addAsync">Adds a file to the pictures of the platform.</param>
 public sealed class PictureSearch(IEnumerable<string> names, Func<FileInfo, CancellationToken, Task> addAsync, TextWriter output)
 {

@@ -95,19 +95,11 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
             CancellationToken.None
         );
         await output.WriteLineAsync(
-            "If the shop has webhooks or weekly mails, they are off. Turn them on in the dashboard's overview.",
+            "If the shop has webhooks or weekly mails, they are off. If this is the real shop, turn them on in the dashboard's overview.",
             CancellationToken.None
         );
-        if (
-            (_lacksPictures || _isLoaded)
-            && await Inventory.TryTakeAsync(platform, cancellationToken) is { } found
-            && found.ListLost() is [_, ..] lost
-        )
-        {
-            PictureWarning =
-                $"Warning: photos that are still missing: {lost.Count}. {found.DescribeUses()} Bring the files back, {PictureLoss.Remedy}. "
-                + $"For the whole list, run: {platform.CommandPrefix} admin-worker inventory";
-        }
+        if ((_lacksPictures || _isLoaded) && await Inventory.TryTakeAsync(platform, cancellationToken) is { } found)
+            PictureWarning = PictureLoss.DescribeRemaining(platform, found);
 
         if (platform.PictureFolder is null && backup.ListPictures() is [_, ..])
         {

@@ -43,6 +43,9 @@ public static partial class Disk
         await WriteAsync(target, copy => original.CopyToAsync(copy, cancellationToken));
     }
 
+    internal static Task LinkOrCopyAsync(string source, string target, CancellationToken cancellationToken) =>
+        TryLink(source, target) ? Task.CompletedTask : CopyAsync(source, target, cancellationToken);
+
     /// <summary>Returns false if the system or the file system has no hard links.</summary>
     internal static bool TryLink(string existing, string link) => !OperatingSystem.IsWindows() && Link(existing, link) == 0;
 
