@@ -22,7 +22,7 @@ internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
         }
     }
 
-    /// <summary>Returns the status after a new backup. It ends each earlier problem, except that of a command that hasn't run again.</summary>
+    /// <summary>Returns the status after a new backup. A good one ends each earlier problem, except a failed copy command.</summary>
     /// <param name="pictureLoss">What the backup has found of missing or damaged photos; null if it is a good one.</param>
     public BackupStatus After(Backup backup, string? pictureLoss)
     {

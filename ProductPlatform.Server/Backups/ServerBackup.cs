@@ -37,13 +37,15 @@ internal static class ServerBackup
         return backup;
     }
 
-    /// <summary>Ends a command that has brought data back, so that <c>status</c> describes that data. A failure is only a warning.</summary>
+    /// <summary>Saves data that a command has brought back, so that <c>status</c> describes it. A failure is only a warning.</summary>
     public static async Task<Backup?> TryCreateAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         Progress.Step("Making a backup");
         try
         {
-            return await CreateAsync(platform, cancellationToken);
+            var backup = await CreateAsync(platform, cancellationToken);
+            Console.WriteLine($"  The new backup is {backup.Folder}");
+            return backup;
         }
         catch (OperationException exception)
         {

@@ -45,9 +45,7 @@ internal static class BackupFindings
         if (settings is { WaitsFor: { } host })
             return Note($"None until {host} leads to this server. The next backup after that is copied.");
         if (settings is null && string.IsNullOrEmpty(options.CopyCommand))
-            return Note(
-                $"None. The backups are only on this server, and would be lost with it. If this is the real shop, run: {SetCommand}"
-            );
+            return Note($"None. The backups would be lost with this server. If this is the real shop, run: {SetCommand}");
         if (settings is null)
         {
             // A failure of the command counts as one of the backup.

@@ -46,14 +46,7 @@ internal static class StatusReport
         var sending = hasOutage ? null : await health.FindSendingAsync(cancellationToken);
         Finding[] photos =
             !hasOutage && platform.PictureFolder is { } pictures
-                ?
-                [
-                    ShopFindings.DescribePhotos(
-                        await health.FindInventoryAsync(cancellationToken),
-                        await PictureDamage.FindRemainingAsync(options.BackupFolder, pictures, cancellationToken),
-                        pictures
-                    ),
-                ]
+                ? [await DescribePhotosAsync(health, pictures, options, cancellationToken)]
                 : [];
         List<Finding> findings =
         [
@@ -111,6 +104,18 @@ internal static class StatusReport
         failures.Find(failure => failure.IsAboutData) is { } found
             ? [new("Data", $"{found.Check} {found.Description}", Alert.Degraded)]
             : [];
+
+    private static async Task<Finding> DescribePhotosAsync(
+        Health health,
+        string folder,
+        ServerOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var inventory = await health.FindInventoryAsync(cancellationToken);
+        var damaged = await PictureDamage.FindRemainingAsync(options.BackupFolder, folder, cancellationToken);
+        return ShopFindings.DescribePhotos(inventory, damaged, folder);
+    }
 
     private static IEnumerable<Finding> DescribeSending(SendingState? sending)
     {

@@ -4,7 +4,6 @@ using ProductPlatform.Server.Installing;
 using ProductPlatform.Server.Monitoring;
 using ProductPlatform.Server.Settings;
 using ProductPlatform.SystemTests.OneServer;
-using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 

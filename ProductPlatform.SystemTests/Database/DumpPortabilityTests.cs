@@ -64,7 +64,7 @@ public sealed class DumpPortabilityTests : IDisposable
         Assert.Equal(rows, await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared)));
     }
 
-    /// <summary>deploy/backup of version 1.4.0 has written these from MariaDB 10.11 and MySQL 9.6, with the data of that release's backup.</summary>
+    /// <summary>deploy/backup of 1.4.0 has written these from MariaDB 10.11 and MySQL 9.6, with the data of that release.</summary>
     [Theory]
     [InlineData("mariadb")]
     [InlineData("mysql")]

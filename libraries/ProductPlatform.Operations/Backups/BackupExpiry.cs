@@ -4,7 +4,7 @@ namespace ProductPlatform.Operations.Backups;
 public static class BackupExpiry
 {
     /// <summary>
-    /// Keeps the last intact copy of each missing picture. Even if nothing shows the picture now, the history of a product can bring it back.
+    /// Keeps the last intact copy of each missing picture. If nothing shows the picture now, Undo can still need it.
     /// </summary>
     /// <param name="latest">The new backup. The days count back from its time.</param>
     /// <param name="inventory">The comparison at the time of that backup.</param>

@@ -8,7 +8,7 @@ internal static class PictureFile
     /// <summary>Returns the large and the small file. A picture can be shown without its other files.</summary>
     public static string[] ListRequired(string name) => [$"{name}.webp", $"{name}-small.webp"];
 
-    /// <summary>False if the file is missing, empty, cut off, or not in the format of its extension. It doesn't decode the picture.</summary>
+    /// <summary>False if the file is missing, empty, cut off, or of another format. It doesn't decode the picture.</summary>
     public static bool IsComplete(string path)
     {
         const int headerLength = 8;
