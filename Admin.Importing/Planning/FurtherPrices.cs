@@ -12,10 +12,11 @@ internal sealed class FurtherPrices(ColumnMap map)
     private const decimal HighestShare = 2m;
     private const decimal CloseRows = 0.8m;
 
-    /// <summary>The amounts of each column, divided by the prices. A price with a known heading has been weighed against the others.</summary>
+    /// <summary>The amounts of each column, divided by the prices. Known prices, such as the cost, have been weighed against each other.</summary>
     private readonly Dictionary<int, List<decimal>> _shares = map
         .Table.Header.Cells.Select(cell => cell.Column)
-        .Where(column => map.Prices.Price is not null && map.Uses.IsFree(column) && !map.Format.Prices.Candidates.Contains(column))
+        .Where(column => map.Prices.Price is not null && map.Uses.IsFree(column))
+        .Where(column => !map.Format.Prices.Candidates.Contains(column) && !map.Format.Prices.IsInternal(column))
         .ToDictionary(column => column, _ => new List<decimal>());
 
     internal void Check(SheetRow row)

@@ -46,6 +46,7 @@ public sealed class ColumnQuestionTests
     [InlineData("Title|Price|Vendor|Weight\nA|5|Ann|120\nB|6|Ann|340")]
     [InlineData("Title|Price|Weight\nA|5|0.0\nB|6|\nC|7|0.0")]
     [InlineData("Title|Price|Stock\nA|5|０\nB|6|3")]
+    [InlineData("Title|Price|cost\nA|15|8.79\nB|12|7.54")]
     [InlineData("Title|Barcode\nA|4006381333931\nB|4006381333948")]
     [InlineData("Handle|Title|Status|Gift Card|Option1 Value|Variant Grams|Variant Price\na|A|active|FALSE|S|0|5\nb|B|draft|TRUE|M|90|6")]
     [InlineData("Type|Name|Published|Tax status|Sold individually?|Regular price\nsimple|A|1|taxable|0|5\nsimple|B|-1|none|1|6")]
