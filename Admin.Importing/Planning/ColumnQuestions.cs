@@ -68,7 +68,7 @@ internal sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, Co
         var unknown = values.Different.Where(word => use.Read(word) is null && !IsKnown(use, word)).ToList();
         if (unknown.Count == 0)
             return null;
-        if (!use.HasWords && values.HasFewStates && use.Destination != Destination.State)
+        if (!use.HasWords && values.HasFewStates && use.Destination != Destination.State && use.Destination != Destination.Quantity)
             return AskForMeaning(column);
 
         // Among many values, an unknown one is a remark or a typing error, and its row gets a warning.

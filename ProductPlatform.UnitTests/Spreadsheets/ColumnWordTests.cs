@@ -59,6 +59,18 @@ public sealed class ColumnWordTests
     }
 
     [Fact]
+    public void A_word_among_quantities_is_asked_about_alone()
+    {
+        const string table = "Title|Stock\nA|3\nB|loppu";
+
+        Assert.Equal(
+            [false, true],
+            Plan(table).Answer(table, "“loppu” means sold").Products.Select(draft => draft.Content.Display.SoldOut)
+        );
+        Assert.StartsWith("What does “loppu”", Plan(table).Questions[0].Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_date_can_mean_that_a_piece_is_sold()
     {
         const string table = "Title|Date sold\nA|2026-01-03\nB|\nC|2026-02-14";
