@@ -44,19 +44,17 @@ public sealed class StoredUploads(AdminDbContext db, TimeProvider time)
         );
     }
 
+    /// <summary>Returns the number of bytes; null if the file has expired or belongs to another user.</summary>
+    public Task<int?> FindSizeAsync(Guid id, string actor, CancellationToken cancellationToken) =>
+        GetParts(id, actor).Where(part => part.Start == 0).Select(part => (int?)part.FileSize).SingleOrDefaultAsync(cancellationToken);
+
     /// <summary>Returns a file; null if it has expired or belongs to another user.</summary>
     public async Task<byte[]?> FindAsync(Guid id, string actor, CancellationToken cancellationToken)
     {
-        var now = Now;
-        var parts = db.Set<UploadPart>().AsNoTracking().Where(part => part.UploadId == id && part.Actor == actor && part.ExpiresAt > now);
-        if (
-            await parts.Where(part => part.Start == 0).Select(part => (int?)part.FileSize).SingleOrDefaultAsync(cancellationToken)
-            is not { } size
-        )
-        {
+        if (await FindSizeAsync(id, actor, cancellationToken) is not { } size)
             return null;
-        }
 
+        var parts = GetParts(id, actor);
         var file = new byte[size];
         var length = 0;
         for (var start = 0; start < size; start += BytesPerQuery)
@@ -71,6 +69,12 @@ public sealed class StoredUploads(AdminDbContext db, TimeProvider time)
 
         // A worker whose clock is ahead can have deleted some of the parts.
         return length == size ? file : null;
+    }
+
+    private IQueryable<UploadPart> GetParts(Guid id, string actor)
+    {
+        var now = Now;
+        return db.Set<UploadPart>().AsNoTracking().Where(part => part.UploadId == id && part.Actor == actor && part.ExpiresAt > now);
     }
 
     private async Task DeleteOldestAsync(string actor, CancellationToken cancellationToken)

@@ -18,7 +18,7 @@ internal sealed class TableWarnings(ColumnMap map)
         {
             _dates = T(
                 "Dates such as “{0}” decide only today’s prices. The shop doesn’t start or end a sale by itself, so import the file again then.",
-                date.Text
+                date.Text.Trim()
             );
         }
 

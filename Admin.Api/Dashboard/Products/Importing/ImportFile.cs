@@ -25,10 +25,6 @@ internal sealed class ImportFile(StoredUploads uploads, ImportSources sources, I
         _content = form.File is { Length: > 0 } file
             ? await ReadAsync(file, cancellationToken)
             : await FindAsync(form, actor, cancellationToken);
-        // The rows of the previous preview have reached the oldest generation. The runtime would rather double the heap than collect them.
-        if (Size > LargeFileBytes)
-            GC.Collect();
-
         Source = await sources.OpenAsync(actor, _content, choices, addsEarlierChoices: !form.Shown, cancellationToken);
     }
 
@@ -38,9 +34,17 @@ internal sealed class ImportFile(StoredUploads uploads, ImportSources sources, I
 
     public void Dispose() => Source?.File.Dispose();
 
+    /// <summary>The rows of the previous preview have reached the oldest generation. The runtime would rather double the heap than collect them.</summary>
+    private static void MakeRoom(long fileBytes)
+    {
+        if (fileBytes > LargeFileBytes)
+            GC.Collect();
+    }
+
     private static async Task<byte[]> ReadAsync(IFormFile file, CancellationToken cancellationToken)
     {
         SheetLimits.CheckFileSize(file.Length);
+        MakeRoom(file.Length);
         var content = new byte[file.Length];
         await using var stream = file.OpenReadStream();
         await stream.ReadExactlyAsync(content, cancellationToken);
@@ -52,7 +56,9 @@ internal sealed class ImportFile(StoredUploads uploads, ImportSources sources, I
         if (form.Previewed is not null)
         {
             Upload = PreviewToken.Parse(form.Previewed)?.Upload;
-            var stored = Upload is { } id ? await uploads.FindAsync(id, actor.Name, cancellationToken) : null;
+            var id = Upload ?? Guid.Empty;
+            MakeRoom(await uploads.FindSizeAsync(id, actor.Name, cancellationToken) ?? 0);
+            var stored = await uploads.FindAsync(id, actor.Name, cancellationToken);
             return stored ?? throw new SpreadsheetException(T("The preview has expired. Choose the file again."));
         }
 
