@@ -97,13 +97,15 @@ public sealed class LineTests(BrowserFixture dashboard) : IClassFixture<BrowserF
         var word = BrowserFixture.Word();
         await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
         await tab.GoAsync("/admin/products/import");
-        await tab.Page.FillAsync("textarea", $"title,image\n{word} good,/pictures/mug.svg\n,/{word}.svg\n");
+        await tab.Page.FillAsync("textarea", $"title,image\n{word} good,/pictures/mug.svg\n,/pictures/lamp.svg\n");
         await tab.Button("Preview").ClickAsync();
         await tab.Button("Import 1 product").ClickAsync();
         await Expect(tab.Message).ToContainTextAsync("1 row skipped");
         await Expect(tab.Page.Locator("#preview-title")).ToHaveTextAsync("Skipped rows");
         await Expect(tab.Page.Locator("textarea"))
-            .ToHaveValueAsync(new System.Text.RegularExpressions.Regex($"^title,image,reason\n,/{word}.svg,Line 3: title is missing."));
+            .ToHaveValueAsync(
+                new System.Text.RegularExpressions.Regex("^title,image,reason\n,/pictures/lamp.svg,Line 3: title is missing.")
+            );
         await Expect(tab.Page.Locator("td[data-label=Line]")).ToHaveTextAsync("2");
         await tab.AssertAccessibleAsync();
         var file = await tab.Page.RunAndWaitForDownloadAsync(() => tab.Button("Download skipped rows").ClickAsync());

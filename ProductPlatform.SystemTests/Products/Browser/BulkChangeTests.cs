@@ -116,7 +116,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
     {
         await using var tab = await dashboard.OpenAsync();
         await tab.GoAsync("/admin/products/import");
-        await tab.Page.FillAsync("textarea", "title,image\nlamp,i\nmug,\n");
+        await tab.Page.FillAsync("textarea", "title,image\nlamp,i\n,mug\n");
         await Expect(tab.Page.Locator(".lines pre")).ToHaveTextAsync("1\n2\n3\n4");
         await tab.Button("Preview").ClickAsync();
         var wrong = tab.Page.Locator("tr.wrong").GetByRole(Microsoft.Playwright.AriaRole.Link);
@@ -126,7 +126,7 @@ public sealed class BulkChangeTests(BrowserFixture dashboard) : IClassFixture<Br
         await wrong.ClickAsync();
 
         Assert.Equal(
-            "mug,",
+            ",mug",
             await tab.Page.EvalOnSelectorAsync<string>("textarea", "text => text.value.slice(text.selectionStart, text.selectionEnd)")
         );
         await tab.AssertAccessibleAsync();

@@ -229,11 +229,11 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         await tab.GoAsync("/admin/products/import");
         await tab.Page.FillAsync(
             "textarea",
-            $"id,title,image\n{known.Id},{word} new,/pictures/mug.svg\n,{word} fresh,\n999999999,{word} lost,i\n"
+            $"id,title,image\n{known.Id},{word} new,/pictures/mug.svg\n,,/pictures/lamp.svg\n999999999,{word} lost,i\n"
         );
         await tab.Button("Preview").ClickAsync();
         await Expect(tab.Page.Locator("tr.wrong .errors"))
-            .ToHaveTextAsync(["image is missing.", "id: There is no product 999999999. Leave the id empty to add one."]);
+            .ToHaveTextAsync(["title is missing.", "id: There is no product 999999999. Leave the id empty to add one."]);
         Assert.Equal(1, await dashboard.CountAsync(word));
 
         await tab.Page.FillAsync(
