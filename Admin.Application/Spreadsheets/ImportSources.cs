@@ -33,19 +33,17 @@ public sealed class ImportSources(ImportChoiceStore store)
         if (!addsEarlierChoices || key is null || await store.FindAsync(actor.Id, key, cancellationToken) is not { } stored)
             return new ImportSource(file, choices, key);
 
+        // A sender can change to UTF-8 or to a workbook, and keep the headings.
+        var uncertain = file is TextFile { Decoded: { IsGuessed: true } text } ? text : null;
         var earlier = ImportChoices.FromJson(stored);
-        if (earlier.Encoding is { } encoding && HasSameEncoding(file, encoding, earlier.Find(ImportChoices.GuessName)))
+        if (earlier.Encoding is { } encoding && uncertain?.Resembles(encoding, earlier.Accents) == true)
             file = Spreadsheet.Open(content, encoding, cancellationToken);
         else
             earlier = earlier.Without(ImportChoices.EncodingName);
-        earlier = earlier.Without(ImportChoices.GuessName);
+        earlier = earlier.Without(ImportChoices.AccentsName);
         return new ImportSource(file, earlier.With(choices), key) { HasEarlierChoices = !earlier.IsEmpty };
     }
 
     internal Task RememberAsync(Actor actor, string key, ProductTable table, CancellationToken cancellationToken) =>
         store.SaveAsync(actor.Id, key, table.ChooseForNextFile().ToJson(), cancellationToken);
-
-    /// <summary>Another sender can have the same headings, and the same sender can change to UTF-8.</summary>
-    private static bool HasSameEncoding(Spreadsheet file, Encoding earlier, string? earlierGuess) =>
-        file is TextFile { Decoded: { IsGuessed: true } text } && (text.Guess.WebName == earlierGuess || text.LooksSameIn(earlier));
 }

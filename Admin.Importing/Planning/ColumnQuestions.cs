@@ -18,7 +18,6 @@ internal sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, Co
     private readonly bool _hasKnownStates =
         map.Format.Kind is FormatKind.Shopify or FormatKind.WooCommerce && map.Format.FindColumns(ProductField.Visible).Length > 0;
 
-    /// <summary>Null if the rows weren't read.</summary>
     internal FurtherPrices? FurtherPrices { get; init; }
 
     private bool LacksPrices => map.Prices.Price is null;

@@ -13,8 +13,8 @@ public sealed class ImportChoices
 {
     public const string EncodingName = "encoding";
 
-    /// <summary>The encoding that was detected in the file for which the user has chosen one.</summary>
-    public const string GuessName = "guess";
+    /// <summary>Is kept with a chosen encoding. See <see cref="DecodedText.FindAccents"/>.</summary>
+    public const string AccentsName = "accents";
 
     public const string SheetName = "sheet";
     public const string HeaderName = "header";
@@ -54,6 +54,8 @@ public sealed class ImportChoices
     public bool IsEmpty => _values.IsEmpty;
 
     public Encoding? Encoding => Find(EncodingName) is { } name ? TextEncodings.Find(name) : null;
+
+    public UInt128 Accents => UInt128.Parse(Find(AccentsName) ?? "0", CultureInfo.InvariantCulture);
 
     public int? Sheet => ParseNumber(Find(SheetName));
 
@@ -145,7 +147,8 @@ public sealed class ImportChoices
     private static bool? IsValid(string name, string value) =>
         name switch
         {
-            EncodingName or GuessName => TextEncodings.Find(value) is not null,
+            EncodingName => TextEncodings.Find(value) is not null,
+            AccentsName => UInt128.TryParse(value, CultureInfo.InvariantCulture, out _),
             SheetName or HeaderName or StockName => ParseNumber(value) is not null,
             FormatName => ParseName<FormatKind>(value) is not null,
             ExistingName => ParseName<ExistingProducts>(value) is not null,

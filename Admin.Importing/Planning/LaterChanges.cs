@@ -22,17 +22,21 @@ internal sealed class LaterChanges(ProductTable table, KnownProducts known, RowR
     /// <summary>Reads a row, and applies its edits to the current product.</summary>
     internal ImportedProduct Read(ProductRow row, ProductSnapshot stored, RowNotes notes)
     {
-        if (!usesIds || known.FindExported(row) is not var (exported, lastImport))
+        if (!usesIds || known.FindExported(row) is not { } exported)
             return KeepStates(reader.Read(row, stored, notes), row, stored);
 
-        var later = ProductValue.FindChanged(exported.Content, stored.Content).ToList();
-        if (later.Count == 0 && exported.IsHidden == stored.IsHidden)
-            return reader.Read(row, stored, notes);
+        var later = ProductValue.FindChanged(exported.Product.Content, stored.Content).ToList();
+        var hasChanged = later.Count > 0 || exported.Product.IsHidden != stored.IsHidden;
+        Count += hasChanged ? 1 : 0;
+        return hasChanged && _answer != ImportChoices.Replace
+            ? Merge(row, exported, stored, later, notes)
+            : reader.Read(row, stored, notes);
+    }
 
-        Count++;
-        if (_answer == ImportChoices.Replace)
-            return reader.Read(row, stored, notes);
-
+    /// <param name="later">The values that have changed in the shop since the export.</param>
+    private ImportedProduct Merge(ProductRow row, ExportedState state, ProductSnapshot stored, List<ProductValue> later, RowNotes notes)
+    {
+        var (exported, lastImport) = state;
         var edited = reader.Read(row, exported, notes);
         var edits = ProductValue.FindChanged(exported.Content, edited.Content).ToList();
         foreach (var value in edits.Intersect(later).Where(value => value.Differs(edited.Content, stored.Content)))

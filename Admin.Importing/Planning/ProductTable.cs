@@ -45,7 +45,7 @@ public sealed record ProductTable(
         }
 
         return File is TextFile text && Choices.Encoding is not null
-            ? choices.With(ImportChoices.GuessName, text.Decoded.Guess.WebName)
+            ? choices.With(ImportChoices.AccentsName, text.Decoded.FindAccents().ToString(CultureInfo.InvariantCulture))
             : choices;
     }
 

@@ -6,14 +6,15 @@ namespace Admin.Importing.Spreadsheets;
 /// <summary>The text of a file. It stays UTF-8, because a string would be a copy of twice the size.</summary>
 public sealed class DecodedText
 {
+    private const byte FirstAccent = 0x80;
+
     private readonly byte[] _file;
-    private Encoding? _guess;
 
     /// <param name="chosen">Null to detect the encoding.</param>
     public DecodedText(byte[] file, Encoding? chosen)
     {
         _file = file;
-        Encoding = chosen ?? Guess;
+        Encoding = chosen ?? Detect(file);
         var isUtf8 = Encoding is UTF8Encoding or ASCIIEncoding && Utf8.IsValid(file);
         var text = isUtf8 ? file : Convert(file, Encoding);
         Bytes = text.Span.StartsWith(Encoding.UTF8.Preamble) ? text[Encoding.UTF8.Preamble.Length..] : text;
@@ -22,9 +23,6 @@ public sealed class DecodedText
     }
 
     public Encoding Encoding { get; }
-
-    /// <summary>The detected encoding, also if the user has chosen another one.</summary>
-    public Encoding Guess => _guess ??= Detect(_file);
 
     /// <summary>Whether only a reader can confirm the encoding. The old encodings of Windows give other letters for the same bytes.</summary>
     public bool IsGuessed { get; }
@@ -56,9 +54,28 @@ public sealed class DecodedText
             select (reading.Encoding, reading.Words!);
     }
 
-    /// <summary>Whether the first accented words of the file look the same in another encoding.</summary>
-    public bool LooksSameIn(Encoding other) =>
-        TextEncodings.TakeSample(_file) is var sample && TextEncodings.Show(sample, other) == TextEncodings.Show(sample, Encoding);
+    /// <summary>Returns a bit for each of the 128 bytes outside ASCII that the file has. They stand for the letters of its language.</summary>
+    public UInt128 FindAccents()
+    {
+        var accents = UInt128.Zero;
+        for (
+            ReadOnlySpan<byte> rest = _file;
+            rest.IndexOfAnyInRange(FirstAccent, byte.MaxValue) is >= 0 and var index;
+            rest = rest[(index + 1)..]
+        )
+            accents |= UInt128.One << (rest[index] - FirstAccent);
+        return accents;
+    }
+
+    /// <summary>Whether the file seems to have the encoding that the user has chosen for an earlier one. Another sender can use another.</summary>
+    /// <param name="earlierAccents">The result of <see cref="FindAccents"/> for that file.</param>
+    public bool Resembles(Encoding earlier, UInt128 earlierAccents)
+    {
+        var accents = FindAccents();
+        var sharesAThird = 3 * UInt128.PopCount(accents & earlierAccents) >= UInt128.PopCount(accents | earlierAccents);
+        var sample = TextEncodings.TakeSample(_file);
+        return sharesAThird || TextEncodings.Show(sample, earlier) == TextEncodings.Show(sample, Encoding);
+    }
 
     internal int GetLine(int position) => Bytes.Span[..position].Count((byte)'\n') + 1;
 

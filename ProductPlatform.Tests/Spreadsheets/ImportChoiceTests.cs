@@ -27,14 +27,11 @@ public sealed class ImportChoiceTests(DashboardFixture dashboard) : IClassFixtur
         Assert.Contains("its encoding is uncertain", first, StringComparison.Ordinal);
         Assert.Equal(302, await ConfirmAsync(owner, first, ("encoding", "windows-1250"), ("meaning-1", Hides)));
 
-        var second = await ImportSteps.PreviewAsync(
-            owner,
-            List("łyżka żółta", polish).Concat(polish.GetBytes($"{_word} żółw;nie\n")).ToArray()
-        );
+        var second = await ImportSteps.PreviewAsync(owner, List("złota świeca", polish));
 
         Assert.Contains("Your choices for the last file", second, StringComparison.Ordinal);
         Assert.Equal(302, await ConfirmAsync(owner, second));
-        Assert.Equal(["łyżka żółta", "szkic łyżka żółta hidden", "żółw hidden"], await ReadAsync());
+        Assert.Equal(["łyżka żółta", "szkic łyżka żółta hidden", "złota świeca", "szkic złota świeca hidden"], await ReadAsync());
         Assert.Contains("data-question", await ImportSteps.PreviewAsync(colleague, List("misa", polish)), StringComparison.Ordinal);
     }
 
