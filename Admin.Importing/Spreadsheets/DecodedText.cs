@@ -58,12 +58,12 @@ public sealed class DecodedText
     public UInt128 FindAccents()
     {
         var accents = UInt128.Zero;
-        for (
-            ReadOnlySpan<byte> rest = _file;
-            rest.IndexOfAnyInRange(FirstAccent, byte.MaxValue) is >= 0 and var index;
-            rest = rest[(index + 1)..]
-        )
-            accents |= UInt128.One << (rest[index] - FirstAccent);
+        foreach (var part in _file)
+        {
+            if (part >= FirstAccent)
+                accents |= UInt128.One << (part - FirstAccent);
+        }
+
         return accents;
     }
 
