@@ -37,7 +37,7 @@ public sealed record ImportLine(int Number, RowOutcome Outcome, ImportedProduct 
     /// <summary>What the user should check. The row is imported anyway.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>The first warning about a value that is left out or guessed. It stops an import whose warnings nobody reads.</summary>
+    /// <summary>The first warning about a value that is left out or guessed. It stops an import without a preview.</summary>
     public string? Doubt { get; init; }
 
     /// <summary>Whether the user can leave out the row, or has done so.</summary>

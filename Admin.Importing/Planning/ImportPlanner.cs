@@ -115,8 +115,8 @@ public sealed class ImportPlanner
 
         if (match is { IsByTitle: true, Product.Content: var before } && CanBeAnotherPiece(before, draft.Content))
         {
-            notes.AddDoubt(
-                T("Only the title matches, and the description changes. If this is another piece, give it another title, or leave it out.")
+            notes.Errors.Add(
+                T("Only the title matches, and the description differs. For another piece, use another title. For the same one, edit the product.")
             );
         }
 

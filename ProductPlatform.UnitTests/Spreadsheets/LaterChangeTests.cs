@@ -108,14 +108,15 @@ public sealed class LaterChangeTests
         );
 
     [Fact]
-    public void A_new_SKU_with_another_description_does_not_replace_a_namesake_unseen()
+    public void A_new_SKU_with_another_description_does_not_replace_a_namesake()
     {
         var chest = Stored(1, "Oak chest");
         chest.Content = ProductMembers.Description.Write(chest.Content, "Oak, 1830");
 
         var plan = Plan("SKU|Title|Description\nN77|Oak chest|Pine, 1950", chest);
 
-        Assert.StartsWith("Only the title matches", plan.Lines[0].Doubt, StringComparison.Ordinal);
+        Assert.Empty(plan.Products);
+        Assert.StartsWith("Only the title matches", Assert.Single(plan.Lines[0].Errors), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -165,7 +165,7 @@ internal sealed class ImportModel(
         {
             var choices = Form.ReadChoices(Request.Form);
             _hasChoices = !choices.IsEmpty;
-            // A program must ask for matches by title, because nobody checks them.
+            // Without a preview, a match by title can't be reviewed, so the request must enable it.
             if (Form is { Apply: true, Previewed: null } && choices.Existing is null)
                 choices = choices.With(ImportChoices.ExistingName, ImportChoices.GetValue(ExistingProducts.UpdateById));
 
