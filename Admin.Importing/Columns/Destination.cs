@@ -39,9 +39,9 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     private static readonly Dictionary<ProductField, Destination> ByField = ProductField.All.ToDictionary(field => field, Create);
 
-    public static readonly Destination Title = Of(ProductField.Title);
-    public static readonly Destination Price = Of(ProductField.Price);
-    public static readonly Destination Reserved = Of(ProductField.Reserved);
+    public static readonly Destination Title = FromField(ProductField.Title);
+    public static readonly Destination Price = FromField(ProductField.Price);
+    public static readonly Destination Reserved = FromField(ProductField.Reserved);
 
     public static readonly IReadOnlyList<Destination> Discounts = [Discount, Percent, Amount, Fraction];
 
@@ -51,19 +51,21 @@ public sealed class Destination(string name, Func<string> getLabel)
     public static readonly IReadOnlyList<Destination> ForDetails =
     [
         Title,
-        .. new ProductField[] { ProductField.Description, ProductField.Image, ProductField.Gallery, ProductField.Category }.Select(Of),
+        .. new ProductField[] { ProductField.Description, ProductField.Image, ProductField.Gallery, ProductField.Category }.Select(
+            FromField
+        ),
         .. new ProductField[] { ProductField.Sku, ProductField.Link, ProductField.Featured }
             .Concat(ProductField.Plain)
-            .Select(Of),
-        Of(ProductField.Likes),
-        Of(ProductField.Id),
+            .Select(FromField),
+        FromField(ProductField.Likes),
+        FromField(ProductField.Id),
     ];
 
     public static readonly IReadOnlyList<Destination> ForPrices =
     [
         Price,
         SalePrice,
-        Of(ProductField.FormerPrice),
+        FromField(ProductField.FormerPrice),
         .. Discounts,
         SaleStart,
         SaleEnd,
@@ -82,7 +84,7 @@ public sealed class Destination(string name, Func<string> getLabel)
     /// <summary>Whether a chosen column joins the other ones of this destination. Otherwise, it replaces them.</summary>
     public bool TakesSeveral { get; private init; }
 
-    public static Destination Of(ProductField field) => ByField[field];
+    public static Destination FromField(ProductField field) => ByField[field];
 
     /// <summary>Returns null unless the user can choose a destination with this name.</summary>
     public static Destination? Find(string name) =>

@@ -30,7 +30,7 @@ public sealed class ColumnMap
         UsesHandlesAsSkus = HandleColumn is { } handle && IsStructure(handle) && format.HasReadableHandles(handle);
         FormerSkuColumn = table.FindColumn(FormerSkuHeadings);
 
-        _columns = ProductField.All.ToDictionary(field => field, field => Uses.GetColumns(Destination.Of(field)));
+        _columns = ProductField.All.ToDictionary(field => field, field => Uses.GetColumns(Destination.FromField(field)));
         _columns[ProductField.Price] = Prices.Price is { } price ? [price] : [];
         HasSkus = Find(ProductField.Sku) is not null;
         if (!HasSkus && UsesHandlesAsSkus)

@@ -15,10 +15,10 @@ internal static class ColumnProposals
         var chosen = choices.Meanings.ToDictionary(choice => choice.Key, choice => Resolve(choice.Key, choice.Value, format.Stock));
         var uses = new ColumnUses(chosen, [.. choices.SwitchedOff]);
         if (choices.Find(ImportChoices.IdsName) == ImportChoices.Own)
-            uses.Propose(Destination.Of(ProductField.Id), table.FindColumn(ProductField.Id.Headings));
+            uses.Propose(Destination.FromField(ProductField.Id), table.FindColumn(ProductField.Id.Headings));
 
         foreach (var field in ProductField.All.Where(field => field != ProductField.SoldOut))
-            uses.Propose(Destination.Of(field), format.FindColumns(field));
+            uses.Propose(Destination.FromField(field), format.FindColumns(field));
 
         uses.Propose(Destination.SalePrice, format.FindSaleColumn());
         if (uses.Find(Destination.SalePrice) is not null)

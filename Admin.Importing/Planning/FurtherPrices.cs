@@ -38,7 +38,7 @@ internal sealed class FurtherPrices(ColumnMap map)
 
         return shares.Average() < 1
             ? [Destination.SalePrice, Destination.Price]
-            : [Destination.Price, Destination.Of(ProductField.FormerPrice)];
+            : [Destination.Price, Destination.FromField(ProductField.FormerPrice)];
     }
 
     /// <summary>Returns 0 for a text, and null if there is nothing to compare. Programs write 0 for no sale price.</summary>

@@ -116,7 +116,9 @@ public sealed class ImportPlanner
         if (match is { IsByTitle: true, Product.Content: var before } && CanBeAnotherPiece(before, draft.Content))
         {
             notes.Errors.Add(
-                T("Only the title matches, and the description differs. For another piece, use another title. For the same one, edit the product.")
+                T(
+                    "Only the title matches, and the description differs. For another piece, use another title. For the same one, edit the product."
+                )
             );
         }
 

@@ -43,7 +43,7 @@ public sealed class PriceRule
         var (regular, sale) = (uses.Find(Destination.Price), uses.Find(Destination.SalePrice));
         Price = regular ?? sale;
         Sale = regular is null ? null : sale;
-        Former = uses.Find(Destination.Of(ProductField.FormerPrice));
+        Former = uses.Find(Destination.FromField(ProductField.FormerPrice));
         _isPriceReduced = regular is null && sale is not null;
         _isFormerRegular =
             Price is not null && (_isPriceReduced || !format.FindCandidates(ProductField.FormerPrice).Contains(Former ?? -1));
