@@ -91,9 +91,9 @@ internal sealed class IndexModel(
         {
             Backup = await backups.ReadAsync(cancellationToken);
             Server = await reports.ReadAsync(cancellationToken);
-            // The backup has a warning of its own.
-            if (Backup is { NeedsAttention: true })
-                Server = Server?.Without("Backup");
+            // The server's report also has the command that ends the problem, which isn't always another backup.
+            if (Backup is { NeedsAttention: true } && Server?.HasProblem("Backup") == true)
+                Backup = null;
         }
 
         if (User.Can(Permissions.ChangeWebhooks))

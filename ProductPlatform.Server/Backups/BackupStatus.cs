@@ -1,5 +1,3 @@
-using ProductPlatform.Server.Platform;
-
 namespace ProductPlatform.Server.Backups;
 
 /// <summary>The outcome of the backups, for <c>status</c>, the alerts and the dashboard's overview (<c>Backups:StatusFile</c>).</summary>
@@ -7,8 +5,14 @@ namespace ProductPlatform.Server.Backups;
 internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
 {
     public const string CopyCommandFailure = "The backup was made, but Server__CopyCommand has not copied it.";
+    public const string PhotoLoss = "The databases are saved, but photos are missing or damaged.";
+
+    public static readonly Remedy PhotoRemedy = Remedy.Repair.For("To bring them back");
 
     private const int MaxProblemLength = 300;
+
+    /// <summary>What ends the problem; null if another backup does. The files of version 1.4.0 don't have it.</summary>
+    public Remedy? Remedy { get; init; }
 
     public static BackupStatus Read()
     {
@@ -23,18 +27,18 @@ internal sealed record BackupStatus(DateTimeOffset? LastGood, string? Problem)
     }
 
     /// <summary>Returns the status after a new backup. A good one ends each earlier problem, except a failed copy command.</summary>
-    /// <param name="pictureLoss">What the backup has found of missing or damaged photos; null if it is a good one.</param>
-    public BackupStatus After(Backup backup, string? pictureLoss)
+    public BackupStatus After(Backup backup, bool lacksPhotos)
     {
-        if (pictureLoss is not null)
-            return this with { Problem = pictureLoss };
+        if (lacksPhotos)
+            return new(LastGood, PhotoLoss) { Remedy = PhotoRemedy };
 
         var hasCopyFailed = Problem?.StartsWith(CopyCommandFailure, StringComparison.Ordinal) == true;
         return new(backup.Time, hasCopyFailed ? Problem : null);
     }
 
-    /// <summary>Whether the problem names <c>repair</c>, because another backup wouldn't end it.</summary>
-    public bool NeedsRepair() => Problem?.Contains(InstalledPlatform.Repair, StringComparison.Ordinal) == true;
+    /// <summary>Returns the status after an attempt that has failed.</summary>
+    public BackupStatus After(Exception failure) =>
+        failure is RemedyException known ? new(LastGood, known.Problem) { Remedy = known.Remedy } : new(LastGood, failure.Message);
 
     public void Save()
     {

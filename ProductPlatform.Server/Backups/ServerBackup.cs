@@ -12,7 +12,7 @@ internal static class ServerBackup
         UnfinishedRestore.Refuse();
         var database = await DatabaseCheck.ExamineAsync(platform.Settings, readsAllRows: false, cancellationToken);
         if (database.State is DatabaseState.Empty or DatabaseState.DamagedFiles)
-            throw new OperationException($"The databases cannot be saved.\n{database.Describe(platform.Settings)}");
+            throw Explain("The databases cannot be saved.", database, platform.Settings);
 
         try
         {
@@ -23,7 +23,7 @@ internal static class ServerBackup
             database = await DatabaseCheck.ExamineAsync(platform.Settings, readsAllRows: true, cancellationToken);
             if (database.State == DatabaseState.Working)
                 throw;
-            throw new OperationException($"{exception.Message}\n{database.Describe(platform.Settings)}", exception);
+            throw Explain(exception.Message, database, platform.Settings, exception);
         }
     }
 
@@ -33,7 +33,7 @@ internal static class ServerBackup
         platform.RefuseLinkedPictures();
         var writer = new BackupWriter(platform, platform.Options.BackupFolder, Console.Error, TimeProvider.System);
         var backup = await writer.CreateAsync(BackupSecrets.Collect(platform.Settings), cancellationToken);
-        BackupStatus.Read().After(backup, PictureLoss.Describe(platform, backup, backup.ReadInventory())).Save();
+        BackupStatus.Read().After(backup, lacksPhotos: PictureLoss.Describe(platform, backup, backup.ReadInventory()) is not null).Save();
         return backup;
     }
 
@@ -49,9 +49,18 @@ internal static class ServerBackup
         }
         catch (OperationException exception)
         {
-            (BackupStatus.Read() with { Problem = exception.Message }).Save();
+            BackupStatus.Read().After(exception).Save();
             Console.WriteLine($"  Warning: {exception.Message}");
             return null;
         }
     }
+
+    /// <summary>A stored restore could outlast the damage, and would then discard data. <c>repair</c> examines the databases again.</summary>
+    private static RemedyException Explain(string failure, DatabaseCondition database, SettingsFile settings, Exception? cause = null) =>
+        new(
+            $"{failure}\n{database.Describe(settings)}",
+            $"{database.Cause} {failure.Split('\n')[0]}",
+            Remedy.Repair.For("To correct that, or to learn which restore is needed"),
+            cause
+        );
 }

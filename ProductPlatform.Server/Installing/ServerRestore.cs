@@ -53,7 +53,7 @@ internal static class ServerRestore
         }
         catch (OperationException exception) when (File.Exists(platform.RestoreMarker))
         {
-            throw new OperationException($"{exception.Message}\nThe restore is unfinished. {UnfinishedRestore.Advice}", exception);
+            throw new OperationException($"{exception.Message}\nThe restore is unfinished. {UnfinishedRestore.Advise()}", exception);
         }
 
         File.Delete(Paths.UpgradeMarker);

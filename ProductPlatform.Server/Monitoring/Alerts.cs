@@ -27,7 +27,7 @@ internal static class Alerts
             await Heartbeat.SendAsync(StatusReport.ReadOptions(platform).Options, cancellationToken);
 
         // A failed mail is no reason for another one.
-        await MailAsync(platform, findings.FindAll(finding => finding.Subject != "Alerts"), cancellationToken);
+        await MailAsync(platform, findings.FindAll(finding => finding.Subject != AlertStatus.Subject), cancellationToken);
         return 0;
     }
 

@@ -6,9 +6,7 @@ namespace ProductPlatform.Server.Monitoring;
 /// <summary>The lines of <c>status</c> about the backups and their copies.</summary>
 internal static class BackupFindings
 {
-    private const string Remedy = "Run: sudo productplatform backup";
-    private const string SetCommand = "sudo productplatform copies set <repository>";
-
+    private static readonly Remedy SetCopies = new("sudo productplatform copies set <repository>");
     private static readonly TimeSpan MaxAge = TimeSpan.FromHours(36);
     private static readonly TimeSpan MaxCheckAge = TimeSpan.FromDays(21);
 
@@ -16,14 +14,14 @@ internal static class BackupFindings
     {
         const string subject = "Backup";
         if (status is { LastGood: null, Problem: null } && isInstalling)
-            return new(subject, "The running command makes the first one.");
+            return Finding.Ok(subject, "The running command makes the first one.");
 
         var last = Describe(now - status.LastGood, options.BackupFolder);
-        if (status.NeedsRepair())
-            return new(subject, $"Last good one: {last}. {status.Problem}", Alert.Backup);
-        return status.Problem is null && now - status.LastGood < MaxAge
-            ? new(subject, last)
-            : new(subject, $"{status.Problem ?? "No recent backup."} Last good one: {last}. {Remedy}", Alert.Backup);
+        if (status.Problem is null && now - status.LastGood < MaxAge)
+            return Finding.Ok(subject, last);
+
+        var problem = (status.Problem ?? "No recent backup").TrimEnd('.');
+        return Finding.Problem(subject, $"{problem}. Last good one: {last}.", Alert.Backup, status.Remedy ?? Remedy.Backup);
     }
 
     public static Finding DescribeCopy(ServerOptions options, DateTimeOffset now)
@@ -34,7 +32,7 @@ internal static class BackupFindings
         }
         catch (OperationException exception)
         {
-            return new("Copy", exception.Message, Alert.Copy);
+            return Finding.Problem("Copy", exception.Message, Alert.Copy, SetCopies.After("If you delete it, note its password first"));
         }
     }
 
@@ -43,22 +41,27 @@ internal static class BackupFindings
     {
         const string subject = "Copy";
         if (settings is { WaitsFor: { } host })
-            return Note($"None until {host} leads to this server. The next backup after that is copied.");
+        {
+            var remedy = Remedy.Backup.After("If this is the real shop, point that name here, wait for its certificate");
+            return Finding.Note(subject, $"None until {host} leads to this server.", remedy);
+        }
+
         if (settings is null && string.IsNullOrEmpty(options.CopyCommand))
-            return Note($"None. The backups would be lost with this server. If this is the real shop, run: {SetCommand}");
+            return Finding.Note(subject, "None. The backups would be lost with this server.", SetCopies.For("If this is the real shop"));
         if (settings is null)
         {
             // A failure of the command counts as one of the backup.
             return status.LastCommand is { } copied
-                ? new(subject, $"{DescribeAge(now - copied)} by Server__CopyCommand")
-                : Note($"Server__CopyCommand has made none yet. {Remedy}");
+                ? Finding.Ok(subject, $"{DescribeAge(now - copied)} by Server__CopyCommand")
+                : Finding.Note(subject, "Server__CopyCommand has made none yet.", Remedy.Backup);
         }
 
         var last = Describe(now - status.LastCopy, settings.Keys.Repository);
         if (status.IsDamaged)
         {
             var damage = $"The copies have failed their check. {status.Problem}".TrimEnd();
-            return new(subject, $"{damage} Last copy: {last}. With a new folder, run: {SetCommand}", Alert.Copy);
+            var remedy = SetCopies.After($"'{Remedy.Backup.Command}' checks all of them again. If that fails too, choose a new folder");
+            return Finding.Problem(subject, $"{damage} Last copy: {last}.", Alert.Copy, remedy);
         }
 
         var problem = status switch
@@ -69,10 +72,14 @@ internal static class BackupFindings
             _ => null,
         };
         if (problem is not null)
-            return new(subject, $"{problem} Last copy: {last}. {Remedy} (for another key or place: {SetCommand})", Alert.Copy);
-        return settings.IsOnSameDisk ? Note($"{last}, which is on the disk of the backups. Run: {SetCommand}") : new(subject, last);
+        {
+            var remedy = Remedy.Backup.For($"For another key or place, use '{SetCopies.Command}'. Otherwise");
+            return Finding.Problem(subject, $"{problem} Last copy: {last}.", Alert.Copy, remedy);
+        }
 
-        static Finding Note(string text) => new(subject, text) { IsNote = true };
+        return settings.IsOnSameDisk
+            ? Finding.Note(subject, $"{last}, which is on the disk of the backups.", SetCopies.After("Choose a place outside this server"))
+            : Finding.Ok(subject, last);
     }
 
     private static string Describe(TimeSpan? age, string place) => age is { } known ? $"{DescribeAge(known)} in {place}" : "none";

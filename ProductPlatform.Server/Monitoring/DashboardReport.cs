@@ -32,7 +32,7 @@ internal static class DashboardReport
             Time = TimeProvider.System.GetUtcNow(),
             LastCopy = copies.LastCopy ?? copies.LastCommand,
             Findings = findings
-                .Where(finding => finding.Alert is not null || finding.IsNote)
+                .Where(finding => finding.Remedy is not null)
                 .Select(finding => new
                 {
                     finding.Subject,

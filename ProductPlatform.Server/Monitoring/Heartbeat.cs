@@ -3,6 +3,8 @@ namespace ProductPlatform.Server.Monitoring;
 /// <summary>Tells an outside service that all is well. That service warns the owner when the requests stop, as those of a dead machine do.</summary>
 internal static class Heartbeat
 {
+    private const string Subject = "Heartbeat";
+
     /// <summary>Has the reason while the requests fail.</summary>
     private const string FailureFile = $"{Paths.Runtime}/heartbeat-failure";
 
@@ -20,15 +22,21 @@ internal static class Heartbeat
     /// <summary>A failure is only a note, because a problem would stop the requests.</summary>
     public static Finding Describe(ServerOptions options, bool hasProblem)
     {
-        const string subject = "Heartbeat";
         if (string.IsNullOrEmpty(options.HeartbeatUrl))
-            return new(subject, "off; with Server__HeartbeatUrl, an outside service reports a dead server");
+            return Finding.Ok(Subject, "off; with Server__HeartbeatUrl, an outside service reports a dead server");
         if (hasProblem)
-            return new(subject, "NOT sent until the problems are solved, so that your monitor warns you");
+            return Finding.Ok(Subject, "NOT sent until the problems are solved, so that your monitor warns you");
         return Files.Read(FailureFile) is [_, ..] reason
-            ? new(subject, $"The request has failed ({reason}). Check Server__HeartbeatUrl in {Paths.Settings}.") { IsNote = true }
-            : new(subject, "sent each minute while all is well");
+            ? DescribeFailure(reason)
+            : Finding.Ok(Subject, "sent each minute while all is well");
     }
+
+    internal static Finding DescribeFailure(string reason) =>
+        Finding.Note(
+            Subject,
+            $"The request has failed ({reason}).",
+            new Remedy("sudo productplatform watch").After($"Check Server__HeartbeatUrl in {Paths.Settings}")
+        );
 
     /// <returns>The reason of a failure, without the path of the address, which is a secret. Null after a success.</returns>
     internal static async Task<string?> RequestAsync(string address, CancellationToken cancellationToken)

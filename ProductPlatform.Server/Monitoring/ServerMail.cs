@@ -18,6 +18,8 @@ internal static class ServerMail
             throw new OperationException($"Set Smtp__Host, Smtp__User, Smtp__Password and Smtp__From in {Paths.Settings} first.");
 
         await SendAsync(settings, site.Email, $"{site.Host}: test mail", "The alerts of your shop reach this address.", cancellationToken);
+        // This ends the problem in 'status', and the next check sends the alerts that wait.
+        (AlertState.Read() with { Failure = null }).Save();
         Console.WriteLine($"The mail server has accepted a mail to {site.Email}. If it doesn't arrive, look in the spam folder.");
         return 0;
     }

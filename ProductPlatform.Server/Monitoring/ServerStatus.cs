@@ -8,7 +8,6 @@ namespace ProductPlatform.Server.Monitoring;
 internal static class ServerStatus
 {
     private const string Subject = "Servers";
-    private const string Remedy = "Run: sudo productplatform repair";
 
     /// <param name="failures">The failures of the services. Only if there are any is the broker asked, which takes seconds.</param>
     public static async Task<Finding> DescribeAsync(
@@ -28,26 +27,26 @@ internal static class ServerStatus
         if (database.State != DatabaseState.Working && !isRestoring)
         {
             var list = stopped is [] ? "" : $"Not running: {Join(stopped)}. ";
-            return new(Subject, list + database.Describe(platform.Settings), Alert.Outage);
+            return Finding.Problem(Subject, list + database.Cause, Alert.Outage, database.FindRemedy(platform.Settings));
         }
 
         if (stopped.Count > 0)
         {
-            var cause = stopped.Contains(LocalBroker.Unit) && BrokerLog.FindCause() is { } found ? $"{found} " : "";
-            return new(Subject, $"Not running: {Join(stopped)}. {cause}{Remedy}", Alert.Outage);
+            var cause = stopped.Contains(LocalBroker.Unit) && BrokerLog.FindCause() is { } found ? $" {found}" : "";
+            return Finding.Problem(Subject, $"Not running: {Join(stopped)}.{cause}", Alert.Outage, Remedy.Repair);
         }
 
         if (failures.Count > 0 && LocalBroker.IsManaged(platform.Settings))
         {
             if (await LocalBroker.LacksDefinitionsAsync(cancellationToken))
-                return new(Subject, $"RabbitMQ has lost its data, with the account of the shop. {Remedy}", Alert.Outage);
+                return Finding.Problem(Subject, "RabbitMQ has lost its data, with the account of the shop.", Alert.Outage, Remedy.Repair);
             if (await LocalBroker.HasDownQueuesAsync(cancellationToken))
-                return new(Subject, $"RabbitMQ runs, but its queues don't. {Remedy}", Alert.Outage);
+                return Finding.Problem(Subject, "RabbitMQ runs, but its queues don't.", Alert.Outage, Remedy.Repair);
             if (await BrokerCheck.RefusesAllAsync(platform.Settings, failures, cancellationToken))
-                return new(Subject, $"RabbitMQ runs, but no service can connect to it. {Remedy}", Alert.Degraded);
+                return Finding.Problem(Subject, "RabbitMQ runs, but no service can connect to it.", Alert.Degraded, Remedy.Repair);
         }
 
-        return new(Subject, units.Count > 0 ? $"running: {Join(units)}" : "on other machines");
+        return Finding.Ok(Subject, units.Count > 0 ? $"running: {Join(units)}" : "on other machines");
     }
 
     private static string Join(IEnumerable<string> units) => string.Join(", ", units.Select(Path.GetFileNameWithoutExtension));

@@ -9,16 +9,13 @@ internal static class SettingsStatus
 
     public static Finding Describe(SettingsFile settings)
     {
+        var correction = Remedy.Restart.After($"Correct {Paths.Settings}");
         if (SettingsCheck.FindKnownProblems(settings) is [var first, ..])
-        {
-            var remedy = $"Correct {Paths.Settings}, and run: sudo productplatform restart";
-            return new(Subject, $"{first} The services use the last working settings. {remedy}", Alert.Degraded);
-        }
-
+            return Finding.Problem(Subject, $"{first} The services use the last working settings.", Alert.Degraded, correction);
         if (WorkingSettings.DifferFrom(settings))
-            return new(Subject, $"{Paths.Settings} has changed. To apply it, run: sudo productplatform restart") { IsNote = true };
+            return Finding.Note(Subject, $"{Paths.Settings} has changed.", Remedy.Restart.For("To apply it"));
         return SettingsVerdict.Find(settings) is { Warnings: [_, ..] warnings }
-            ? new(Subject, $"{Paths.Settings}: {string.Join(' ', warnings)}") { IsNote = true }
-            : new(Subject, Paths.Settings);
+            ? Finding.Note(Subject, string.Join(' ', warnings), correction)
+            : Finding.Ok(Subject, Paths.Settings);
     }
 }

@@ -1,5 +1,5 @@
+using ProductPlatform.Server.Backups;
 using ProductPlatform.Server.OffSite;
-using ProductPlatform.Server.Platform;
 
 namespace ProductPlatform.Server.Monitoring;
 
@@ -13,35 +13,34 @@ internal static class ShopFindings
         const string subject = "Photos";
         if (inventory is null)
         {
-            const string advice = "They could not be checked. For the reason, run: sudo productplatform admin-worker inventory";
-            return new(subject, advice) { IsNote = true };
+            var check = Remedy.Status.After("Remove the cause that 'sudo productplatform admin-worker inventory' names");
+            return Finding.Note(subject, "They could not be checked.", check);
         }
 
         var lost = inventory.ListLost();
         var count = lost.Select(picture => picture.Name).Union(damaged).Count();
         if (count == 0)
-            return new(subject, $"{inventory.Pictures} in {folder}");
+            return Finding.Ok(subject, $"{inventory.Pictures} in {folder}");
 
-        const string remedy = $"Check that its disk is mounted. To bring them back, run: {InstalledPlatform.Repair}";
+        const string steps = "Check that its disk is mounted, and upload again those that no backup has.";
         var uses = lost is [] ? "" : $"{inventory.DescribeUses()} ";
-        return new(subject, $"Missing or damaged in {folder}: {count}. {uses}{remedy}", Alert.Photos);
+        return Finding.Problem(subject, $"Missing or damaged in {folder}: {count}. {uses}{steps}", Alert.Photos, BackupStatus.PhotoRemedy);
     }
 
     public static Finding DescribeReplacement()
     {
         const string subject = "Live shop";
-        const string effect =
-            "This one sends no heartbeat, copies, webhooks or weekly mails. Turn it off. "
-            + $"If it is the real shop, run: sudo productplatform {LiveShop.ConfirmCommand}";
+        const string effect = "sends no heartbeat, copies, webhooks or weekly mails.";
         try
         {
             var successor = LiveShop.ReadSuccessor();
             var server = $"The server {successor?.Series} has replaced this one on {successor?.Since.UtcDateTime:yyyy-MM-dd HH:mm} UTC.";
-            return new(subject, $"{server} {effect}", Alert.Replaced);
+            return Finding.Problem(subject, $"{server} This one {effect} Turn it off.", Alert.Replaced, LiveShop.Confirmation);
         }
         catch (OperationException exception)
         {
-            return new(subject, $"{exception.Message} {effect}", Alert.Replaced);
+            // confirm-live reads the same file. If it is deleted, the next check finds the successor again.
+            return Finding.Problem(subject, $"This server {effect} {exception.Message}", Alert.Replaced, Remedy.Status.For("Afterward"));
         }
     }
 }

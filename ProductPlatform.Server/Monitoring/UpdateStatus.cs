@@ -21,28 +21,26 @@ internal static class UpdateStatus
             _ => $"built {days} days ago",
         };
         var text = $"{age}, with .NET {runtime}";
-        return days <= MaxDays
-            ? new("Programs", text)
-            : new("Programs", $"{text}. For its security fixes, install the newest .NET 11 SDK, build again, and upgrade.")
-            {
-                IsNote = true,
-            };
+        var upgrade = new Remedy("sudo productplatform upgrade <archive>").After(
+            "For its security fixes, build an archive with the newest .NET 11 SDK"
+        );
+        return days <= MaxDays ? Finding.Ok("Programs", text) : Finding.Note("Programs", $"{text}.", upgrade);
     }
 
     public static async Task<Finding> DescribeSystemAsync(CancellationToken cancellationToken) =>
         await FindRemedyAsync(cancellationToken) is { } remedy
-            ? new("System", $"Automatic updates are off. {remedy}") { IsNote = true }
-            : new("System", "automatic updates are on");
+            ? Finding.Note("System", "Automatic updates are off.", remedy)
+            : Finding.Ok("System", "automatic updates are on");
 
-    private static async Task<string?> FindRemedyAsync(CancellationToken cancellationToken)
+    private static async Task<Remedy?> FindRemedyAsync(CancellationToken cancellationToken)
     {
         if (!await Packages.IsInstalledAsync(Package, cancellationToken))
-            return $"Run: sudo apt-get install --yes {Package}";
+            return new($"sudo apt-get install --yes {Package}");
         if (await ReadAsync("Enable") is "0")
-            return "Remove APT::Periodic::Enable from the files in /etc/apt/apt.conf.d.";
+            return Remedy.Status.After("Remove APT::Periodic::Enable from the files in /etc/apt/apt.conf.d");
         if (await ReadAsync("Unattended-Upgrade") is "" or "0" || await ReadAsync("Update-Package-Lists") is "" or "0")
-            return $"Run: sudo cp /usr/share/{Package}/20auto-upgrades /etc/apt/apt.conf.d/";
-        return await Systemd.IsActiveAsync(Timer, cancellationToken) ? null : $"Run: sudo systemctl enable --now apt-daily.timer {Timer}";
+            return new($"sudo cp /usr/share/{Package}/20auto-upgrades /etc/apt/apt.conf.d/");
+        return await Systemd.IsActiveAsync(Timer, cancellationToken) ? null : new($"sudo systemctl enable --now apt-daily.timer {Timer}");
 
         async Task<string> ReadAsync(string key) =>
             await Tool.Create("apt-config", "dump", "--format=%v", $"APT::Periodic::{key}").TryRunAsync(cancellationToken) ?? "";

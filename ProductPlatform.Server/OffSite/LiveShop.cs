@@ -10,8 +10,9 @@ internal static class LiveShop
 {
     public const string ConfirmCommand = "confirm-live";
 
-    public const string Refusal =
-        $"Another server has replaced this one. If this is the real shop, run: sudo productplatform {ConfirmCommand}";
+    public static readonly Remedy Confirmation = new Remedy("sudo productplatform confirm-live").For("If this is the real shop");
+
+    public static readonly string Refusal = $"Another server has replaced this one. {Confirmation}";
 
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
     private static readonly TimeSpan IntervalAfterFailure = TimeSpan.FromMinutes(5);

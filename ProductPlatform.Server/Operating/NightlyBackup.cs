@@ -23,7 +23,9 @@ internal static class NightlyBackup
             {
                 // If the comparison has failed, its repetition has the reason.
                 var inventory = backup.ReadInventory() ?? await Inventory.TakeAsync(platform, cancellationToken);
-                PictureLoss.Check(platform, backup, inventory);
+                if (PictureLoss.Describe(platform, backup, inventory) is { } loss)
+                    throw new RemedyException(loss, BackupStatus.PhotoLoss, BackupStatus.PhotoRemedy);
+
                 // A refused file can be an attempt to keep the backups longer.
                 mayDelete = !platform.HasRefusedFile;
                 if (mayDelete)
@@ -41,7 +43,7 @@ internal static class NightlyBackup
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
             // Catch everything: the owner must learn of every failure.
-            (BackupStatus.Read() with { Problem = exception.Message }).Save();
+            BackupStatus.Read().After(exception).Save();
             throw;
         }
         finally

@@ -39,21 +39,22 @@ internal static class Repair
         await platform.RunAsync(Service.AdminWorker, ["resync"], cancellationToken);
         Progress.Step("Comparing the likes");
         var likes = await platform.ReconcileAsync(cancellationToken);
-        await RepairPhotosAsync(platform, cancellationToken);
+        // Only a new backup ends the warning about a failed one.
+        if (await RepairPhotosAsync(platform, cancellationToken) || BackupStatus.Read().Remedy is not null)
+            await ServerBackup.TryCreateAsync(platform, cancellationToken);
         Progress.End();
 
         Console.WriteLine($"The shop and the dashboard agree. Products: {likes.Products}. Likes: {likes.Likes}.");
         RepairNotes.Complete();
     }
 
-    private static async Task RepairPhotosAsync(InstalledPlatform platform, CancellationToken cancellationToken)
+    /// <returns>Whether a photo has returned.</returns>
+    private static Task<bool> RepairPhotosAsync(InstalledPlatform platform, CancellationToken cancellationToken)
     {
         Progress.Step("Checking the photos");
         var folder = platform.Options.BackupFolder;
         var repair = new PictureRepair(platform, folder, Console.Out) { SearchPicturesAsync = SearchCopiesAsync };
-        // The owner can also have uploaded the photos that the latest backup has reported.
-        if (await repair.RunAsync(cancellationToken) || BackupStatus.Read().NeedsRepair())
-            await ServerBackup.TryCreateAsync(platform, cancellationToken);
+        return repair.RunAsync(cancellationToken);
 
         Task SearchCopiesAsync(PictureSearch search, CancellationToken token) =>
             search.Missing.Count > 0 && OffSiteSettings.Find() is { } copies

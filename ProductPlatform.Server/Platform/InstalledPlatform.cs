@@ -6,7 +6,6 @@ namespace ProductPlatform.Server.Platform;
 internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFile Settings) : IPlatform
 {
     public const string User = "productplatform";
-    public const string Repair = "sudo productplatform repair";
 
     public string? PictureFolder => Settings["Pictures__Bucket"] is null ? Settings["Pictures__Folder"] : null;
 
@@ -19,7 +18,7 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public string CommandPrefix => PrintedCommands.ServerPrefix;
 
-    public string RepairCommand => Repair;
+    public string RepairCommand => Remedy.Repair.Command;
 
     public ServerOptions Options => Settings.Bind<ServerOptions>(ServerOptions.SectionName);
 

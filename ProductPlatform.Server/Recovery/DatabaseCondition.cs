@@ -29,22 +29,27 @@ internal enum DatabaseState
 internal sealed record DatabaseCondition(DatabaseState State, string Cause = "")
 {
     /// <param name="backup">The backup that the owner has chosen. The default is the latest with data.</param>
-    public string Describe(SettingsFile settings, string? backup = null) =>
+    public string Describe(SettingsFile settings, string? backup = null) => $"{Cause} {FindRemedy(settings, backup)}";
+
+    /// <inheritdoc cref="Describe"/>
+    public Remedy FindRemedy(SettingsFile settings, string? backup = null) =>
         State switch
         {
-            DatabaseState.Stopped or DatabaseState.NoAccess => $"{Cause} Run: sudo productplatform repair",
-            DatabaseState.Empty => $"{Cause} {AdviseRestore(settings, backup, "--replace")}",
-            DatabaseState.DamagedFiles when !LocalDatabase.IsOwn(settings) =>
-                $"{Cause} It was installed before the shop, so no command replaces its files. "
-                    + "Make it start, with or without its data, and run: sudo productplatform repair",
-            _ => $"{Cause} {AdviseRestore(settings, backup, "--replace --no-backup")}",
+            DatabaseState.Stopped or DatabaseState.NoAccess => Remedy.Repair,
+            DatabaseState.Empty => AdviseRestore(settings, backup, "--replace"),
+            DatabaseState.DamagedFiles when !LocalDatabase.IsOwn(settings) => Remedy.Repair.After(
+                "It was installed before the shop, so no command replaces its files. Make it start, with or without its data"
+            ),
+            _ => AdviseRestore(settings, backup, "--replace --no-backup"),
         };
 
-    private static string AdviseRestore(SettingsFile settings, string? backup, string options)
+    private static Remedy AdviseRestore(SettingsFile settings, string? backup, string options)
     {
         var folder = settings["Server__BackupFolder"] ?? Paths.Backups;
         return (backup ?? UnfinishedRestore.FindSource() ?? Backup.List(folder).FindLast(saved => saved.HasTables())?.Folder) is { } source
-            ? $"To continue with the data of a backup, run: sudo productplatform restore {PrintedCommands.Quote(source)} {options}"
-            : $"{folder} has no usable backup. Copy one into it, and run: sudo productplatform status";
+            ? new Remedy($"sudo productplatform restore {PrintedCommands.Quote(source)} {options}").For(
+                "To continue with the data of a backup"
+            )
+            : Remedy.Status.After($"{folder} has no usable backup. Copy one into it");
     }
 }

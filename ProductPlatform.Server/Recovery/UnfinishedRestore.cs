@@ -8,11 +8,14 @@ internal static class UnfinishedRestore
     /// <summary>Has the folder of the backup that the last restore has read.</summary>
     private const string SourceFile = $"{Paths.State}/restore-source";
 
-    public static string Advice =>
-        $"""
-            Repeat it: sudo productplatform restore {(FindSource() is { } folder ? PrintedCommands.Quote(folder) : "<backup>")} --replace
-            (Without the backup, 'sudo productplatform repair' ends it.)
-            """;
+    public static Remedy FindRemedy() =>
+        FindSource() is { } folder
+            ? new Remedy($"sudo productplatform restore {PrintedCommands.Quote(folder)} --replace").For("To repeat it")
+            : Remedy.Repair.For("Its backup is gone. To end it");
+
+    /// <summary>Returns the remedy, and the way out if the repetition fails too.</summary>
+    public static string Advise() =>
+        FindSource() is null ? $"{FindRemedy()}" : $"{FindRemedy()}\n(Without the backup, '{Remedy.Repair.Command}' ends it.)";
 
     public static void Record(Backup backup) => AtomicFile.Write(SourceFile, backup.Folder);
 
@@ -22,7 +25,8 @@ internal static class UnfinishedRestore
 
     public static void Refuse()
     {
+        const string problem = "A restore was interrupted, so the data is incomplete.";
         if (File.Exists(Paths.RestoreMarker))
-            throw new OperationException($"A restore was interrupted, so the data is incomplete. {Advice}");
+            throw new RemedyException($"{problem} {Advise()}", problem, Remedy.Backup.After("Repeat or end the restore"));
     }
 }

@@ -17,8 +17,8 @@ public sealed class BackupAdviceTests
     {
         var good = new BackupStatus(Night, Problem: null);
 
-        var lost = good.After(BackupAfter(hours: 1), "Photos are missing. To bring them back, run: sudo productplatform repair");
-        var repaired = lost.After(BackupAfter(hours: 2), pictureLoss: null);
+        var lost = good.After(BackupAfter(hours: 1), lacksPhotos: true);
+        var repaired = lost.After(BackupAfter(hours: 2), lacksPhotos: false);
 
         Assert.Equal(Night, lost.LastGood);
         Assert.Equal("productplatform repair", Advice.FindCommand(Describe(lost).Text));
@@ -29,7 +29,7 @@ public sealed class BackupAdviceTests
     [Fact]
     public void A_backup_that_is_not_copied_does_not_end_a_failure_of_the_copy_command()
     {
-        var status = new BackupStatus(Night, BackupStatus.CopyCommandFailure).After(BackupAfter(hours: 1), pictureLoss: null);
+        var status = new BackupStatus(Night, BackupStatus.CopyCommandFailure).After(BackupAfter(hours: 1), lacksPhotos: false);
 
         Assert.Equal("productplatform backup", Advice.FindCommand(Describe(status).Text));
     }

@@ -15,9 +15,10 @@ internal static class ReplacementSteps
     /// <summary>The disk loses the photos, and the power fails while a webhook waits.</summary>
     public static async Task LoseServerAsync(TestHost host, PublicShop shop, WebhookReceiver receiver)
     {
+        // A repair sends catalogue.reset, so the webhook is added afterward.
+        await RepairDamagedPhotoAsync(host);
         using var staff = await shop.SignInAsync();
         Assert.Equal(200, await staff.PostStatusAsync("/admin/webhooks/add", ("url", receiver.Url), ("events", "product.created")));
-        await RepairDamagedPhotoAsync(host);
         await host.RunAsync($"mkdir /root/photos && mv {Pictures}/* /root/photos");
         Assert.Matches($"PROBLEM +Photos .*: 1. They belong to product {shop.ProductId} ", await host.FailAsync("productplatform status"));
         Assert.Contains("Some photos are missing", await staff.ReadAsync("/admin"), StringComparison.Ordinal);

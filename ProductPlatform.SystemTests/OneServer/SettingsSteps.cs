@@ -86,6 +86,15 @@ internal static class SettingsSteps
         await host.RunAsync(FindCommand(await host.RunAsync("productplatform status"), "Alerts"));
         Assert.Contains("shop.test: test mail", mail.SentTo(TestNetwork.Email).Select(sent => sent.Subject));
 
+        // The timer would forget a failed mail whose problem has ended. The restart below starts it again.
+        await host.RunAsync(
+            """
+            systemctl stop productplatform-watch.timer productplatform-watch
+            echo '{ "open": {}, "failure": { "time": "2027-01-01T00:00:00Z", "reason": "No answer." } }' >/run/productplatform/open-alerts-2.json
+            """
+        );
+        await host.RunAsync($"{FindCommand(await host.FailAsync("productplatform status"), "Alerts")} && productplatform status");
+
         await host.RunAsync(
             $"""
             productplatform logs main-worker --follow >/root/followed &

@@ -60,6 +60,19 @@ public sealed class ServerReportTests(DashboardFixture dashboard) : IDisposable,
         }
     }
 
+    [Fact]
+    public async Task A_failed_backup_is_shown_once_with_the_command_that_the_server_names()
+    {
+        const string text = "Photos are missing. To bring them back, run: sudo productplatform repair";
+        var statusFile = Path.Combine(_data.Folder, "backup.json");
+        await File.WriteAllTextAsync(statusFile, """{ "lastGood": null, "problem": "Photos are missing." }""");
+        await WriteAsync(minutesAgo: 1, copyHoursAgo: null, ("Backup", text, "backup"));
+        await using var app = dashboard.Start(("ServerReport:File", ReportFile), ("Backups:StatusFile", statusFile));
+        using var administrator = await SignInAsync(app, Permissions.ChangeShop);
+
+        Assert.Equal([$"The nightly backup doesn't work. Backup: {text}"], await ReadAsync(administrator, "#backup, #server-problems li"));
+    }
+
     private static async Task<List<IElement>> SelectAsync(Visitor visitor, string selector, string path = "/admin") =>
         [.. (await new HtmlParser().ParseDocumentAsync(await visitor.ReadAsync(path))).QuerySelectorAll(selector)];
 

@@ -30,6 +30,6 @@ public sealed class ComparisonStateTests
             new(Service.AdminWorker, "consistency", "is degraded (Run resync.)", IsOutage: false),
         ];
 
-        Assert.Matches("^PROBLEM .*Run resync", Assert.Single(StatusReport.DescribeData(failures)).ToString());
+        Assert.Matches("^PROBLEM .*Run resync", Assert.Single(ServiceFindings.DescribeData(failures)).ToString());
     }
 }

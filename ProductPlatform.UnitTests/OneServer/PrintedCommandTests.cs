@@ -13,21 +13,30 @@ public sealed partial class PrintedCommandTests
     [InlineData("docs", "*.md")]
     [InlineData("", "*.md")]
     [InlineData("ProductPlatform.Server", "*.cs")]
+    [InlineData("libraries", "*.cs")]
+    [InlineData("Admin.Api/Dashboard", "*.cs*")]
     public void Each_printed_command_exists_with_its_options(string folder, string pattern)
     {
         var commands = ServerCommands.Create().Subcommands.ToDictionary(command => command.Name);
+        var workerCommands = ListWorkerCommands();
         var depth = folder.Length == 0 ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories;
         var printed = Directory
             .GetFiles(Path.Combine(Repository.Root, folder), pattern, depth)
             .SelectMany(file => Command().Matches(File.ReadAllText(file)))
             .Select(match => (Name: match.Groups["name"].Value, Words: match.Groups["rest"].Value.Split(' ')))
-            .Where(command => !command.Name.EndsWith("-worker", StringComparison.Ordinal))
             .ToList();
 
         Assert.NotEmpty(printed);
         foreach (var (name, words) in printed)
         {
             Assert.Contains(name, commands);
+            if (name.EndsWith("-worker", StringComparison.Ordinal))
+            {
+                if (words is [_, [>= 'a' and <= 'z', ..] word, ..])
+                    Assert.Contains(word.TrimEnd('.', ','), workerCommands);
+                continue;
+            }
+
             var options = commands[name].Options.Select(option => option.Name).ToHashSet();
             Assert.All(words.Where(word => word.StartsWith("--", StringComparison.Ordinal)), word => Assert.Contains(word, options));
         }
@@ -47,6 +56,20 @@ public sealed partial class PrintedCommandTests
         );
     }
 
-    [GeneratedRegex("""sudo (\./)?productplatform (?<name>[a-z][a-z-]*)(?<rest>[^`'"|\n]*)""")]
+    /// <summary>Reads the sources, because this project doesn't build the workers.</summary>
+    private static HashSet<string> ListWorkerCommands() =>
+        [
+            .. ((string[])["Admin.Worker", "Main.Worker", "libraries/ProductPlatform.Workers"])
+                .SelectMany(folder => Directory.GetFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories))
+                .SelectMany(file => Declaration().Matches(File.ReadAllText(file)))
+                .Select(match => match.Groups["name"].Value),
+        ];
+
+    [GeneratedRegex(
+        """(sudo (\./)?productplatform|\{[\w.]*(Command|Server)Prefix\}) (?<name>[a-z][a-z-]*)(?<rest>[^`'"|<\n]*(<[\w]+>[^`'"|<\n]*)*)"""
+    )]
     private static partial Regex Command();
+
+    [GeneratedRegex("""new( Command)?\(\s*"(?<name>[a-z-]+)",""")]
+    private static partial Regex Declaration();
 }

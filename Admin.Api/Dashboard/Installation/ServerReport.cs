@@ -49,5 +49,5 @@ internal sealed record ServerReport(TimeSpan? CopyAge, IReadOnlyList<ServerFindi
 
     internal string CopySummary => CopyAge is { } age ? T("Last copy: {0}", BackupStatus.Describe(age)) : T("No copy in another place");
 
-    internal ServerReport Without(string subject) => this with { Findings = [.. Findings.Where(finding => finding.Subject != subject)] };
+    internal bool HasProblem(string subject) => Problems.Any(finding => finding.Subject == subject);
 }
