@@ -1,3 +1,4 @@
+using Admin.Application.Archives;
 using Admin.Application.Lists;
 using Admin.Application.Products;
 using Admin.Application.Products.Bulk;
@@ -24,5 +25,9 @@ public static class CatalogueExtensions
         builder.Services.AddScoped<SampleOperations>();
         builder.Services.AddScoped<ExportOperations>();
         builder.Services.AddScoped<FilterOperations>();
+        builder.Services.AddScoped<ArchiveDownloads>();
+        builder.Services.AddScoped<ArchiveUploads>();
+        builder.Services.AddScoped<ArchivePlanner>();
+        builder.Services.AddScoped<ArchiveImports>();
     }
 }

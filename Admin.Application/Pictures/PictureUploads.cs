@@ -28,25 +28,43 @@ public sealed class PictureUploads(
         await PictureLimits.CheckLengthAsync(file, cancellationToken);
         file.Position = 0;
         var name = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellationToken))[..PictureName.Length];
+        var stored = await AddAsync(
+            name,
+            await converter.ConvertAsync(file, cancellationToken),
+            actor,
+            keepsIntactFiles: false,
+            cancellationToken
+        );
+        if (!string.IsNullOrWhiteSpace(fileName))
+        {
+            await pictures.AddFileNameAsync(name, fileName, cancellationToken);
+        }
+
+        return stored;
+    }
+
+    /// <param name="keepsIntactFiles">True if the name isn't known to be the hash of this picture.</param>
+    /// <exception cref="PictureException">The storage has failed.</exception>
+    internal async Task<StoredPicture> AddAsync(
+        string name,
+        ConvertedPicture picture,
+        string actor,
+        bool keepsIntactFiles,
+        CancellationToken cancellationToken
+    )
+    {
         try
         {
-            var picture = await converter.ConvertAsync(file, cancellationToken);
             var size = picture.Large.Length + picture.Medium.Length + picture.Small.Length + picture.Preview.Length;
-            var stored = await pictures.AddAsync(
+            return await pictures.AddAsync(
                 name,
                 picture.Width,
                 picture.Height,
                 size,
                 actor,
-                isNew => SaveFilesAsync(name, picture, isNew),
+                isNew => SaveFilesAsync(name, picture, isNew, keepsIntactFiles),
                 cancellationToken
             );
-            if (!string.IsNullOrWhiteSpace(fileName))
-            {
-                await pictures.AddFileNameAsync(name, fileName, cancellationToken);
-            }
-
-            return stored;
         }
         catch (PictureStorageException exception)
         {
@@ -73,7 +91,7 @@ public sealed class PictureUploads(
     }
 
     /// <summary>If a file can't be stored, it deletes those of a new picture, because the clean-up finds only pictures with a row.</summary>
-    private async Task SaveFilesAsync(string name, ConvertedPicture picture, bool isNew)
+    private async Task SaveFilesAsync(string name, ConvertedPicture picture, bool isNew, bool keepsIntactFiles)
     {
         (string Name, byte[] Content)[] files =
         [
@@ -87,6 +105,9 @@ public sealed class PictureUploads(
         {
             foreach (var file in files)
             {
+                if (keepsIntactFiles && await IsIntactAsync(file.Name))
+                    continue;
+
                 // The storage has a deadline of its own. A client that leaves must not stop the work between two files.
                 await storage.SaveAsync(file.Name, file.Content, CancellationToken.None);
                 added.Push(file.Name);
@@ -98,6 +119,17 @@ public sealed class PictureUploads(
                 await storage.DeleteAsync(file, CancellationToken.None);
             throw;
         }
+    }
+
+    private async Task<bool> IsIntactAsync(string file)
+    {
+        await using var stream = await storage.OpenAsync(file, CancellationToken.None);
+        if (stream is not { Length: <= ConvertedFile.MaxBytes })
+            return false;
+
+        var content = new byte[stream.Length];
+        await stream.ReadExactlyAsync(content, CancellationToken.None);
+        return ConvertedFile.Read(file, content) is not null;
     }
 
     private string GetFileAddress(string file) => PictureAddresses.Create(storefront.Value.Address, file);

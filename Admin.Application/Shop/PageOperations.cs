@@ -5,7 +5,11 @@ namespace Admin.Application.Shop;
 
 /// <param name="SeenVersion">The version that the actor has edited.</param>
 /// <param name="Content">Null deletes the page.</param>
-public sealed record PageEdit(long SeenVersion, TextPage? Content);
+public sealed record PageEdit(long SeenVersion, TextPage? Content)
+{
+    /// <summary>Further addresses that lead to the page.</summary>
+    public IReadOnlyList<string> FormerSlugs { get; init; } = [];
+}
 
 /// <summary>Adds, changes, orders, deletes and restores the text pages of the shop.</summary>
 public sealed class PageOperations(AdminDbContext db, ShopStore shop, PageStore pages, AuditLog audit)
@@ -77,6 +81,7 @@ public sealed class PageOperations(AdminDbContext db, ShopStore shop, PageStore 
             id,
             edit.SeenVersion,
             edit.Content,
+            edit.FormerSlugs,
             previous => audit.AddShopChange(actor, ShopAudit.DescribeChange(previous, edit.Content)),
             cancellationToken
         );

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 namespace Admin.Data.Pictures;
 
 /// <summary>Keeps the clean-up from deleting the pictures of the shop's settings and text pages.</summary>
-internal static partial class ShopPictures
+public static partial class ShopPictures
 {
     /// <summary>Returns the names of the uploaded pictures that texts show or link.</summary>
-    internal static IEnumerable<string> FindNames(IEnumerable<string?> texts) =>
+    public static IEnumerable<string> FindNames(IEnumerable<string?> texts) =>
         texts.SelectMany(text => Name.Matches(text ?? "")).Select(match => match.Value);
 
     /// <summary>Delays the clean-up, which can be running now. Pass replaced pictures too: Main shows them until the event arrives.</summary>

@@ -62,6 +62,19 @@ public sealed class StoredPictures(AdminDbContext db, TimeProvider time)
         );
     }
 
+    /// <summary>Returns the bytes of all files for each of these pictures that exists.</summary>
+    public async Task<Dictionary<string, int>> FindSizesAsync(IEnumerable<string> names, CancellationToken cancellationToken)
+    {
+        Dictionary<string, int> sizes = [];
+        foreach (var chunk in names.Distinct().Chunk(NamesPerQuery))
+        {
+            foreach (var picture in await db.Pictures.AsNoTracking().Where(row => chunk.Contains(row.Name)).ToListAsync(cancellationToken))
+                sizes[picture.Name] = picture.Size;
+        }
+
+        return sizes;
+    }
+
     /// <summary>Returns the next names of all pictures, in their order.</summary>
     public Task<List<string>> ListNamesAsync(string after, int count, CancellationToken cancellationToken) =>
         db

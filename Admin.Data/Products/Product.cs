@@ -34,10 +34,11 @@ public sealed class Product : RecordedColumns
 
     public ProductSnapshot ToSnapshot() => new(Id, Content, IsHidden, Likes) { Version = Version, CreatedAt = CreatedAt };
 
-    internal static Product Create(ProductContent content, ulong initialLikes, DateTime now, bool isHidden = false)
+    internal static Product Create(ProductContent content, ulong initialLikes, DateTime now, bool isHidden = false, int id = 0)
     {
         var product = new Product
         {
+            Id = id,
             Likes = initialLikes,
             InitialLikes = initialLikes,
             HiddenAt = isHidden ? now : null,

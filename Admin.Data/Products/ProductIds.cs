@@ -1,7 +1,13 @@
 namespace Admin.Data.Products;
 
-internal static class ProductIds
+public static class ProductIds
 {
+    /// <summary>Whether no ID was ever given to a product. Main ignores a new product with the ID of a deleted one.</summary>
+    public static async Task<bool> HasNeverHadProductsAsync(this AdminDbContext db, CancellationToken cancellationToken) =>
+        !await db.Products.AnyAsync(cancellationToken)
+        && !await db.ProductHistory.AnyAsync(cancellationToken)
+        && !await db.Set<FeedState>().AnyAsync(feed => feed.ExpiredPosition > 0, cancellationToken);
+
     /// <summary>
     /// Ensures that new products get IDs above <paramref name="highest"/>. InnoDB continues from the highest ID that was ever stored, so
     /// this method inserts and deletes a row in one transaction. ALTER TABLE would wait for all transactions that have read the table, and

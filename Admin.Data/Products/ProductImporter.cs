@@ -24,14 +24,14 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     private const int ChunkSize = 50;
 
     /// <summary>Saves all drafts or none.</summary>
-    /// <returns>Null if there is no plan, a product is deleted or doesn't meet the condition of its draft, or a SKU is in use.</returns>
+    /// <returns>Null if there is no plan, a product is deleted or doesn't meet the condition of its draft, or a SKU or an ID is in use.</returns>
     public async Task<ImportResult?> ImportAsync(ImportJob job, CancellationToken cancellationToken)
     {
         try
         {
             return await db.InImportTransactionAsync(job.Upload, time, token => RunAsync(job, token), cancellationToken);
         }
-        catch (SkuInUseException)
+        catch (Exception exception) when (exception is SkuInUseException || DatabaseFailure.IsDuplicate(exception, "PRIMARY"))
         {
             return null;
         }
@@ -119,8 +119,16 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
 
     private async Task InsertAsync(ImportedProduct[] drafts, ProductJournal journal, DateTime now, CancellationToken cancellationToken)
     {
-        var products = Array.ConvertAll(drafts, draft => Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false));
-        await db.InsertAsync(products, cancellationToken);
+        var products = Array.ConvertAll(drafts, draft =>
+            Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false, draft.NewId ?? 0)
+        );
+        var hasId = products.ToLookup(product => product.Id > 0);
+        await db.InsertAsync([.. hasId[false]], cancellationToken);
+        db.Products.AddRange(hasId[true]);
+        await db.SaveWithoutCountingAsync(cancellationToken);
+
+        // Only an empty change tracker lists the events in the order of their addition, which the shop shows.
+        db.ChangeTracker.Clear();
         Array.ForEach(products, journal.AddCreated);
         await ProductJournal.SaveAsync(db, cancellationToken);
         await db.SaveHandlesAsync(products.Zip(drafts, (product, draft) => (product.Id, draft.Handle)), cancellationToken);

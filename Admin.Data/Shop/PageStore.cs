@@ -33,6 +33,16 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
         TextPage? content,
         Action<TextPage?> addAuditEntry,
         CancellationToken cancellationToken
+    ) => SaveAsync(id, seenVersion, content, formerSlugs: [], addAuditEntry, cancellationToken);
+
+    /// <summary>Saves a page of another shop, whose earlier addresses lead to it here too.</summary>
+    public Task<PageOutcome> SaveAsync(
+        int? id,
+        long seenVersion,
+        TextPage? content,
+        IReadOnlyList<string> formerSlugs,
+        Action<TextPage?> addAuditEntry,
+        CancellationToken cancellationToken
     ) =>
         db.InTransactionAsync(
             async token =>
@@ -56,6 +66,10 @@ public sealed class PageStore(AdminDbContext db, TimeProvider time)
                     await PutLastAsync(shop, page, token);
 
                 page.Change(content);
+                page.FormerSlugs =
+                [
+                    .. formerSlugs.Where(slug => slug != page.Slug).Union(page.FormerSlugs).TakeLast(TextPage.MaxFormerSlugs),
+                ];
                 return await AnnounceAsync(page, pages, token);
             },
             cancellationToken

@@ -109,14 +109,14 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
                 if (!order.SequenceEqual(shop.Identity.CategoryOrder))
                     Change(db, shop, shop.Identity with { CategoryOrder = order }, Now);
 
-                shop.Renames = rename.AddTo(shop.Renames);
-                shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion);
-                db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
-                await db.SaveChangesAsync(token);
-                return true;
+                return await SaveRenamesAsync(shop, rename.AddTo(shop.Renames), token);
             },
             cancellationToken
         );
+
+    /// <summary>Replaces all former names of categories.</summary>
+    public Task<bool> ReplaceRenamesAsync(IReadOnlyList<CategoryRename> renames, CancellationToken cancellationToken) =>
+        db.InTransactionAsync(async token => await SaveRenamesAsync(await LockForEventAsync(db, token), renames, token), cancellationToken);
 
     /// <summary>Gives the locked shop its next version, and adds the event.</summary>
     internal static void Change(AdminDbContext db, StoredShop shop, ShopIdentity identity, DateTime now)
@@ -132,6 +132,15 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
         var shop = await StoredShop.LockAsync(db, cancellationToken);
         shop.Version = Math.Max(shop.Version, ProductVersions.First);
         return shop;
+    }
+
+    private async Task<bool> SaveRenamesAsync(StoredShop shop, IReadOnlyList<CategoryRename> renames, CancellationToken cancellationToken)
+    {
+        shop.Renames = renames;
+        shop.RenamesVersion = ProductVersions.Next(shop.RenamesVersion);
+        db.Outbox.Add(OutgoingEvents.CategoriesRenamed(shop, Now));
+        await db.SaveChangesAsync(cancellationToken);
+        return true;
     }
 
     private async Task<bool> HasProductsAsync(string name, CancellationToken cancellationToken) =>

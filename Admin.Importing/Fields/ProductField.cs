@@ -70,6 +70,14 @@ public abstract class ProductField
     /// <summary>Returns a string, a number or a Boolean.</summary>
     public abstract object Export(ProductSnapshot product);
 
+    /// <summary>Returns the cell of a CSV file.</summary>
+    public string ExportText(ProductSnapshot product) =>
+        Export(product) switch
+        {
+            decimal price => PriceText.Format(price),
+            var value => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
+        };
+
     /// <summary>Returns the part of a cell that the field uses: its text, its number or its link.</summary>
     public virtual string Read(Cell cell) => cell.Text;
 

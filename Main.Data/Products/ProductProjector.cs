@@ -19,6 +19,7 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
 
         var stored = await LockAsync(db, events.Select(change => change.ProductId), cancellationToken);
         var now = await ChangeCursor.ChooseTimeAsync(db, time.GetUtcNow().UtcDateTime, cancellationToken);
+        var publications = new PublicationTimes(now);
         Dictionary<int, Product> changed = [];
         foreach (var change in events)
         {
@@ -28,7 +29,7 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
 
             // An update or deletion can arrive before the event that created the product.
             product ??= new Product { Id = change.ProductId, DeletedAt = now };
-            Apply(change, product, now);
+            Apply(change, product, now, publications);
             changed[product.Id] = product;
         }
 
@@ -61,13 +62,13 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             .ToDictionaryAsync(product => product.Id, cancellationToken);
     }
 
-    private static void Apply(ProductEvent change, Product product, DateTime now)
+    private static void Apply(ProductEvent change, Product product, DateTime now, PublicationTimes publications)
     {
         // A product that has left the shop keeps its content, also if the time of its publication isn't recorded.
         var wasShown = product.DeletedAt is null || product.PublishedAt is not null || product.Title.Length > 0;
         if (!wasShown && change.Content is not null)
         {
-            product.PublishedAt = now;
+            product.PublishedAt = publications.Next(product.Id);
             product.FeedId = Guid.NewGuid();
         }
 
@@ -77,5 +78,21 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
         product.ChangedAt = now;
         product.DeletedAt = change.Content is null ? now : null;
         product.Content = change.ApplyTo(product.Content);
+    }
+
+    /// <summary>Keeps the new products of a batch in the order of their events. The shop orders those with equal times by their IDs.</summary>
+    private sealed class PublicationTimes(DateTime start)
+    {
+        private DateTime _time = start;
+        private int _lastId;
+
+        internal DateTime Next(int id)
+        {
+            if (id < _lastId)
+                _time = _time.AddMicroseconds(1);
+
+            _lastId = id;
+            return _time;
+        }
     }
 }

@@ -18,6 +18,8 @@ internal static class DashboardRoutes
         "/admin/shop",
         "/admin/shop/contact",
         "/admin/shop/region",
+        "/admin/shop/download",
+        "/admin/shop/import",
         "/admin/front",
         "/admin/front/categories",
         "/admin/pages",
@@ -92,6 +94,7 @@ internal static class DashboardRoutes
             "/admin/pages" => ["?handler=Move", "?handler=Restore"],
             "/admin/deadletters" => ["?handler=Replay"],
             "/admin/products/import" => ["", "?handler=Wrong", "?handler=Columns"],
+            "/admin/shop/import" => ["", "?handler=Piece", "?handler=Unpack", "?handler=Confirm"],
             "/admin/weekly-mail" => ["", "?handler=Send"],
             "/admin/webhooks" => ["?handler=Allow"],
             "/admin/webhooks/{id:int}" =>

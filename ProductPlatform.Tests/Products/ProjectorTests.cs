@@ -94,6 +94,18 @@ public sealed class ProjectorTests : IAsyncLifetime
         Assert.Equal(("second", 1), (product.Title, product.Likes));
     }
 
+    [Fact]
+    public async Task The_products_of_one_batch_are_published_in_the_order_of_their_events()
+    {
+        int[] ids = [2, 5, 1, 4, 3];
+
+        await ApplyAsync([.. ids.Select(id => Saved(id, "new", 1))]);
+
+        await using var db = _scenario.OpenMain();
+        var published = db.Products.OrderBy(product => product.PublishedAt).ThenBy(product => product.Id);
+        Assert.Equal(ids, await published.Select(product => product.Id).ToListAsync());
+    }
+
     private async Task<bool> IsWorkerWaitingAsync() =>
         (await ServerSession.ListOfDatabaseAsync(_scenario.MainDatabase)).Exists(session =>
             session.Seconds >= 1 && session.Statement.Contains("product", StringComparison.Ordinal)

@@ -18,6 +18,9 @@ public sealed record ImportedProduct(int? Id, ProductContent Content, ulong Init
     /// <summary>The name by which another program knows the product; null to keep the stored one.</summary>
     public string? Handle { get; init; }
 
+    /// <summary>The ID for a new product in a shop that has never had one; null to get the next ID.</summary>
+    public int? NewId { get; init; }
+
     public bool Changes(ProductSnapshot product) =>
         ApplyTo(product.Content) != product.Content || (IsHidden ?? product.IsHidden) != product.IsHidden;
 

@@ -29,6 +29,8 @@ public static class PictureName
     /// <summary>Returns the JPEG file for link previews, some of which don't show WebP.</summary>
     public static string PreviewFile(string name) => name + PreviewExtension;
 
+    public static string[] ListFiles(string name) => [LargeFile(name), MediumFile(name), SmallFile(name), PreviewFile(name)];
+
     public static string GetMediaType(string file) =>
         file.EndsWith(PreviewExtension, StringComparison.Ordinal) ? "image/jpeg" : "image/webp";
 

@@ -23,6 +23,8 @@ internal static class HelpLinks
             ["Shop", "Front"] => "settings#welcome-visitors-on-your-home-page",
             ["Shop", "Categories"] => "settings#put-the-categories-in-order",
             ["Shop", ..] => "settings#set-your-name-logo-and-colour",
+            ["Archives", "Download"] => "settings#download-your-shop",
+            ["Archives", "Import"] => "settings#import-a-downloaded-shop",
             ["TextPages", ..] => "settings#write-a-page",
             ["Products", "Uploading", _] or ["Products", _, "Add"] => "products#add-products-from-photos",
             ["Products", _, "Change" or "EditList"] => "products#change-a-product",

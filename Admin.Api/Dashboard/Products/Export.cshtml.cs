@@ -40,7 +40,7 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) :
         }
         else
         {
-            var rows = products.Select(product => Array.ConvertAll(ToCells(product.ToSnapshot(), fields), ToText));
+            var rows = products.Select(product => ToTexts(product.ToSnapshot(), fields));
             await Response.SendCsvAsync(Array.ConvertAll(fields, field => field.Name), rows);
         }
 
@@ -50,8 +50,8 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) :
     private static object[] ToCells(ProductSnapshot product, ProductField[] fields) =>
         Array.ConvertAll(fields, field => field.Export(product));
 
-    private static string ToText(object value) =>
-        value is decimal price ? PriceText.Format(price) : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
+    private static string[] ToTexts(ProductSnapshot product, ProductField[] fields) =>
+        Array.ConvertAll(fields, field => field.ExportText(product));
 
     private async IAsyncEnumerable<Product> ReadAsync(
         ProductFilter filter,

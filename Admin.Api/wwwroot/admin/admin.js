@@ -1,4 +1,5 @@
 // Improves the pages. All of them work without JavaScript.
+import './archive.js';
 import './back.js';
 import './copies.js';
 import './featured.js';

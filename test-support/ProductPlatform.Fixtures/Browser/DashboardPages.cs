@@ -40,6 +40,8 @@ internal static class DashboardPages
         "/admin/shop",
         "/admin/shop/contact",
         "/admin/shop/region",
+        "/admin/shop/download",
+        "/admin/shop/import",
         "/admin/front",
         "/admin/front/categories",
         "/admin/pages",

@@ -57,7 +57,9 @@ internal sealed class ImportFile(StoredUploads uploads, ImportSources sources, I
         {
             Upload = PreviewToken.Parse(form.Previewed)?.Upload;
             var id = Upload ?? Guid.Empty;
-            MakeRoom(await uploads.FindSizeAsync(id, actor.Name, cancellationToken) ?? 0);
+            var size = await uploads.FindSizeAsync(id, actor.Name, cancellationToken) ?? 0;
+            SheetLimits.CheckFileSize(size);
+            MakeRoom(size);
             var stored = await uploads.FindAsync(id, actor.Name, cancellationToken);
             return stored ?? throw new SpreadsheetException(T("The preview has expired. Choose the file again."));
         }
