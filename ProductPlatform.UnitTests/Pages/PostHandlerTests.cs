@@ -33,6 +33,9 @@ public sealed class PostHandlerTests
             "Products.Uploading.PhotosModel.OnPostUploadAsync",
             // They set or remove cookies, which a stored result doesn't have. Codes and links work once.
             "AccountModel.OnPostSettingsAsync",
+            "Archives.ImportModel.OnPostAsync",
+            "Archives.ImportModel.OnPostPieceAsync",
+            "Archives.ImportModel.OnPostUnpackAsync",
             "PreferencesModel.OnPost",
             "SecondFactor.CodeModel.OnPostAsync",
             "SignIn.LoginModel.OnPostAsync",
