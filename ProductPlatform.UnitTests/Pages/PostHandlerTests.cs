@@ -31,11 +31,12 @@ public sealed class PostHandlerTests
             "Products.Importing.ImportModel.OnPostWrongAsync",
             // A picture is named after its content.
             "Products.Uploading.PhotosModel.OnPostUploadAsync",
-            // They set or remove cookies, which a stored result doesn't have. Codes and links work once.
-            "AccountModel.OnPostSettingsAsync",
+            // They store the pieces and photos of a ZIP, which nothing uses before the confirmation.
             "Archives.ImportModel.OnPostAsync",
             "Archives.ImportModel.OnPostPieceAsync",
             "Archives.ImportModel.OnPostUnpackAsync",
+            // They set or remove cookies, which a stored result doesn't have. Codes and links work once.
+            "AccountModel.OnPostSettingsAsync",
             "PreferencesModel.OnPost",
             "SecondFactor.CodeModel.OnPostAsync",
             "SignIn.LoginModel.OnPostAsync",
