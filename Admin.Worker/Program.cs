@@ -17,7 +17,8 @@ internal static class Program
                 builder => builder.AddUsers(),
                 Seeding.RunAsync
             ),
-            DatabaseCommand.Create<AdminWorker, AdminDbContext>(),
+            DatabaseCommand.Create<AdminWorker, AdminDbContext>(AdminDataExtensions.ConnectionName),
+            RelayCommand.Create<AdminWorker>(builder => builder.AddAdminPublishing()),
             DemoDataCommand.Create(),
             InviteCommand.Create(),
             ClaimAdminCommand.Create(),
@@ -25,6 +26,7 @@ internal static class Program
             AccountCommands.ChangePassword(),
             RemoveSecondFactorCommand.Create(),
             ResyncCommand.Create(),
+            AwaitShopCommand.Create(),
             ReconcileCommand.Create(),
             PictureInventory.CreateCommand(),
             ResumeSendingCommand.Create(),

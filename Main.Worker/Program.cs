@@ -11,7 +11,8 @@ internal static class Program
             MigrateCommand.Create<MainWorker, MainDbContext>("Creates or updates the database, then exits.", builder =>
                 builder.AddMainKeys()
             ),
-            DatabaseCommand.Create<MainWorker, MainDbContext>(),
+            DatabaseCommand.Create<MainWorker, MainDbContext>(MainDataExtensions.ConnectionName),
+            RelayCommand.Create<MainWorker>(builder => builder.AddMainPublishing()),
             ImportCommand.Create()
         );
 }

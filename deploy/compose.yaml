@@ -165,22 +165,31 @@ services:
       pictures-folder: { condition: service_completed_successfully }
       main-migrate: { condition: service_completed_successfully }
 
-  # docker compose run --rm backup create /backups
+  # docker compose run --rm backup create /backups. deploy/restore also uses this service.
   backup:
     profiles: [backup]
-    image: *mysql
+    image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}admin-worker:${VERSION:-latest}
+    entrypoint: [dotnet, /app/ProductPlatform.BackupTool.dll]
     networks: [platform]
-    entrypoint: [bash, /usr/local/bin/backup]
+    # The folder of the backups and the pictures belong to different users.
+    user: "0:0"
+    read_only: true
+    tmpfs: [/tmp]
+    security_opt: ["no-new-privileges:true"]
     environment:
+      <<: *environment
       KEEP_DAYS: ${KEEP_DAYS:-}
-      Pictures__Folder: /pictures
+      Backup__AdminCommand: docker compose exec admin-worker dotnet /app/Admin.Worker.dll
+      Backup__RepairCommand: docker compose run --rm backup repair /backups
     volumes:
       - pictures:/pictures
-      - ./backup:/usr/local/bin/backup:ro
       - ${BACKUPS:-./backups}:/backups
     secrets:
+      - keys.pem
       - { source: maindb, target: ConnectionStrings__maindb }
       - { source: admindb, target: ConnectionStrings__admindb }
+      - { source: main-messaging, target: ConnectionStrings__main-messaging }
+      - { source: admin-messaging, target: ConnectionStrings__admin-messaging }
     depends_on:
       mysql: { condition: service_healthy }
 

@@ -6,7 +6,6 @@ namespace Admin.Data.Sending;
 
 /// <summary>
 /// Stops the webhooks and weekly mails of a restored database. It can be a copy on a laptop, which must not speak for the real shop.
-/// <c>deploy/backup</c> does the same.
 /// </summary>
 public static class SendingHold
 {

@@ -7,21 +7,21 @@ using ProductPlatform.Operations.Backups;
 
 namespace ProductPlatform.AppHost.Backups;
 
-/// <summary>The commands <c>./run backup</c> and <c>./run restore</c>. Their backups have the format of those of a server.</summary>
+/// <summary>The commands <c>backup</c>, <c>restore</c> and <c>repair</c> of <c>./run</c>. Their backups have the format of those of a server.</summary>
 /// <param name="HostArguments">The arguments before the command. They select the data directory.</param>
 internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
 {
     /// <summary>The folder in which the user has called <c>./run</c>, which changes to the checkout.</summary>
     private const string CallerVariable = "PRODUCTPLATFORM_CALLER";
 
-    /// <summary>Returns null if the arguments have neither command.</summary>
+    /// <summary>Returns null if the arguments have none of these commands.</summary>
     public static BackupCommand? Parse(string[] args)
     {
         for (var index = 0; index < args.Length; index++)
         {
             var isValue =
                 index > 0 && args[index - 1] is ['-', '-', ..] key and not "--production" && !key.Contains('=', StringComparison.Ordinal);
-            if (!isValue && args[index] is "backup" or "restore")
+            if (!isValue && args[index] is "backup" or "restore" or "repair")
                 return new BackupCommand(args[..index], args[index..]);
         }
 
@@ -31,14 +31,23 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
     public async Task<int> RunAsync()
     {
         var folder = new Argument<string?>("folder") { Arity = ArgumentArity.ZeroOrOne };
-        folder.Description = "The folder for the new backup. The default is 'backups' in the data directory.";
-        var backup = new Command("backup", "Saves both databases and the pictures, whether or not the platform runs.") { folder };
+        folder.Description = "The folder with the backups. The default is 'backups' in the data directory.";
+        var backup = new Command("backup", "Saves the databases and the pictures, whether or not the platform runs.") { folder };
         backup.SetAction((parse, token) => BackUpAsync(parse.GetValue(folder), token));
 
         var restore = RestoreOptions.CreateCommand("Restores a backup. Stop the platform first.");
         restore.SetAction((parse, token) => RestoreAsync(RestoreOptions.From(parse), token));
 
-        var root = new Command("./run", "Put settings such as --production before the command.") { new HelpOption(), backup, restore };
+        var repair = new Command("repair", "Brings lost or damaged photos back from the backups.") { folder };
+        repair.SetAction((parse, token) => RepairAsync(parse.GetValue(folder), token));
+
+        var root = new Command("./run", "Put settings such as --production before the command.")
+        {
+            new HelpOption(),
+            backup,
+            restore,
+            repair,
+        };
         var configuration = new InvocationConfiguration
         {
             EnableDefaultExceptionHandler = false,
@@ -62,35 +71,57 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
     private static string Resolve(string path) =>
         Path.GetFullPath(path, Environment.GetEnvironmentVariable(CallerVariable) ?? Environment.CurrentDirectory);
 
+    private static string ChooseFolder(LocalPlatform platform, string? folder) =>
+        folder is null ? Path.Combine(platform.Folder, "backups") : Resolve(folder);
+
     private static Task<Backup> CreateAsync(
         LocalPlatform platform,
         DirectoryAccess access,
         string? folder,
         CancellationToken cancellationToken
     ) =>
-        new BackupWriter(
-            platform,
-            folder is null ? Path.Combine(platform.Folder, "backups") : Resolve(folder),
-            Console.Error,
-            TimeProvider.System
-        ).CreateAsync(access.Collect(), cancellationToken);
+        new BackupWriter(platform, ChooseFolder(platform, folder), Console.Error, TimeProvider.System).CreateAsync(
+            access.Collect(),
+            cancellationToken
+        );
 
-    private async Task BackUpAsync(string? folder, CancellationToken cancellationToken)
+    /// <summary>Starts the servers, unless the platform runs.</summary>
+    private static async Task<LocalPlatform> OpenAsync(
+        IDistributedApplicationBuilder builder,
+        string command,
+        CancellationToken cancellationToken
+    )
     {
-        var builder = HostSettings.CreateBuilder(HostArguments, hasDashboard: false);
         var data = DataSet.Choose(builder).Folder;
         if (Installation.Read(data).IsNew)
         {
             throw new OperationException(
-                $"{data} has no data. If you use --production, --DataSet or --DataDirectory, put it before 'backup'."
+                $"{data} has no data. If you use --production, --DataSet or --DataDirectory, put it before '{command}'."
             );
         }
 
-        await using var platform = await LocalPlatform.FindRunningAsync(data)
-            ?? await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
-        var backup = await CreateAsync(platform, new DirectoryAccess(data, builder.Configuration), folder, cancellationToken);
+        return await LocalPlatform.FindRunningAsync(data)
+            ?? await LocalPlatform.StartServersAsync(builder, data, further: [], cancellationToken);
+    }
+
+    private async Task BackUpAsync(string? folder, CancellationToken cancellationToken)
+    {
+        var builder = HostSettings.CreateBuilder(HostArguments, hasDashboard: false);
+        await using var platform = await OpenAsync(builder, "backup", cancellationToken);
+        platform.BackupFolder = folder is null ? null : Resolve(folder);
+        var backup = await CreateAsync(platform, new DirectoryAccess(platform.Folder, builder.Configuration), folder, cancellationToken);
         await Console.Out.WriteLineAsync(backup.Folder, CancellationToken.None);
-        PictureLoss.Check(platform, backup, backup.ReadInventory());
+        PictureLoss.Check(platform, backup.ReadInventory());
+    }
+
+    private async Task RepairAsync(string? folder, CancellationToken cancellationToken)
+    {
+        await using var platform = await OpenAsync(
+            HostSettings.CreateBuilder(HostArguments, hasDashboard: false),
+            "repair",
+            cancellationToken
+        );
+        await new PictureRepair(platform, ChooseFolder(platform, folder), Console.Out).RunAndReportAsync(cancellationToken);
     }
 
     private async Task RestoreAsync(RestoreOptions options, CancellationToken cancellationToken)
@@ -101,7 +132,8 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
         if (await WorkerSettings.ReadAsync(data, Service.AdminWorker.Name) is not null)
             throw new OperationException($"The platform runs with the data in {data}. Stop it with Ctrl-C, and repeat the command.");
 
-        await using var platform = await LocalPlatform.StartServersAsync(builder, data, cancellationToken);
+        var further = backup.ListDatabases().Except(SavedDatabase.OfPlatform).Select(database => database.Name);
+        await using var platform = await LocalPlatform.StartServersAsync(builder, data, further, cancellationToken);
         var restoration = new Restoration(platform, backup, Console.Out);
         var access = new DirectoryAccess(data, builder.Configuration);
         await restoration.PrepareAsync(options, () => CreateAsync(platform, access, folder: null, cancellationToken), cancellationToken);

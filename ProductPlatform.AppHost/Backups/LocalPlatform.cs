@@ -9,8 +9,6 @@ namespace ProductPlatform.AppHost.Backups;
 /// <summary>The data of a data directory, for a backup or a restore. The services that a restore needs run as child processes.</summary>
 internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(3);
-
     private static readonly Dictionary<Service, IProjectMetadata> Programs = new()
     {
         [Service.AdminApi] = new Projects.Admin_Api(),
@@ -21,14 +19,14 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
 
     private readonly Func<Service, IReadOnlyList<WorkerSetting>> _getSettings;
     private readonly TemporaryServers? _servers;
-    private readonly Dictionary<Service, Task> _running = [];
-    private CancellationTokenSource _stop = new();
+    private readonly ChildServices _services;
 
     private LocalPlatform(string folder, Func<Service, IReadOnlyList<WorkerSetting>> getSettings, TemporaryServers? servers)
     {
         Folder = folder;
         _getSettings = getSettings;
         _servers = servers;
+        _services = new ChildServices(GetProgram);
     }
 
     public string Folder { get; }
@@ -38,9 +36,19 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
 
     public string Version => PlatformVersion.Text;
 
-    public string CommandPrefix => Read(Service.AdminWorker, PrintedCommands.PrefixVariable) ?? "./run";
+    public IReadOnlyList<string> FurtherDatabases => DatabaseList.Read(Folder);
+
+    public string AdminCommand => $"{CommandPrefix} admin-worker";
+
+    /// <summary>The folder of the backups, if the operator has named one.</summary>
+    public string? BackupFolder { get; set; }
+
+    public string RepairCommand =>
+        BackupFolder is null ? $"{CommandPrefix} repair" : $"{CommandPrefix} repair {PrintedCommands.Quote(BackupFolder)}";
 
     public string RestoreMarker => Path.Combine(Folder, Installation.RestoreMarker);
+
+    private string CommandPrefix => Read(Service.AdminWorker, PrintedCommands.PrefixVariable) ?? "./run";
 
     /// <summary>Returns null if no platform runs with the folder.</summary>
     public static async Task<LocalPlatform?> FindRunningAsync(string folder) =>
@@ -50,13 +58,15 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
             : null;
 
     /// <summary>Starts only the database server and the broker. They stop when the result is disposed.</summary>
+    /// <param name="further">The databases that a restore needs, in addition to those of the latest start.</param>
     public static async Task<LocalPlatform> StartServersAsync(
         IDistributedApplicationBuilder builder,
         string folder,
+        IEnumerable<string> further,
         CancellationToken cancellationToken
     )
     {
-        var servers = await TemporaryServers.StartAsync(builder, folder, cancellationToken);
+        var servers = await TemporaryServers.StartAsync(builder, folder, further, cancellationToken);
         return new LocalPlatform(folder, servers.GetSettings, servers);
     }
 
@@ -68,53 +78,17 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
         return Cli.Wrap(program.Command).WithWorkingDirectory(program.WorkingDirectory).WithEnvironmentVariables(variables);
     }
 
-    public async Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken)
-    {
-        foreach (var service in services.Except(_running.Keys).ToList())
-            _running[service] = GetProgram(service).RunAsync(_stop.Token);
+    public Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken) =>
+        _services.StartAsync(services, cancellationToken);
 
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        var started = TimeProvider.System.GetTimestamp();
-        foreach (var (service, program) in _running)
-        {
-            while (!await IsHealthyAsync(http, Read(service, "ASPNETCORE_URLS")!, cancellationToken))
-            {
-                if (program.IsCompleted || TimeProvider.System.GetElapsedTime(started) > StartTimeout)
-                    throw new OperationException($"{service.Program} doesn't start. {program.Exception?.InnerException?.Message}");
-                await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
-            }
-        }
-    }
-
-    /// <summary>Kills the services of <see cref="StartAsync"/>, which lose nothing by it. No others run during a restore.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken)
-    {
-        await _stop.CancelAsync();
-        await Task.WhenAll(_running.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _running.Clear();
-        _stop.Dispose();
-        _stop = new CancellationTokenSource();
-    }
+    /// <summary>No other services than those of <see cref="StartAsync"/> run during a restore.</summary>
+    public Task StopAsync(CancellationToken cancellationToken) => _services.StopAsync();
 
     public async ValueTask DisposeAsync()
     {
-        await StopAsync(CancellationToken.None);
-        _stop.Dispose();
+        await _services.DisposeAsync();
         if (_servers is not null)
             await _servers.DisposeAsync();
-    }
-
-    private static async Task<bool> IsHealthyAsync(HttpClient http, string address, CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var response = await http.GetAsync($"{address}/health", cancellationToken);
-            return response.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
     }
 
     private string? Read(Service service, string variable) =>

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 using ProductPlatform.Hosting.RabbitMq;
 using ProductPlatform.Processes.CommandLine;
 
@@ -23,6 +24,7 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
     public static async Task<TemporaryServers> StartAsync(
         IDistributedApplicationBuilder builder,
         string folder,
+        IEnumerable<string> further,
         CancellationToken cancellationToken
     )
     {
@@ -30,10 +32,18 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
         DataFolder.Acquire(folder).Dispose();
         var ports = Ports.ForServersOnly(builder);
         var (mysql, messaging) = await PlatformServers.AddMySqlAndRabbitMqAsync(builder, ports);
+        List<string> databases =
+        [
+            .. DatabaseList
+                .Read(folder)
+                .Union(further.Where(name => !mysql.IsExternal || builder.Configuration.GetConnectionString(name) is not null)),
+        ];
+        DatabaseList.Save(folder, databases);
         IResourceWithConnectionString[] servers =
         [
             mysql.AddDatabase(PlatformServers.MainDbName).Resource,
             mysql.AddDatabase(PlatformServers.AdminDbName).Resource,
+            .. databases.Select(name => mysql.AddDatabase(name).Resource),
             messaging.Resource,
         ];
         builder.AddFastReadiness();
@@ -56,7 +66,7 @@ internal sealed class TemporaryServers(DistributedApplication app) : IAsyncDispo
     public IReadOnlyList<WorkerSetting> GetSettings(Service service) =>
         [
             .. _variables.Select(variable => new WorkerSetting(variable.Key, variable.Value, IsFromAppHost: true)),
-            new WorkerSetting("ASPNETCORE_URLS", _addresses[service], IsFromAppHost: true),
+            new WorkerSetting(ChildServices.AddressVariable, _addresses[service], IsFromAppHost: true),
         ];
 
     public async ValueTask DisposeAsync()

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Storage;
 
 namespace ProductPlatform.AppHost.Commands;
 
@@ -11,7 +13,13 @@ internal sealed record WorkerSetting(string Name, string? Value, bool IsFromAppH
 /// Keeps the settings of a worker in the data folder while the platform runs, because <see cref="WorkerCommand"/> needs the ports and
 /// passwords of this start. Only the current user can read the file.
 /// </summary>
-internal sealed class WorkerSettings(string folder, string worker, ResourceNotificationService notifications) : BackgroundService
+/// <param name="databases">The further databases, which a backup reads with the commands of a worker.</param>
+internal sealed class WorkerSettings(
+    string folder,
+    string worker,
+    IReadOnlyList<IResourceWithConnectionString> databases,
+    ResourceNotificationService notifications
+) : BackgroundService
 {
     /// <summary>Returns null if no running platform has started the worker.</summary>
     public static async Task<WorkerSetting[]?> ReadAsync(string folder, string worker)
@@ -34,7 +42,13 @@ internal sealed class WorkerSettings(string folder, string worker, ResourceNotif
         );
         var settings = started
             .Snapshot.EnvironmentVariables.Where(variable => variable.IsFromSpec || IsSetting(variable.Name))
-            .Select(variable => new WorkerSetting(variable.Name, variable.Value, variable.IsFromSpec));
+            .Select(variable => new WorkerSetting(variable.Name, variable.Value, variable.IsFromSpec))
+            .ToList();
+        foreach (var database in databases)
+        {
+            var connection = await database.GetConnectionStringAsync(stoppingToken);
+            settings.Add(new WorkerSetting($"ConnectionStrings__{database.Name}", connection, IsFromAppHost: true));
+        }
 
         // Platforms with external servers can share a folder. Commands then reach the first one.
         var path = GetPath(folder, worker);
@@ -44,6 +58,8 @@ internal sealed class WorkerSettings(string folder, string worker, ResourceNotif
 
         try
         {
+            if (worker == Service.MainWorker.Name)
+                DatabaseList.Save(folder, [.. databases.Select(database => database.Name)]);
             AtomicFile.WritePrivate(path, JsonSerializer.Serialize(settings));
             await Task.Delay(Timeout.Infinite, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -91,6 +107,7 @@ internal static class WorkerSettingsExtensions
                 ServiceDescriptor.Singleton<IHostedService>(provider => new WorkerSettings(
                     provider.GetService<DataFolder>()?.Path ?? builder.GetDataFolder(),
                     worker,
+                    worker == Service.MainWorker.Name ? DatabaseServer.FindFurther(builder) : [],
                     provider.GetRequiredService<ResourceNotificationService>()
                 ))
             );

@@ -5,9 +5,6 @@ using ProductPlatform.Hosting.RabbitMq;
 
 namespace ProductPlatform.AppHost.Servers;
 
-/// <summary>The database server. Aspire's container and the native program have different types.</summary>
-internal sealed record DatabaseServer(Func<string, IResourceBuilder<IResourceWithConnectionString>> AddDatabase);
-
 /// <summary>The database server and the broker, which can be containers, native programs or external servers.</summary>
 internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IResourceWithConnectionString> Messaging)
 {
@@ -85,7 +82,10 @@ internal sealed record PlatformServers(DatabaseServer MySql, IResourceBuilder<IR
             // External servers need no writable folder, and several runs can share one.
         }
 
-        return new(new DatabaseServer(name => builder.AddConnectionString(name)), builder.AddConnectionString(MessagingName));
+        return new(
+            new DatabaseServer(name => builder.AddConnectionString(name)) { IsExternal = true },
+            builder.AddConnectionString(MessagingName)
+        );
     }
 
     private static async Task<PlatformServers> AddPublishedAsync(IDistributedApplicationBuilder builder, Ports ports)

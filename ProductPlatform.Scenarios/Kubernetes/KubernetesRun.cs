@@ -225,6 +225,16 @@ internal sealed class KubernetesRun(Installation cluster, RequestLoad load, Chao
         await cluster.StoreLoginAsync();
         await cluster.StoreCertificateAsync();
         await cluster.ScriptAsync(Current, "backup", "restore", backup);
+
+        Log("restore over the running shop");
+        var replaced = await cluster.ScriptAsync(Current, "backup", "restore", backup, "--replace");
+        Check(
+            "the replaced data is saved on this machine",
+            replaced.Contains("The current data is saved in", StringComparison.Ordinal)
+                && Directory.GetDirectories(Path.GetDirectoryName(backup)!).Length == 2
+        );
+        var repaired = await cluster.ScriptAsync(Current, "backup", "repair", backup);
+        Check("no photo needs a repair", repaired.StartsWith("No lost or damaged photo", StringComparison.Ordinal));
         await using var scenario = await cluster.ConnectAsync();
         await JudgeAsync("after the restore", scenario);
         await IngressChecks.WaitForRoutesAsync();

@@ -33,7 +33,7 @@ internal static class ServerBackup
         platform.RefuseLinkedPictures();
         var writer = new BackupWriter(platform, platform.Options.BackupFolder, Console.Error, TimeProvider.System);
         var backup = await writer.CreateAsync(BackupSecrets.Collect(platform.Settings), cancellationToken);
-        BackupStatus.Read().After(backup, lacksPhotos: PictureLoss.Describe(platform, backup, backup.ReadInventory()) is not null).Save();
+        BackupStatus.Read().After(backup, lacksPhotos: PictureLoss.Describe(platform, backup.ReadInventory()) is not null).Save();
         return backup;
     }
 

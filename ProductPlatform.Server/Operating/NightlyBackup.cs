@@ -23,7 +23,7 @@ internal static class NightlyBackup
             {
                 // If the comparison has failed, its repetition has the reason.
                 var inventory = backup.ReadInventory() ?? await Inventory.TakeAsync(platform, cancellationToken);
-                if (PictureLoss.Describe(platform, backup, inventory) is { } loss)
+                if (PictureLoss.Describe(platform, inventory) is { } loss)
                     throw new RemedyException(loss, BackupStatus.PhotoLoss, BackupStatus.PhotoRemedy);
 
                 // A refused file can be an attempt to keep the backups longer.

@@ -53,7 +53,7 @@ internal static class Repair
     {
         Progress.Step("Checking the photos");
         var folder = platform.Options.BackupFolder;
-        var repair = new PictureRepair(platform, folder, Console.Out) { SearchPicturesAsync = SearchCopiesAsync };
+        var repair = new PictureRepair(platform, folder, Console.Out) { SearchPicturesAsync = SearchCopiesAsync, StopsServices = true };
         return repair.RunAsync(cancellationToken);
 
         Task SearchCopiesAsync(PictureSearch search, CancellationToken token) =>

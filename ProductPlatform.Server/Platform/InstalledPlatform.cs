@@ -16,7 +16,15 @@ internal sealed record InstalledPlatform(Release Release, Site Site, SettingsFil
 
     public string RestoreMarker => Paths.RestoreMarker;
 
-    public string CommandPrefix => PrintedCommands.ServerPrefix;
+    public IReadOnlyList<string> FurtherDatabases =>
+        SavedDatabase.FindFurther(
+            from variable in Settings.Variables
+            let parts = variable.Key.Split("__", 2)
+            where parts is ["ConnectionStrings", _] && !string.IsNullOrEmpty(variable.Value)
+            select parts[1]
+        );
+
+    public string AdminCommand => $"{PrintedCommands.ServerPrefix} admin-worker";
 
     public string RepairCommand => Remedy.Repair.Command;
 

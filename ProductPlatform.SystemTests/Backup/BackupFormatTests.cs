@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Security.Cryptography;
 using Dapper;
 using MySqlConnector;
 using ProductPlatform.Operations;
@@ -8,27 +9,18 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 
-/// <summary>Tests the backups of <c>productplatform</c> and <c>./run</c>, and that they have the format of <c>deploy/backup</c>.</summary>
+/// <summary>Tests what a backup has, and that damage is found.</summary>
 public sealed class BackupFormatTests
 {
     private const string Text = "It's a \"vase\";\n-- of 30 cm \\ 🏺";
 
     [Fact]
-    public async Task The_script_restores_a_backup_of_the_command_and_the_command_one_of_the_script()
+    public async Task A_worker_loads_the_dump_of_a_backup_only_over_tables_that_it_may_replace()
     {
         await using var original = await Scenario.CreateAsync();
         await ExecuteAsync(original.MainDatabase, "CREATE TABLE notes AS SELECT @Text AS text");
         await using var first = new ScenarioPlatform(original);
-        first.Files.Add("pictures/a.webp", "picture");
-        var fromCommand = await first.BackUpAsync();
-
-        await using var copy = await BackupScript.CreateEmptyScenarioAsync(original.Servers);
-        await using var second = new ScenarioPlatform(copy);
-        (string, string)[] pictures = [("Pictures__Folder", second.PictureFolder)];
-        Assert.True((await BackupScript.RunWithAsync(copy, pictures, "restore", fromCommand.Folder)).IsSuccess);
-        var created = await BackupScript.RunWithAsync(copy, pictures, "create", second.BackupFolder);
-        var fromScript = await Operations.Backups.Backup.OpenAsync(created.StandardOutput.Trim(), CancellationToken.None);
-        Assert.Equal("picture", await File.ReadAllTextAsync(fromScript.GetPath("pictures/a.webp")));
+        var backup = await first.BackUpAsync();
 
         await ExecuteAsync(original.MainDatabase, "DELETE FROM notes");
         var refusal = await Assert.ThrowsAsync<OperationException>(() => LoadAsync());
@@ -38,7 +30,7 @@ public sealed class BackupFormatTests
 
         async Task LoadAsync(params string[] options)
         {
-            await using var dump = new GZipStream(File.OpenRead(fromScript.GetPath("main.sql.gz")), CompressionMode.Decompress);
+            await using var dump = new GZipStream(File.OpenRead(backup.GetPath("main.sql.gz")), CompressionMode.Decompress);
             await (dump | first.GetProgram(Service.MainWorker).WithArguments(["database", "load", .. options])).RunAsync(
                 CancellationToken.None
             );
@@ -83,6 +75,20 @@ public sealed class BackupFormatTests
         await AssertRefusedAsync(platform.BackupFolder, $"Name one, such as the latest: {next.Folder}");
         File.Delete(next.GetPath("admin.sql.gz"));
         await AssertRefusedAsync(next.Folder, "admin.sql.gz is missing");
+    }
+
+    [Fact]
+    public async Task A_dump_that_was_cut_off_before_its_checksum_was_taken_is_found()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        await using var platform = new ScenarioPlatform(scenario);
+        var backup = await platform.BackUpAsync();
+        var dump = await File.ReadAllBytesAsync(backup.GetPath("main.sql.gz"));
+        var half = dump[..(dump.Length / 2)];
+        await File.WriteAllBytesAsync(backup.GetPath("main.sql.gz"), half);
+        await File.AppendAllTextAsync(backup.GetPath("SHA256SUMS"), $"{Convert.ToHexStringLower(SHA256.HashData(half))}  main.sql.gz\n");
+
+        await AssertRefusedAsync(backup.Folder, "the end of main.sql.gz is missing");
     }
 
     [Fact]

@@ -36,16 +36,16 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
     {
         var vase = await AddProductAsync("Vase", 'a');
         var whole = await _platform.BackUpAsync();
-        PictureLoss.Check(_platform, whole, whole.ReadInventory());
+        PictureLoss.Check(_platform, whole.ReadInventory());
         File.Delete(LargeFile('a'));
         // A file without a row must not hide the loss.
         AddFiles('b');
         var later = await _platform.BackUpAsync();
 
-        var error = Assert.Throws<OperationException>(() => PictureLoss.Check(_platform, later, later.ReadInventory()));
+        var error = Assert.Throws<OperationException>(() => PictureLoss.Check(_platform, later.ReadInventory()));
 
         Assert.EndsWith(
-            $": 1. Copy them from {whole.Folder}.\nThey belong to product {vase} (Vase).",
+            $": 1. To bring them back, run: ./run repair\nThey belong to product {vase} (Vase).",
             error.Message,
             StringComparison.Ordinal
         );
@@ -53,22 +53,7 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
         await new ProductStore(db, TimeProvider.System).DeleteAsync(vase, condition: null, "test", None);
         var inventory = await Inventory.TakeAsync(_platform, None);
         Assert.Equal(new MissingPicture(Name('a'), Use: null), Assert.Single(inventory.Missing));
-        PictureLoss.Check(_platform, later, inventory);
-    }
-
-    [Fact]
-    public async Task The_advice_says_that_a_backup_has_only_some_of_the_lost_pictures()
-    {
-        await AddProductAsync("Vase", 'a');
-        var earlier = await _platform.BackUpAsync();
-        await AddProductAsync("Teapot", 'b');
-        File.Delete(LargeFile('a'));
-        _platform.Files.Add($"pictures/{Name('b')}.webp", "");
-        var later = await _platform.BackUpAsync();
-
-        var error = Assert.Throws<OperationException>(() => PictureLoss.Check(_platform, later, later.ReadInventory()));
-
-        Assert.Contains($": 2. Copy 1 of them from {earlier.Folder}.", error.Message, StringComparison.Ordinal);
+        PictureLoss.Check(_platform, inventory);
     }
 
     [Fact]
@@ -126,7 +111,7 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
         var second = await _platform.BackUpAsync();
         var third = await _platform.BackUpAsync();
 
-        Assert.Contains("missing or damaged", PictureLoss.Describe(_platform, third, third.ReadInventory()), StringComparison.Ordinal);
+        Assert.Contains("missing or damaged", PictureLoss.Describe(_platform, third.ReadInventory()), StringComparison.Ordinal);
         Assert.Empty(third.ReadContent()!.Missing);
         var photos = await DescribePhotosAsync();
         Assert.Matches("^PROBLEM .*: 1. .* run: sudo productplatform repair$", photos.ToString());
@@ -149,7 +134,7 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
 
         var later = await _platform.BackUpAsync();
 
-        Assert.Null(PictureLoss.Describe(_platform, later, later.ReadInventory()));
+        Assert.Null(PictureLoss.Describe(_platform, later.ReadInventory()));
         Assert.Equal(WebP("sharper a"), await File.ReadAllTextAsync(later.GetPath($"pictures/{Name('a')}.webp")));
     }
 

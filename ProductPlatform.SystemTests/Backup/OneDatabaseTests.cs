@@ -3,7 +3,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 
-/// <summary>Restores only one of the databases and tests that the documented commands make both consistent.</summary>
+/// <summary>Restores only one of the databases and tests that both agree when the command has ended.</summary>
 public sealed class OneDatabaseTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-backup-").FullName;
@@ -23,7 +23,7 @@ public sealed class OneDatabaseTests : IAsyncLifetime
     [Fact]
     public async Task An_older_Main_database_gets_the_products_of_Admin_and_keeps_its_likes()
     {
-        await RestoreOneAsync("main", _platform.Scenario.MainDatabase);
+        await RestoreOneAsync("main");
 
         await AssertProductsAsync((_edited, "edited"), (_made, "made"));
         await AssertLikesAsync(_edited, 1);
@@ -38,8 +38,9 @@ public sealed class OneDatabaseTests : IAsyncLifetime
         await using var receiver = await WebhookReceiver.StartAsync();
         await receiver.SubscribeAsync(_platform.Scenario);
 
-        await RestoreOneAsync("admin", _platform.Scenario.AdminDatabase);
+        var output = await RestoreOneAsync("admin");
 
+        Assert.Contains($"because the shop had removed them: {_deleted}.", output, StringComparison.Ordinal);
         await using var admin = _platform.Scenario.OpenAdmin();
         Assert.True((await admin.Webhooks.SingleAsync()).IsHeld);
         await AssertProductsAsync((_edited, "first"));
@@ -52,7 +53,7 @@ public sealed class OneDatabaseTests : IAsyncLifetime
     }
 
     /// <summary>Creates a backup, changes all data, and restores one of the databases.</summary>
-    private async Task RestoreOneAsync(string name, string database)
+    private async Task<string> RestoreOneAsync(string name)
     {
         (_edited, _deleted) = (await _platform.CreateProductAsync("first"), await _platform.CreateProductAsync("second"));
         await _platform.WaitUntilProductsMatchAsync();
@@ -60,7 +61,7 @@ public sealed class OneDatabaseTests : IAsyncLifetime
         await _platform.LikeAsync(_deleted, user: 1);
         await AssertLikesAsync(_edited, 1);
         await AssertLikesAsync(_deleted, 1);
-        var backup = await BackupScript.CreateAsync(_platform.Scenario, _folder);
+        var backup = await ToolProcess.BackUpAsync(_platform.Scenario, _folder);
 
         await _platform.ChangeAsync(store =>
             store.UpdateAsync(_edited, new(_ => new("edited", "picture"), "test"), null, CancellationToken.None)
@@ -74,12 +75,14 @@ public sealed class OneDatabaseTests : IAsyncLifetime
         await AssertLikesAsync(_made, 1);
         await _platform.StopAsync();
 
-        await BackupScript.EmptyAsync(database);
-        var scenario = _platform.Scenario;
-        await BackupScript.RestoreAsync(scenario, backup, name);
-        _platform = await BackupScript.StartAsync(scenario);
-        await _platform.WaitUntilProductsMatchAsync();
-        await BackupScript.ReconcileAsync(_platform);
+        var output = await ToolProcess.RestoreAsync(_platform.Scenario, [], backup, name, "--replace");
+
+        // No service has run since the restore.
+        var (inAdmin, inMain) = await _platform.ProductsAsync();
+        Assert.Equal(inAdmin, inMain);
+        _platform = await FullPlatform.StartAsync(_platform.Scenario, _ => Task.CompletedTask);
+        Assert.Empty((await _platform.ReconcileAsync(repair: false, TimeSpan.Zero)).Differences);
+        return output;
     }
 
     private async Task AssertProductsAsync(params (int Id, string Title)[] expected)

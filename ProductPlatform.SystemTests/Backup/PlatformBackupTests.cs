@@ -39,22 +39,16 @@ public sealed class PlatformBackupTests : IAsyncLifetime
             }
 
             promised = traffic.Acknowledged;
-            backup = await BackupScript.CreateAsync(_platform.Scenario, _folder);
+            backup = await ToolProcess.BackUpAsync(_platform.Scenario, _folder);
             await traffic.WaitForMoreAsync(20);
         }
 
-        await using var servers = await ServerPair.StartAsync();
-        var empty = await BackupScript.CreateEmptyScenarioAsync(servers);
-        await BackupScript.RestoreAsync(empty, backup);
         if (eventsWait)
-        {
-            Assert.NotEqual(0, await Scenario.OutboxDepthAsync(empty.OpenAdmin()));
-            Assert.NotEqual(0, await Scenario.OutboxDepthAsync(empty.OpenMain()));
-        }
-
-        await using var restored = await BackupScript.StartAsync(empty);
-        await restored.WaitUntilProductsMatchAsync();
-        await BackupScript.ReconcileAsync(restored);
+            Assert.NotEqual(0, await Scenario.OutboxDepthAsync(_platform.Scenario.OpenMain()));
+        await using var servers = await ServerPair.StartAsync();
+        var empty = await ToolProcess.CreateEmptyScenarioAsync(servers);
+        await ToolProcess.RestoreAsync(empty, [], backup);
+        await using var restored = await FullPlatform.StartAsync(empty, _ => Task.CompletedTask);
 
         await promised.AssertNothingLostAsync(restored);
         await AssertSignsInAsync(restored.Scenario);
@@ -69,21 +63,19 @@ public sealed class PlatformBackupTests : IAsyncLifetime
         await _platform.LikeAsync(kept, user: 1);
         await AssertLikesAsync(_platform, kept, 1);
 
-        var pause = new PausedDump(scenario.AdminDatabase, _folder);
-        var creating = BackupScript.CreateAsync(scenario, _folder, pause.Programs);
-        await pause.WaitUntilPausedAsync();
+        var earlier = await ToolProcess.BackUpAsync(scenario, _folder);
         await _platform.LikeAsync(kept, user: 2);
         await AssertLikesAsync(_platform, kept, 2);
         var made = await _platform.CreateProductAsync("made");
         await _platform.ChangeAsync(store => store.DeleteAsync(deleted, null, "test", CancellationToken.None));
-        pause.Continue();
-        var backup = await creating;
+        var backup = await ToolProcess.BackUpAsync(scenario, _folder);
+        // This backup gets the earlier dump of Main. The last line for a file counts.
+        File.Copy(Path.Combine(earlier, "main.sql.gz"), Path.Combine(backup, "main.sql.gz"), overwrite: true);
+        await File.AppendAllLinesAsync(Path.Combine(backup, "SHA256SUMS"), File.ReadLines(Path.Combine(earlier, "SHA256SUMS")).Take(1));
 
-        var empty = await BackupScript.CreateEmptyScenarioAsync(scenario.Servers);
-        await BackupScript.RestoreAsync(empty, backup);
-        await using var restored = await BackupScript.StartAsync(empty);
-        await restored.WaitUntilProductsMatchAsync();
-        Assert.Contains("1 repaired", await BackupScript.ReconcileAsync(restored), StringComparison.Ordinal);
+        var empty = await ToolProcess.CreateEmptyScenarioAsync(scenario.Servers);
+        await ToolProcess.RestoreAsync(empty, [], backup);
+        await using var restored = await FullPlatform.StartAsync(empty, _ => Task.CompletedTask);
 
         // The products have the state of Admin's dump, which was last, and the likes the state of Main's dump.
         await using var admin = empty.OpenAdmin();

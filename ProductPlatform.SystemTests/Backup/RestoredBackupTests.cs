@@ -4,7 +4,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 
-/// <summary>Tests the backup and the restore that <c>productplatform</c> and <c>./run</c> share.</summary>
+/// <summary>Tests the backup and the restore that all ways to run share.</summary>
 [Trait("Category", "BothServers")]
 public sealed class RestoredBackupTests
 {

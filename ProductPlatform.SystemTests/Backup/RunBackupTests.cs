@@ -2,7 +2,7 @@ using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Backup;
 
-/// <summary>Tests <c>./run backup</c> and <c>./run restore</c>.</summary>
+/// <summary>Tests <c>./run backup</c>, <c>./run restore</c> and <c>./run repair</c>.</summary>
 public sealed class RunBackupTests : IAsyncLifetime, IDisposable
 {
     private readonly Laptop _first = new();
@@ -33,10 +33,19 @@ public sealed class RunBackupTests : IAsyncLifetime, IDisposable
             product = await _first.AddProductAsync(likes: 2);
             backup = await _first.RunAsync("backup", "my backups");
             Assert.Equal(Path.Combine(_first.Home, "my backups"), Path.GetDirectoryName(backup));
+            Array.ForEach(Directory.GetFiles(Path.Combine(_first.Data, "pictures")), File.Delete);
+            await _first.RunAsync("repair", "my backups");
+            await product.AssertFoundAsync(_first.Admin, _first.Shop, likes: 2);
             await AssertRefusedAsync(_first, "Stop it with Ctrl-C", "restore", backup, "--replace");
         }
 
+        // A team's database, which the new data directory doesn't have yet.
+        Directory.CreateDirectory(Path.Combine(backup, "databases"));
+        File.Copy(Path.Combine(backup, "main.sql.gz"), Path.Combine(backup, "databases", "stockdb.sql.gz"));
+        var checksum = File.ReadLines(Path.Combine(backup, "SHA256SUMS")).First().Split(' ')[0];
+        await File.AppendAllTextAsync(Path.Combine(backup, "SHA256SUMS"), $"{checksum}  databases/stockdb.sql.gz\n");
         await _second.RunAsync("restore", backup);
+        Assert.Equal(["stockdb"], await File.ReadAllLinesAsync(Path.Combine(_second.Data, "databases")));
         var photo = Path.Combine(_second.Data, "pictures", Path.GetFileName(product.Image));
         Assert.Equal(product.Photo, await File.ReadAllBytesAsync(photo));
         var moved = product with { Image = new Uri(_second.Shop, new Uri(product.Image).AbsolutePath).ToString() };

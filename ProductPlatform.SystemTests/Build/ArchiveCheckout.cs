@@ -1,6 +1,5 @@
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.SystemTests.Backup;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Build;

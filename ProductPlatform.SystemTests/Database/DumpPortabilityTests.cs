@@ -19,7 +19,7 @@ public sealed class DumpPortabilityTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Fact]
-    public async Task Both_formats_move_from_MariaDB_to_the_shared_server_and_back()
+    public async Task A_dump_moves_from_MariaDB_to_the_shared_server_and_back()
     {
         var shared = await ServerPair.SharedAsync();
         var programs = Requires.NativeServers();
@@ -29,22 +29,11 @@ public sealed class DumpPortabilityTests : IDisposable
         var original = await CreateAsync(mariaDb);
         var rows = await ReadRowsAsync(original);
 
-        // The format of productplatform and ./run.
         var there = await CopyAsync(original, shared);
         Assert.Equal(rows, await ReadRowsAsync(there));
         var back = await CopyAsync(there, mariaDb);
         Assert.Equal(rows, await ReadRowsAsync(back));
         Assert.Equal(await ReadSchemasAsync(original), await ReadSchemasAsync(back));
-
-        // The format of deploy/backup.
-        var backup = await BackupScript.CreateAsync(original, _files.Folder);
-        Assert.Equal(rows, await ReadRowsAsync(await LoadAsync(backup, shared)));
-        // The script also stops the webhooks and weekly mails of the restored shop.
-        var held = rows.Select(row => row.Replace("is_held=False", "is_held=True", StringComparison.Ordinal));
-        Assert.Equal(
-            held.Order(StringComparer.Ordinal),
-            (await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared))).Order(StringComparer.Ordinal)
-        );
 
         // The moved schema is the one that the migrations create on that server.
         Assert.Equal(await ReadSchemasAsync(await CreateAsync(shared)), await ReadSchemasAsync(there));
@@ -61,7 +50,6 @@ public sealed class DumpPortabilityTests : IDisposable
         List<string> rows = [.. await DatabaseImage.ReadRowsAsync(main.Database), .. await DatabaseImage.ReadRowsAsync(admin.Database)];
 
         Assert.Equal(rows, await ReadRowsAsync(await LoadAsync(backup, shared)));
-        Assert.Equal(rows, await ReadRowsAsync(await RestoreWithScriptAsync(backup, shared)));
     }
 
     /// <summary>deploy/backup of 1.4.0 has written these from MariaDB 10.11 and MySQL 9.6, with the data of that release.</summary>
@@ -82,8 +70,33 @@ public sealed class DumpPortabilityTests : IDisposable
         Assert.Contains(rows, row => row.StartsWith("product_user ", StringComparison.Ordinal));
         Assert.Equal(await ReadRowsAsync(expected), rows);
         Assert.Equal(await ReadSchemasAsync(expected), await ReadSchemasAsync(restored));
-        var photo = $"pictures/{Assert.Single(backup.ListPictureNames())}.webp";
-        Assert.Equal(source.ReadChecksums()[photo], backup.ReadChecksums()[photo]);
+
+        // The whole restore also migrates, so it adds columns and changes versions.
+        await using var shop = await ToolProcess.CreateEmptyScenarioAsync(shared);
+        await ToolProcess.RestoreAsync(shop, [("Pictures__Folder", _files.Folder)], backup.Folder);
+        foreach (
+            var (table, isAdmin) in new[]
+            {
+                ("product", true),
+                ("users", true),
+                ("text_pages", true),
+                ("pictures", true),
+                ("product_user", false),
+            }
+        )
+        {
+            var count = $"SELECT COUNT(*) FROM {table}";
+            Assert.Equal(
+                await DatabaseImage.QueryAsync(isAdmin ? expected.AdminDatabase : expected.MainDatabase, count),
+                await DatabaseImage.QueryAsync(isAdmin ? shop.AdminDatabase : shop.MainDatabase, count)
+            );
+        }
+
+        var photo = $"{Assert.Single(backup.ListPictureNames())}.webp";
+        Assert.Equal(
+            await File.ReadAllBytesAsync(source.GetPath($"pictures/{photo}")),
+            await File.ReadAllBytesAsync(Path.Combine(_files.Folder, photo))
+        );
     }
 
     private static async Task<Scenario> CreateAsync(ServerPair servers) =>
@@ -105,7 +118,7 @@ public sealed class DumpPortabilityTests : IDisposable
 
     private static async Task<Scenario> CopyAsync(Scenario source, ServerPair servers)
     {
-        var target = await BackupScript.CreateEmptyScenarioAsync(servers);
+        var target = await ToolProcess.CreateEmptyScenarioAsync(servers);
         foreach (var (from, to) in new[] { (source.MainDatabase, target.MainDatabase), (source.AdminDatabase, target.AdminDatabase) })
         {
             await using var connection = await OpenAsync(from);
@@ -119,7 +132,7 @@ public sealed class DumpPortabilityTests : IDisposable
 
     private static async Task<Scenario> LoadAsync(string backup, ServerPair servers)
     {
-        var target = await BackupScript.CreateEmptyScenarioAsync(servers);
+        var target = await ToolProcess.CreateEmptyScenarioAsync(servers);
         foreach (var (file, database) in new[] { ("main.sql.gz", target.MainDatabase), ("admin.sql.gz", target.AdminDatabase) })
         {
             using var dump = new StreamReader(new GZipStream(File.OpenRead(Path.Combine(backup, file)), CompressionMode.Decompress));
@@ -133,13 +146,6 @@ public sealed class DumpPortabilityTests : IDisposable
     {
         await using var connection = await OpenAsync(database);
         await new DumpLoader(connection).ReplaceAsync(dump, CancellationToken.None);
-    }
-
-    private static async Task<Scenario> RestoreWithScriptAsync(string backup, ServerPair servers)
-    {
-        var target = await BackupScript.CreateEmptyScenarioAsync(servers);
-        await BackupScript.RestoreAsync(target, backup);
-        return target;
     }
 
     private static async Task<MySqlConnection> OpenAsync(string database)

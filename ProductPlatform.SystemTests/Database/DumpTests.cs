@@ -50,6 +50,54 @@ public sealed class DumpTests
         Assert.Equal(100, await target.ExecuteScalarAsync<int>("INSERT INTO `odd; name` () VALUES (); SELECT LAST_INSERT_ID()"));
     }
 
+    [Fact]
+    public async Task The_views_triggers_routines_and_events_of_a_team_survive_a_dump()
+    {
+        var servers = await ServerPair.SharedAsync();
+        await using var source = await OpenAsync(await servers.CreateDatabaseAsync());
+        await source.ExecuteAsync(
+            """
+            CREATE TABLE sales (amount int);
+            CREATE FUNCTION doubled(value int) RETURNS int DETERMINISTIC RETURN value * 2;
+            CREATE VIEW z_doubled AS SELECT doubled(amount) AS amount FROM sales;
+            CREATE VIEW a_total AS SELECT SUM(amount) AS total FROM z_doubled;
+            CREATE TRIGGER raised BEFORE INSERT ON sales FOR EACH ROW SET NEW.amount = NEW.amount + 1;
+            CREATE EVENT cleanup ON SCHEDULE EVERY 1 DAY DISABLE DO DELETE FROM sales;
+            CREATE PROCEDURE sell() BEGIN
+                INSERT INTO sales VALUES (10);
+                INSERT INTO sales VALUES (20);
+            END
+            """
+        );
+        var dump = await DumpAsync(source);
+        await using var target = await OpenAsync(await servers.CreateDatabaseAsync());
+
+        await LoadAsync(target, dump);
+        // The second load replaces the objects of the first.
+        Assert.Empty(await new DumpLoader(target).LoadAsync(new StringReader(dump), CancellationToken.None));
+
+        Assert.Equal(64, await target.ExecuteScalarAsync<int>("CALL sell(); SELECT total FROM a_total"));
+        Assert.Equal(
+            "cleanup",
+            await target.ExecuteScalarAsync<string>("SELECT EVENT_NAME FROM information_schema.EVENTS WHERE EVENT_SCHEMA = DATABASE()")
+        );
+    }
+
+    [Fact]
+    public async Task A_view_that_the_server_refuses_is_named_and_costs_no_table()
+    {
+        await using var database = await OpenAsync(await (await ServerPair.SharedAsync()).CreateDatabaseAsync());
+        await database.ExecuteAsync(
+            "CREATE TABLE sales (amount int); INSERT INTO sales VALUES (7); CREATE VIEW report AS SELECT amount FROM sales"
+        );
+        var dump = (await DumpAsync(database)).Replace("from `sales`", "from `missing`", StringComparison.Ordinal);
+
+        var refusals = await new DumpLoader(database).LoadAsync(new StringReader(dump), CancellationToken.None);
+
+        Assert.Contains("lacks VIEW `report`", Assert.Single(refusals), StringComparison.Ordinal);
+        Assert.Equal(7, await database.ExecuteScalarAsync<int>("SELECT amount FROM sales"));
+    }
+
     [Theory]
     [InlineData(DatabaseCollation.MySql, "('É')", "(utc_timestamp(6))")]
     [InlineData(DatabaseCollation.MariaDb, "'É'", "utc_timestamp(6)")]

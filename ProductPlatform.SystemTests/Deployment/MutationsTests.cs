@@ -1,6 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
-using ProductPlatform.SystemTests.Backup;
+using ProductPlatform.SystemTests.Build;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Deployment;

@@ -21,6 +21,7 @@ public sealed class ProgramVersionTests : IDisposable
     [InlineData("Main.Api")]
     [InlineData("Main.Worker")]
     [InlineData("ProductPlatform.AppHost")]
+    [InlineData("ProductPlatform.BackupTool")]
     [InlineData("ProductPlatform.Server")]
     public async Task A_program_prints_its_version_without_any_settings(string project)
     {

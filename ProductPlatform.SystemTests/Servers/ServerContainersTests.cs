@@ -1,6 +1,6 @@
 using Aspire.Hosting.ApplicationModel;
 using CliWrap.Buffered;
-using ProductPlatform.SystemTests.Backup;
+using ProductPlatform.SystemTests.Build;
 using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Servers;

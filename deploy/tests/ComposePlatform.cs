@@ -91,6 +91,13 @@ public sealed class ComposePlatform : IAsyncLifetime
             );
     }
 
+    internal async Task<BufferedCommandResult> RestoreAsync(params string[] arguments) =>
+        await Cli.Wrap(Path.Combine(_directory.FullName, "restore"))
+            .WithArguments(arguments)
+            .WithEnvironmentVariables(_environment)
+            .WithValidation(CommandResultValidation.None)
+            .ExecuteBufferedAsync();
+
     internal Task<string> GetContainerAsync(string service) => ComposeAsync("ps", "--all", "--quiet", service);
 
     internal async Task<string> InspectAsync(string service, string format) =>

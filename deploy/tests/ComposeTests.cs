@@ -58,7 +58,7 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         Assert.Equal(Docker.Image("admin-api"), await platform.InspectAsync("admin-api", "{{.Config.Image}}"));
     }
 
-    /// <summary>The steps of "Disaster drill" and "Restore containers" in docs/deploy/maintain.md.</summary>
+    /// <summary>The commands of docs/deploy/maintain.md: a repair, a restore over a running shop, and the disaster drill.</summary>
     [Fact]
     public async Task A_platform_that_lost_its_data_is_restored_from_a_backup()
     {
@@ -67,38 +67,56 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         using var answer = await platform.LikeAsync(saved);
         answer.EnsureSuccessStatusCode();
         await Eventually.IsTrueAsync(async () => await platform.GetLikesAsync(saved) == 1, "the like is counted");
-        await platform.ComposeAsync("run", "--rm", "-T", "--entrypoint=sh", "backup", "-c", "echo photo >/pictures/saved.webp");
+        await RunInPicturesAsync("printf 'RIFF\\005\\0\\0\\0photo' | tee saved.webp >saved-small.webp");
         var created = await platform.TryComposeAsync("run", "--rm", "-T", "--env=KEEP_DAYS=30", "backup", "create", "/backups");
         Assert.True(created.ExitCode == 0, created.StandardError);
-        Assert.DoesNotMatch("(?i)error|not found", created.StandardError);
+        Assert.DoesNotMatch("(?i)error|not found|warn", created.StandardError);
         var backup = created.StandardOutput.Trim().Split('\n')[^1];
         Assert.EndsWith(
             "is complete.",
             await platform.ComposeAsync("run", "--rm", "-T", "backup", "check", backup),
             StringComparison.Ordinal
         );
+
+        await RunInPicturesAsync("echo damaged >saved.webp");
+        await platform.ComposeAsync("run", "--rm", "-T", "backup", "repair", "/backups");
+        Assert.Equal("photo", await RunInPicturesAsync("tail -c 5 saved.webp"));
+
         var later = await platform.CreateProductAsync("Later");
+        await Eventually.IsTrueAsync(() => platform.IsInShopAsync(later), "the later product is in the shop");
+        var running = await platform.TryComposeAsync("run", "--rm", "-T", "backup", "restore", backup, "--replace");
+        Assert.Contains("is in use", running.StandardError, StringComparison.Ordinal);
+        Assert.Contains("add --replace", (await platform.RestoreAsync(backup)).StandardError, StringComparison.Ordinal);
+        Assert.True(await platform.IsInShopAsync(later));
 
+        Assert.Contains("The current data is saved in /backups/", await AssertRestoredAsync("--replace"), StringComparison.Ordinal);
         await platform.ComposeAsync("down", "--volumes", "--timeout=30");
-        await platform.ComposeAsync("up", "--detach", "--wait", "mysql", "messaging");
-        await platform.ComposeAsync("run", "--rm", "-T", "backup", "restore", backup);
-        await platform.ComposeAsync("run", "--rm", "-T", "main-migrate");
-        await platform.ComposeAsync("run", "--rm", "-T", "admin-migrate");
-        await platform.ComposeAsync("up", "--detach", "--no-deps", "main-worker");
-        await platform.WaitUntilHealthyAsync("main-worker");
-        await platform.ComposeAsync("run", "--rm", "-T", "--no-deps", "admin-worker", "resync");
-        await platform.ComposeAsync("up", "--detach");
-        await platform.WaitUntilHealthyAsync("main-api", "admin-api", "main-worker", "admin-worker");
+        await AssertRestoredAsync();
 
-        Assert.Equal(1, await platform.GetLikesAsync(saved));
-        await Eventually.IsTrueAsync(() => platform.IsInShopAsync(saved), "the product is in the shop again");
-        Assert.False(await platform.IsInShopAsync(later));
-        Assert.Equal("photo", await platform.ComposeAsync("run", "--rm", "-T", "--entrypoint=cat", "backup", "/pictures/saved.webp"));
-        var again = await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            platform.ComposeAsync("run", "--rm", "-T", "backup", "restore", backup)
-        );
-        Assert.Contains("a restore needs an empty database", again.Message, StringComparison.Ordinal);
-        await AssertNothingIsLostAsync(new Dictionary<int, int> { [saved] = 1 });
+        async Task<string> AssertRestoredAsync(params string[] options)
+        {
+            var restored = await platform.RestoreAsync([backup.TrimStart('/'), .. options]);
+            Assert.True(restored.ExitCode == 0, restored.StandardOutput + restored.StandardError);
+            Assert.Equal(1, await platform.GetLikesAsync(saved));
+            Assert.True(await platform.IsInShopAsync(saved));
+            Assert.False(await platform.IsInShopAsync(later));
+            Assert.Equal("photo", await RunInPicturesAsync("tail -c 5 saved.webp", user: 10001));
+            await AssertNothingIsLostAsync(new Dictionary<int, int> { [saved] = 1 });
+            return restored.StandardOutput;
+        }
+
+        Task<string> RunInPicturesAsync(string script, int user = 0) =>
+            platform.ComposeAsync(
+                "run",
+                "--rm",
+                "-T",
+                "--entrypoint=sh",
+                "--workdir=/pictures",
+                $"--user={user}",
+                "pictures-folder",
+                "-c",
+                script
+            );
     }
 
     [Fact]

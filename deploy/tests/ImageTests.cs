@@ -101,9 +101,9 @@ public sealed class ImageTests
             var inImage = await GetFileHashesAsync(Docker.Image(image));
 
             Assert.Contains($"{project}.dll", inImage.Keys);
-            Assert.DoesNotContain(inArchive.Except(inImage).Concat(inImage.Except(inArchive)), file =>
-                Path.GetExtension(file.Key) == ".dll"
-            );
+            // This image also has the programs of a backup.
+            var additional = image == "admin-worker" ? [] : inImage.Except(inArchive);
+            Assert.DoesNotContain(inArchive.Except(inImage).Concat(additional), file => Path.GetExtension(file.Key) == ".dll");
         }
         finally
         {

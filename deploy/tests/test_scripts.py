@@ -1,8 +1,6 @@
 """Runs the scripts that an operator uses on a laptop, in a copy of the sources. Run it with deploy/ci/test-scripts."""
 
 import base64
-import gzip
-import hashlib
 import json
 import os
 import re
@@ -16,6 +14,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 SCRIPTS = [
     "deploy/make-secrets",
+    "deploy/backup",
+    "deploy/restore",
     "deploy/images/build",
     "deploy/images/names.sh",
     *(f"deploy/ci/{name}" for name in "backup cluster.sh deploy install migrate render rollback smoke-test standalone.sh".split()),
@@ -121,22 +121,6 @@ class ScriptsTest(unittest.TestCase):
     def test_the_manifests_have_the_names_of_the_build(self) -> None:
         manifests = self.run_script("ci/render", "standalone/migrate", REGISTRY="registry.example/pottery", IMAGE_PREFIX="shop-", VERSION="1")
         self.assertIn("image: registry.example/pottery/shop-main-worker:1\n", manifests)
-
-    def test_a_backup_is_checked(self) -> None:
-        backup = self.folder / "backup"
-        (backup / "pictures").mkdir(parents=True)
-        dump = gzip.compress(b"-- Dump completed\n")
-        files = {"main.sql.gz": dump, "admin.sql.gz": dump, "pictures/mug.webp": b"photo"}
-        for name, content in files.items():
-            (backup / name).write_bytes(content)
-        (backup / "SHA256SUMS").write_text("".join(f"{hashlib.sha256(content).hexdigest()}  {name}\n" for name, content in files.items()))
-        (backup / "pictures.txt").write_text("5 mug.webp\n")
-        self.assertIn("is complete", self.run_script("backup", "check", str(backup)))
-
-        (backup / "pictures/mug.webp").write_bytes(b"other")
-        self.assertRaisesRegex(ChildProcessError, "mug.webp: FAILED", self.run_script, "backup", "check", str(backup))
-        (backup / "main.sql.gz").write_bytes(b"")
-        self.assertRaisesRegex(ChildProcessError, "main.sql.gz has been changed", self.run_script, "backup", "check", str(backup))
 
 
 if __name__ == "__main__":

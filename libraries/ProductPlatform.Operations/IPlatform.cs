@@ -13,7 +13,7 @@ public sealed record Service(string Name, string Program)
     public static readonly IReadOnlyList<Service> All = [AdminApi, AdminWorker, MainApi, MainWorker];
 }
 
-/// <summary>The installation that is backed up or restored: a server with systemd, or a data directory of the AppHost.</summary>
+/// <summary>The installation that is backed up or restored: a server with systemd, a data directory of the AppHost, or containers.</summary>
 public interface IPlatform
 {
     /// <summary>The version of the programs, which a backup records.</summary>
@@ -25,11 +25,14 @@ public interface IPlatform
     /// <summary>The file that exists while the databases have only a part of a backup. The APIs must not start then.</summary>
     string RestoreMarker { get; }
 
-    /// <summary>The words that an operator types before the name of a worker, for messages.</summary>
-    string CommandPrefix { get; }
+    /// <summary>The names of the connection strings of a team's own databases. The program of Main.Worker has them in its settings.</summary>
+    IReadOnlyList<string> FurtherDatabases { get; }
 
-    /// <summary>The command that brings pictures back from the backups; null if the operator must copy them.</summary>
-    string? RepairCommand => null;
+    /// <summary>The words that an operator types before a command of Admin.Worker, for messages.</summary>
+    string AdminCommand { get; }
+
+    /// <summary>The command that brings pictures back from the backups, for messages.</summary>
+    string RepairCommand { get; }
 
     /// <summary>Returns the program of a service with all its settings.</summary>
     Command GetProgram(Service service);

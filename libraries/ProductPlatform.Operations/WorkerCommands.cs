@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ProductPlatform.Operations.Backups;
 
 namespace ProductPlatform.Operations;
 
@@ -22,16 +23,17 @@ public static class WorkerCommands
     }
 
     /// <summary>Whether the databases have more than those of a new installation with its first administrator.</summary>
-    public static async Task<bool> HasDataAsync(this IPlatform platform, CancellationToken cancellationToken)
-    {
-        foreach (var worker in (Service[])[Service.AdminWorker, Service.MainWorker])
-        {
-            if (JsonSerializer.Deserialize<bool>(await platform.RunAsync(worker, ["database", "has-data"], cancellationToken)))
-                return true;
-        }
+    public static Task<bool> HasDataAsync(this IPlatform platform, CancellationToken cancellationToken) =>
+        platform.HasDataAsync(SavedDatabase.List(platform), cancellationToken);
 
-        return false;
-    }
+    internal static async Task<bool> HasDataAsync(
+        this IPlatform platform,
+        IEnumerable<SavedDatabase> databases,
+        CancellationToken cancellationToken
+    ) =>
+        await databases
+            .ToAsyncEnumerable()
+            .AnyAsync(async (database, token) => await database.AskAsync(platform, "has-data", token), cancellationToken);
 
     /// <summary>Repairs the counts until no like is in transit, because only then is each lost message known.</summary>
     public static async Task<LikeReport> ReconcileAsync(this IPlatform platform, CancellationToken cancellationToken)
@@ -45,7 +47,7 @@ public static class WorkerCommands
 
         throw new OperationException(
             "All other work is done, but likes are still in transit. "
-                + $"Later, while the platform runs, run: {platform.CommandPrefix} admin-worker reconcile --repair"
+                + $"Later, while the platform runs, run: {platform.AdminCommand} reconcile --repair"
         );
     }
 }

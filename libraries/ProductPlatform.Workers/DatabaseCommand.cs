@@ -3,7 +3,10 @@ using System.Data.Common;
 using System.Text;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Migrations;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Messaging;
@@ -33,29 +36,46 @@ public static class DatabaseCommand
         Description = "First deletes the tables that the server reports as damaged.",
     };
 
-    public static Command Create<TWorker, TContext>()
+    private static readonly Option<string> Connection = new("--connection")
+    {
+        Description = "Uses a further database instead of the worker's own, by the name of its connection string.",
+        Recursive = true,
+    };
+
+    /// <param name="connectionName">The name of the worker's own connection string.</param>
+    public static Command Create<TWorker, TContext>(string connectionName)
         where TWorker : IWorker
         where TContext : DbContext
     {
-        var queues = Topology.WorkerQueues(TWorker.Queue);
         return new Command("database", "Reads or replaces the whole database. The commands 'backup' and 'restore' use it.")
         {
+            Connection,
             CreateAction("connect", "Only tests the connection.", (_, _, _, _) => Task.CompletedTask),
-            CreateAction("rows", "Prints the number of rows of each table as JSON.", (_, _, connection, token) =>
-                CountAsync(connection, token)
+            CreateAction("rows", "Prints the number of rows of each table as JSON.", async (_, _, connection, token) =>
+                await PrintAsync(await DatabaseTables.CountRowsAsync(connection, token))
             ),
             CreateAction(
                 "has-data",
                 "Prints true if the database has more than that of a new installation, otherwise false.",
-                (_, _, connection, token) => FindDataAsync(connection, token)
+                async (_, parse, connection, token) => await PrintAsync(await HasDataAsync(connection, IsOwn(parse), token))
             ),
-            CreateAction("dump", "Prints a snapshot of all tables as SQL.", (_, _, connection, token) =>
-                DumpAsync(connection, TWorker.TemporaryTables, token)
+            CreateAction(
+                "is-unfinished",
+                "Prints true between the beginning of 'load' and its 'commit' or 'rollback', otherwise false.",
+                async (_, _, connection, token) => await PrintAsync(await new KeptTables(connection).ExistAsync(token))
+            ),
+            CreateAction(
+                "is-in-use",
+                "Prints true if another connection of this account has used the database in the last minute, otherwise false.",
+                async (_, _, connection, token) => await PrintAsync(await DatabaseTables.IsInUseAsync(connection, token))
+            ),
+            CreateAction("dump", "Prints a snapshot of all tables as SQL.", (_, parse, connection, token) =>
+                DumpAsync(connection, IsOwn(parse) ? TWorker.TemporaryTables : [], token)
             ),
             CreateAction(
                 "load",
                 "Reads a dump from standard input, and deletes the messages that wait for this worker.",
-                (services, parse, connection, token) => LoadAsync<TWorker>(services, connection, queues, parse, token),
+                (services, parse, connection, token) => LoadAsync<TWorker>(services, connection, GetQueues(parse), parse, token),
                 Replace,
                 NoCommit,
                 DropDamaged
@@ -63,7 +83,7 @@ public static class DatabaseCommand
             CreateAction(
                 "commit",
                 "Completes 'load --no-commit': deletes the previous tables and the messages that wait for this worker.",
-                (services, _, connection, token) => CommitAsync(services, connection, queues, token)
+                (services, parse, connection, token) => CommitAsync(services, connection, GetQueues(parse), token)
             ),
             CreateAction(
                 "rollback",
@@ -73,11 +93,13 @@ public static class DatabaseCommand
             CreateAction(
                 "purge",
                 "After 'load --no-commit', deletes the messages that wait for this worker, so that it can start.",
-                (services, _, connection, token) => PurgeIfReplacedAsync(services, connection, queues, token)
+                (services, parse, connection, token) => PurgeIfReplacedAsync(services, connection, GetQueues(parse), token)
             ),
         };
 
-        static Command CreateAction(
+        static IEnumerable<string> GetQueues(ParseResult parse) => IsOwn(parse) ? Topology.WorkerQueues(TWorker.Queue) : [];
+
+        Command CreateAction(
             string name,
             string description,
             Func<IServiceProvider, ParseResult, DbConnection, CancellationToken, Task> run,
@@ -88,7 +110,12 @@ public static class DatabaseCommand
             foreach (var option in options)
                 command.Add(option);
             return command.WithAction<TWorker>(
-                (builder, _) => builder.AddDeadLetters(),
+                (builder, parse) =>
+                {
+                    builder.AddDeadLetters();
+                    if (parse.GetValue(Connection) is { } further)
+                        UseConnection(builder, connectionName, further);
+                },
                 async (services, parse, cancellationToken) =>
                 {
                     var database = services.GetRequiredService<TContext>().Database;
@@ -100,18 +127,27 @@ public static class DatabaseCommand
         }
     }
 
-    private static async Task CountAsync(DbConnection connection, CancellationToken cancellationToken) =>
-        await Console.Out.WriteLineAsync(
-            JsonSerializer.Serialize(await DatabaseTables.CountRowsAsync(connection, cancellationToken)),
-            CancellationToken.None
-        );
+    private static bool IsOwn(ParseResult parse) => parse.GetValue(Connection) is null;
 
-    private static async Task FindDataAsync(DbConnection connection, CancellationToken cancellationToken)
+    /// <summary>A secret and the settings SQL_* would take precedence over the connection string.</summary>
+    private static void UseConnection(IHostApplicationBuilder builder, string own, string further) =>
+        builder.Configuration.AddInMemoryCollection([
+            new($"ConnectionStrings:{own}", builder.Configuration.GetRequiredConnectionString(further)),
+            new("SECRET_NAME", ""),
+            new("SQL_HOST", ""),
+        ]);
+
+    private static Task PrintAsync<T>(T value) => Console.Out.WriteLineAsync(JsonSerializer.Serialize(value), CancellationToken.None);
+
+    private static async Task<bool> HasDataAsync(DbConnection connection, bool isOwn, CancellationToken cancellationToken)
     {
-        var hasData =
-            await new KeptTables(connection).ExistAsync(cancellationToken)
-            || await InstallationData.ExistsAsync(connection, cancellationToken);
-        await Console.Out.WriteLineAsync(JsonSerializer.Serialize(hasData), CancellationToken.None);
+        if (await new KeptTables(connection).ExistAsync(cancellationToken))
+            return true;
+        if (isOwn)
+            return await InstallationData.ExistsAsync(connection, cancellationToken);
+
+        var rows = await DatabaseTables.CountRowsAsync(connection, cancellationToken);
+        return rows.Any(table => table.Value > 0 && table.Key != HistoryRepository.DefaultTableName);
     }
 
     private static async Task DumpAsync(
@@ -127,16 +163,14 @@ public static class DatabaseCommand
             );
         }
 
-        if (await DatabaseTables.ListOtherObjectsAsync(connection, cancellationToken) is [_, ..] others)
+        await using var output = new StreamWriter(Console.OpenStandardOutput(), Utf8);
+        if (await new DumpWriter(connection, output) { WithoutRows = withoutRows }.WriteAsync(cancellationToken) is [_, ..] omitted)
         {
             await Console.Error.WriteLineAsync(
-                $"The dump of {connection.Database} has only tables. Save these views, triggers or routines yourself: {string.Join(", ", others)}.",
+                $"The account of {connection.Database} may not read these definitions. Save them yourself: {string.Join(", ", omitted)}.",
                 CancellationToken.None
             );
         }
-
-        await using var output = new StreamWriter(Console.OpenStandardOutput(), Utf8);
-        await new DumpWriter(connection, output) { WithoutRows = withoutRows }.WriteAsync(cancellationToken);
     }
 
     private static async Task LoadAsync<TWorker>(
@@ -168,8 +202,10 @@ public static class DatabaseCommand
             );
         }
 
-        await new DumpLoader(connection).LoadAsync(input, cancellationToken);
-        await TWorker.AdaptRestoredAsync(connection, cancellationToken);
+        foreach (var refusal in await new DumpLoader(connection).LoadAsync(input, cancellationToken))
+            await Console.Error.WriteLineAsync($"Warning: {refusal}", CancellationToken.None);
+        if (IsOwn(parse))
+            await TWorker.AdaptRestoredAsync(connection, cancellationToken);
         if (parse.GetValue(NoCommit))
             return;
 

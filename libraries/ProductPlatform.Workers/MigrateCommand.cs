@@ -21,7 +21,10 @@ public static class MigrateCommand
         where TWorker : IWorker
         where TContext : DbContext
     {
-        var allowNewer = new Option<bool>("--allow-newer") { Description = "Accepts a database that a later version has migrated." };
+        var allowNewer = new Option<bool>("--allow-newer")
+        {
+            Description = "Accepts a database that a later version has migrated, or that a restore has loaded and not committed.",
+        };
         var command = new Command("migrate", description) { allowNewer };
         command.SetAction(
             async (parse, cancellationToken) =>

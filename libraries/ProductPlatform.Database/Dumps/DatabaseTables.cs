@@ -30,17 +30,16 @@ public static class DatabaseTables
             cancellationToken
         );
 
-    /// <summary>Returns the names of views, triggers, routines and events. The platform creates none, and a dump omits them.</summary>
-    public static Task<List<string>> ListOtherObjectsAsync(DbConnection connection, CancellationToken cancellationToken) =>
-        connection.ReadTextsAsync(
+    /// <summary>A running service queries more often than once a minute. The server keeps the connections of a lost machine for hours.</summary>
+    public static async Task<bool> IsInUseAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        await connection.ReadTextsAsync(
             """
-            SELECT CONVERT(TABLE_NAME USING utf8mb4) FROM information_schema.VIEWS WHERE TABLE_SCHEMA = DATABASE();
-            SELECT CONVERT(TRIGGER_NAME USING utf8mb4) FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = DATABASE();
-            SELECT CONVERT(ROUTINE_NAME USING utf8mb4) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = DATABASE();
-            SELECT CONVERT(EVENT_NAME USING utf8mb4) FROM information_schema.EVENTS WHERE EVENT_SCHEMA = DATABASE()
+            SELECT COMMAND FROM information_schema.PROCESSLIST
+            WHERE DB = DATABASE() AND ID <> CONNECTION_ID() AND (COMMAND <> 'Sleep' OR TIME < 60)
             """,
             cancellationToken
-        );
+        )
+            is [_, ..];
 
     /// <summary>Creates a command without a time limit, because a large table can take long.</summary>
     internal static DbCommand CreateCommand(this DbConnection connection, string sql)

@@ -3,7 +3,7 @@ using ProductPlatform.Database.Schema;
 
 namespace ProductPlatform.Database.Dumps;
 
-/// <summary>Translates the definitions that only MySQL or only MariaDB accepts. The script deploy/backup has the same rules.</summary>
+/// <summary>Translates the definitions that only MySQL or only MariaDB accepts.</summary>
 internal sealed partial class DumpDialect(bool isMariaDb)
 {
     public static async Task<DumpDialect> ReadAsync(DbConnection connection, CancellationToken cancellationToken)

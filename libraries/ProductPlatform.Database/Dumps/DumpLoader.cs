@@ -18,14 +18,23 @@ public sealed class DumpLoader(DbConnection connection)
     }
 
     /// <summary>Like <see cref="ReplaceAsync"/>, but the caller commits or rolls back the <see cref="KeptTables"/>.</summary>
-    public async Task LoadAsync(TextReader dump, CancellationToken cancellationToken)
+    /// <returns>A sentence for each view, trigger, routine or event that the server has refused. The tables are loaded all the same.</returns>
+    public async Task<List<string>> LoadAsync(TextReader dump, CancellationToken cancellationToken)
     {
         try
         {
             var dialect = await DumpDialect.ReadAsync(connection, cancellationToken);
             await _kept.BeginAsync(cancellationToken);
-            foreach (var statement in ReadStatements(dump))
-                await ExecuteAsync(dialect.Translate(statement), cancellationToken);
+            List<string> objects = [];
+            foreach (var (statement, isOwnObject) in ReadStatements(dump))
+            {
+                if (isOwnObject)
+                    objects.Add(dialect.Translate(statement));
+                else
+                    await ExecuteAsync(dialect.Translate(statement), cancellationToken);
+            }
+
+            return await CreateObjectsAsync(objects, cancellationToken);
         }
         catch (Exception exception) when (exception is DbException or InvalidDataException or IOException or DecoderFallbackException)
         {
@@ -35,6 +44,26 @@ public sealed class DumpLoader(DbConnection connection)
                 exception
             );
         }
+    }
+
+    /// <summary>Repeats refused statements while others succeed, because a view can need a later one.</summary>
+    private async Task<List<string>> CreateObjectsAsync(List<string> statements, CancellationToken cancellationToken)
+    {
+        Dictionary<string, string> refusals = [];
+        foreach (var statement in statements)
+        {
+            try
+            {
+                await ExecuteAsync(statement, cancellationToken);
+            }
+            catch (MySqlException exception) when (connection.State == System.Data.ConnectionState.Open)
+            {
+                refusals[statement] =
+                    $"{connection.Database} lacks {OwnObjects.Describe(statement)} of the dump. Create it yourself: {exception.Message}";
+            }
+        }
+
+        return refusals.Count < statements.Count ? await CreateObjectsAsync([.. refusals.Keys], cancellationToken) : [.. refusals.Values];
     }
 
     private async Task ExecuteAsync(string statement, CancellationToken cancellationToken)
@@ -83,14 +112,16 @@ public sealed class DumpLoader(DbConnection connection)
     }
 
     /// <summary>Dumps escape the line breaks in values. A statement therefore ends at the first line that ends with the delimiter.</summary>
-    private static IEnumerable<string> ReadStatements(TextReader dump)
+    private static IEnumerable<(string Text, bool IsOwnObject)> ReadStatements(TextReader dump)
     {
         var delimiter = ";";
         var isComplete = false;
+        var hasTablesEnded = false;
         var statement = new StringBuilder();
         while (dump.ReadLine() is { } line)
         {
             isComplete = line.Length == 0 ? isComplete : line.StartsWith(DumpWriter.End, StringComparison.Ordinal);
+            hasTablesEnded |= statement.Length == 0 && line == OwnObjects.Heading;
             if (statement.Length == 0 && IsComment(line))
                 continue;
 
@@ -100,7 +131,7 @@ public sealed class DumpLoader(DbConnection connection)
             }
             else if (line.EndsWith(delimiter, StringComparison.Ordinal))
             {
-                yield return statement.Append(line, 0, line.Length - delimiter.Length).ToString();
+                yield return (statement.Append(line, 0, line.Length - delimiter.Length).ToString(), hasTablesEnded);
                 statement.Clear();
             }
             else

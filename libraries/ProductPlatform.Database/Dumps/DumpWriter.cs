@@ -18,7 +18,8 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
     /// <summary>The tables whose rows are left out.</summary>
     public IReadOnlyCollection<string> WithoutRows { get; init; } = [];
 
-    public async Task WriteAsync(CancellationToken cancellationToken)
+    /// <returns>The names of the views, triggers, routines and events that are omitted, because the account may not read them.</returns>
+    public async Task<List<string>> WriteAsync(CancellationToken cancellationToken)
     {
         await connection.ExecuteAsync(
             """
@@ -41,7 +42,9 @@ public sealed class DumpWriter(DbConnection connection, TextWriter output)
         }
 
         await connection.ExecuteAsync("COMMIT", cancellationToken);
+        var omitted = await OwnObjects.WriteAsync(connection, output, cancellationToken);
         await output.WriteAsync($"\n{End}\n", cancellationToken);
+        return omitted;
     }
 
     private async Task<List<Column>> ReadColumnsAsync(string table, CancellationToken cancellationToken)

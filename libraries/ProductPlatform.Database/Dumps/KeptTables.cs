@@ -13,7 +13,7 @@ public sealed partial class KeptTables(DbConnection connection)
     internal const string Prefix = KeptPrefix;
 
     /// <summary>A table that exists while all previous tables are kept. It gets and loses this name in the same statement as they do.</summary>
-    private const string Marker = $"{Prefix}$open";
+    private const string Marker = KeptMarker;
     private const string IdleMarker = $"{Prefix}$idle";
 
     /// <summary>

@@ -16,6 +16,9 @@ public static class DatabaseCollation
     /// <summary>Begins the names of the tables that a restore keeps. A migration must not change them.</summary>
     internal const string KeptPrefix = "__kept__";
 
+    /// <summary>The table that exists while a restore is unfinished.</summary>
+    internal const string KeptMarker = $"{KeptPrefix}$open";
+
     private const string CharacterSet = "utf8mb4";
     private const string Binary = "ascii_bin";
 

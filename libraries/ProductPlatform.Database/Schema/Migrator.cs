@@ -13,7 +13,7 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
     /// <summary>The server closes a connection that is idle for this long, and releases its lock.</summary>
     private static readonly TimeSpan LockIdleTimeout = TimeSpan.FromSeconds(60);
 
-    /// <summary>Whether the database may have all migrations of this version and later ones, as it does after a rollback.</summary>
+    /// <summary>Whether the database may have all migrations of this version and later ones, as it does after a rollback, or come from a running restore.</summary>
     public bool AllowsNewer { get; set; }
 
     /// <summary>
@@ -61,6 +61,8 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
             if (await ServerSettings.FindProblemAsync(db, cancellationToken) is { } problem)
                 throw new ConfigurationException(problem);
 
+            if (!AllowsNewer)
+                await RefuseUnfinishedRestoreAsync(db, cancellationToken);
             await CheckOwnerAsync(db, cancellationToken);
             await MergedMigrations.ReplaceAsync(db, await db.Database.GetAppliedMigrationsAsync(cancellationToken), cancellationToken);
             var applied = (await db.Database.GetAppliedMigrationsAsync(cancellationToken)).ToList();
@@ -72,6 +74,20 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
         {
             await migrationLock.ReleaseAsync(CancellationToken.None);
             await db.Database.CloseConnectionAsync();
+        }
+    }
+
+    /// <summary>The services wait for the migration, so this keeps them from starting with a part of a backup.</summary>
+    private static async Task RefuseUnfinishedRestoreAsync(TContext db, CancellationToken cancellationToken)
+    {
+        var markers = db.Database.SqlQuery<string>(
+            $"SELECT TABLE_NAME AS Value FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = {DatabaseCollation.KeptMarker}"
+        );
+        if (await markers.AnyAsync(cancellationToken))
+        {
+            throw new ConfigurationException(
+                $"A restore into '{db.Database.GetDbConnection().Database}' is unfinished. Nothing was changed. Repeat the restore."
+            );
         }
     }
 

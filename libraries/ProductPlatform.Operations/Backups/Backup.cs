@@ -4,7 +4,7 @@ using System.Text;
 
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>The folder of one backup. The script deploy/backup writes and reads the same format. See docs/server/backup.md#the-files-of-a-backup.</summary>
+/// <summary>The folder of one backup. See docs/server/backup.md#the-files-of-a-backup.</summary>
 public sealed record Backup(string Folder)
 {
     public const string ChecksumFile = "SHA256SUMS";
@@ -15,16 +15,6 @@ public sealed record Backup(string Folder)
 
     private const string NameFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int ChecksumLength = 64;
-
-    /// <summary>
-    /// Main is first. Its likes refer to products and users of Admin, so the later dump of Admin contains all of them. A restore corrects the
-    /// differences between the two dumps.
-    /// </summary>
-    internal static readonly IReadOnlyList<(string File, Service Worker)> Dumps =
-    [
-        ("main.sql.gz", Service.MainWorker),
-        ("admin.sql.gz", Service.AdminWorker),
-    ];
 
     /// <summary>The time in the name; null for another name. Copies of a folder have another date of their own.</summary>
     public DateTimeOffset? Time =>
@@ -82,6 +72,14 @@ public sealed record Backup(string Folder)
 
     public string GetPath(string file) => Path.Combine(Folder, file);
 
+    public List<SavedDatabase> ListDatabases()
+    {
+        var folder = new DirectoryInfo(GetPath(SavedDatabase.Folder));
+        var dumps = folder.Exists ? folder.GetFiles($"*{SavedDatabase.Extension}") : [];
+        // macOS adds hidden files to the folders that it copies.
+        return SavedDatabase.Combine(dumps.Where(dump => dump.Name[0] != '.').Select(dump => dump.Name[..^SavedDatabase.Extension.Length]));
+    }
+
     /// <summary>Returns what the shop had at the time of the backup; null if it doesn't record that.</summary>
     public Inventory? ReadInventory() =>
         File.Exists(GetPath(InventoryFile)) ? Inventory.Parse(File.ReadAllText(GetPath(InventoryFile))) : null;
@@ -107,7 +105,7 @@ public sealed record Backup(string Folder)
     }
 
     /// <summary>False if a database was already lost when it was saved, or the beginning of its dump can't be read.</summary>
-    public bool HasTables() => Dumps.All(dump => HasTable(GetPath(dump.File)));
+    public bool HasTables() => SavedDatabase.OfPlatform.All(dump => HasTable(GetPath(dump.File)));
 
     /// <summary>Returns the checksum of each file, by its path in the backup.</summary>
     public Dictionary<string, string> ReadChecksums()
@@ -134,7 +132,8 @@ public sealed record Backup(string Folder)
     public async Task<string?> FindDamageAsync(CancellationToken cancellationToken)
     {
         var checksums = ReadChecksums();
-        foreach (var file in Dumps.Select(dump => dump.File).Union(checksums.Keys))
+        var dumps = ListDatabases().ConvertAll(database => database.File);
+        foreach (var file in dumps.Union(checksums.Keys))
         {
             if (!File.Exists(GetPath(file)))
                 return $"{file} is missing";
@@ -142,7 +141,7 @@ public sealed record Backup(string Folder)
                 return $"the checksum of {file} differs";
         }
 
-        foreach (var (file, _) in Dumps)
+        foreach (var file in dumps)
         {
             if (!await IsCompleteAsync(GetPath(file), cancellationToken))
                 return $"the end of {file} is missing";

@@ -47,10 +47,12 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
     {
         var latest = Backup.FindLatest(folder);
         Dictionary<string, string> checksums = [];
-        foreach (var (file, worker) in Backup.Dumps)
+        foreach (var database in SavedDatabase.List(platform))
         {
+            var file = database.File;
             RequireSpace(folder, latest is not null && new FileInfo(latest.GetPath(file)) is { Exists: true } earlier ? earlier.Length : 0);
-            await Disk.WriteAsync(draft.GetPath(file), stream => DumpAsync(worker, stream, cancellationToken));
+            Directory.CreateDirectory(Path.GetDirectoryName(draft.GetPath(file))!);
+            await Disk.WriteAsync(draft.GetPath(file), stream => DumpAsync(database, stream, cancellationToken));
             checksums[file] = await Backup.HashAsync(draft.GetPath(file), cancellationToken);
         }
 
@@ -77,12 +79,11 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
         await WriteLinesAsync(draft.GetPath(Backup.ChecksumFile), checksums.Select(file => $"{file.Value}  {file.Key}"));
     }
 
-    private async Task DumpAsync(Service worker, Stream file, CancellationToken cancellationToken)
+    private async Task DumpAsync(SavedDatabase database, Stream file, CancellationToken cancellationToken)
     {
         await using var compressed = new GZipStream(file, CompressionLevel.Optimal, leaveOpen: true);
-        await platform
-            .GetProgram(worker)
-            .WithArguments(["database", "dump"])
+        await database
+            .GetCommand(platform, "dump")
             .WithStandardOutputPipe(PipeTarget.ToStream(compressed, autoFlush: false))
             .RunAsync(cancellationToken, warnings: output);
     }
@@ -99,7 +100,7 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
         if (platform.PictureFolder is not { } pictures)
         {
             await output.WriteLineAsync(
-                "The backup has no pictures, because they are in a bucket. Turn on its versioning, or copy it.",
+                "The backup has no pictures, because they are in a bucket, or Pictures__Folder isn't set. Turn on a bucket's versioning.",
                 CancellationToken.None
             );
             return [];

@@ -2,23 +2,16 @@ using System.IO.Compression;
 
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>Replaces both databases with a backup. They keep their previous tables until <see cref="CommitAsync"/>.</summary>
-internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWriter output)
+/// <summary>Replaces databases with those of a backup. They keep their previous tables until <see cref="CommitAsync"/>.</summary>
+internal sealed class DataReplacement(IPlatform platform, Backup backup, IReadOnlyList<SavedDatabase> databases, TextWriter output)
 {
-    /// <summary>The content of the restore marker while both databases can return to their previous tables.</summary>
-    private const string Reversible = "The databases keep their previous tables.\n";
-
     private readonly List<string> _addedPictures = [];
     private bool _hasStartedWorker;
-
-    /// <summary>False after an interrupted commit, which can have deleted the previous tables of only one database.</summary>
-    public static bool CanRollBack(IPlatform platform) =>
-        File.Exists(platform.RestoreMarker) && File.ReadAllText(platform.RestoreMarker) == Reversible;
 
     /// <summary>Whether events of the previous data can have been deleted before the shop has applied them.</summary>
     public bool MayHaveLostEvents { get; private set; }
 
-    /// <summary>Stops the services, and loads and migrates both databases.</summary>
+    /// <summary>Stops the services, and loads and migrates the databases.</summary>
     /// <param name="dropsDamaged">Whether tables that the server reports as damaged are deleted instead of kept.</param>
     public async Task LoadAsync(bool dropsDamaged, CancellationToken cancellationToken)
     {
@@ -26,20 +19,20 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
         // After an interruption, Main.Worker can have run with the tables of the backup.
         MayHaveLostEvents = File.Exists(platform.RestoreMarker);
         if (!File.Exists(platform.RestoreMarker))
-            AtomicFile.Write(platform.RestoreMarker, Reversible);
+            RestoreProgress.Write(platform, isReversible: true);
         await platform.StopAsync(cancellationToken);
-        foreach (var (file, worker) in Backup.Dumps)
+        foreach (var database in databases)
         {
-            await using var dump = new GZipStream(File.OpenRead(backup.GetPath(file)), CompressionMode.Decompress);
-            await platform
-                .GetProgram(worker)
-                .WithArguments(["database", "load", "--replace", "--no-commit", .. dropsDamaged ? ["--drop-damaged"] : (string[])[]])
+            await using var dump = new GZipStream(File.OpenRead(backup.GetPath(database.File)), CompressionMode.Decompress);
+            await database
+                .GetCommand(platform, ["load", "--replace", "--no-commit", .. dropsDamaged ? ["--drop-damaged"] : (string[])[]])
                 .WithStandardInputPipe(PipeSource.FromStream(dump))
-                .RunAsync(cancellationToken, warnings: dropsDamaged ? output : null);
+                .RunAsync(cancellationToken, warnings: output);
         }
 
         await platform.MigrateAsync(cancellationToken);
-        await CopyPicturesAsync(cancellationToken);
+        if (databases.Contains(SavedDatabase.Admin))
+            await CopyPicturesAsync(cancellationToken);
     }
 
     /// <summary>Takes the pictures that the loaded data lacks from the backups beside this one, and from further places.</summary>
@@ -65,25 +58,31 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, TextWri
     {
         await output.WriteLineAsync("Sending the products to the shop", CancellationToken.None);
         MayHaveLostEvents = true;
-        await platform.RunAsync(Service.MainWorker, ["database", "purge"], cancellationToken);
+        await SavedDatabase.Main.GetCommand(platform, "purge").RunAsync(cancellationToken);
         _hasStartedWorker = true;
         await platform.StartAsync([Service.MainWorker], cancellationToken);
-        await platform.RunAsync(Service.AdminWorker, ["resync"], cancellationToken);
+        // The waiting events have higher versions than Main's products, and would replace the restored ones.
+        if (!databases.Contains(SavedDatabase.Main))
+            await platform.RunAsync(Service.AdminWorker, ["await-shop", "--only-queues"], cancellationToken);
+        var report = await platform.RunAsync(Service.AdminWorker, ["resync"], cancellationToken);
+        // The first line has only numbers. The next one names the products that stay hidden.
+        foreach (var line in report.Split('\n').Skip(1))
+            await output.WriteLineAsync(line, CancellationToken.None);
     }
 
     public async Task CommitAsync(CancellationToken cancellationToken)
     {
-        AtomicFile.Write(platform.RestoreMarker, "");
-        foreach (var (_, worker) in Backup.Dumps)
-            await platform.RunAsync(worker, ["database", "commit"], cancellationToken);
+        RestoreProgress.Write(platform, isReversible: false);
+        foreach (var database in databases)
+            await database.GetCommand(platform, "commit").RunAsync(cancellationToken);
     }
 
     public async Task RollBackAsync(CancellationToken cancellationToken)
     {
         if (_hasStartedWorker)
             await platform.StopAsync(cancellationToken);
-        foreach (var (_, worker) in Backup.Dumps)
-            await platform.RunAsync(worker, ["database", "rollback"], cancellationToken);
+        foreach (var database in databases.Reverse())
+            await database.GetCommand(platform, "rollback").RunAsync(cancellationToken);
         _addedPictures.ForEach(File.Delete);
     }
 

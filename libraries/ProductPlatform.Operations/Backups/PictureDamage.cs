@@ -8,7 +8,7 @@ public sealed class PictureDamage(Backup backup, string folder)
     private readonly Dictionary<string, string> _checksums = backup.ReadChecksums();
 
     /// <summary>The first dump is written before the backup reads any picture.</summary>
-    private readonly DateTime _started = File.GetLastWriteTimeUtc(backup.GetPath(Backup.Dumps[0].File));
+    private readonly DateTime _started = File.GetLastWriteTimeUtc(backup.GetPath(SavedDatabase.Main.File));
 
     /// <summary>Returns the names of the pictures that the latest backup has found damaged, and that still are.</summary>
     public static async Task<HashSet<string>> FindRemainingAsync(string backupFolder, string folder, CancellationToken cancellationToken)

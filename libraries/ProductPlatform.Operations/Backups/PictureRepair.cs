@@ -8,7 +8,9 @@ public sealed class PictureRepair(IPlatform platform, string backupFolder, TextW
     /// <summary>Looks for the pictures in other places than the folder of the backups.</summary>
     public Func<PictureSearch, CancellationToken, Task>? SearchPicturesAsync { get; init; }
 
-    /// <summary>The services run during the search, and stop while the pictures that it has found are copied.</summary>
+    /// <summary>Whether the services stop while the pictures are copied. They always run during the search.</summary>
+    public bool StopsServices { get; init; }
+
     /// <returns>Whether a picture has returned.</returns>
     public async Task<bool> RunAsync(CancellationToken cancellationToken)
     {
@@ -18,7 +20,7 @@ public sealed class PictureRepair(IPlatform platform, string backupFolder, TextW
         if (await Inventory.TryTakeAsync(platform, cancellationToken) is not { } inventory)
         {
             await output.WriteLineAsync(
-                $"Warning: the photos could not be checked. For the reason, run: {platform.CommandPrefix} admin-worker inventory",
+                $"Warning: the photos could not be checked. For the reason, run: {platform.AdminCommand} inventory",
                 CancellationToken.None
             );
             return false;
@@ -40,7 +42,9 @@ public sealed class PictureRepair(IPlatform platform, string backupFolder, TextW
 
             var files = found.GetFiles();
             if (files.Length > 0)
-                await CopyAsync(files, folder, cancellationToken);
+                await (
+                    StopsServices ? CopyWhileStoppedAsync(files, folder, cancellationToken) : CopyAsync(files, folder, cancellationToken)
+                );
             var remaining = inventory with { Missing = [.. inventory.Missing.Where(picture => search.Missing.Contains(picture.Name))] };
             if (PictureLoss.DescribeRemaining(platform, remaining) is { } warning)
                 await output.WriteLineAsync(warning, CancellationToken.None);
@@ -55,16 +59,30 @@ public sealed class PictureRepair(IPlatform platform, string backupFolder, TextW
             Disk.LinkOrCopyAsync(file.FullName, Path.Combine(found.FullName, file.Name), token);
     }
 
+    /// <summary>Repairs the pictures, and also says if there was nothing to do.</summary>
+    public async Task RunAndReportAsync(CancellationToken cancellationToken)
+    {
+        if (Backup.FindLatest(backupFolder) is null)
+            throw new OperationException($"{backupFolder} has no backups. Name the folder that contains them.");
+        if (!await RunAsync(cancellationToken))
+            await output.WriteLineAsync($"No lost or damaged photo was found in {backupFolder}.", CancellationToken.None);
+    }
+
     private async Task CopyAsync(FileInfo[] files, string folder, CancellationToken cancellationToken)
+    {
+        Directory.CreateDirectory(folder);
+        foreach (var file in files)
+            await PictureFile.CopyAsync(file, folder, cancellationToken);
+        await platform.HandOverPicturesAsync(cancellationToken);
+    }
+
+    private async Task CopyWhileStoppedAsync(FileInfo[] files, string folder, CancellationToken cancellationToken)
     {
         try
         {
             // A running service could replace the folder with a link to one that only this process may change.
             await platform.StopAsync(cancellationToken);
-            Directory.CreateDirectory(folder);
-            foreach (var file in files)
-                await PictureFile.CopyAsync(file, folder, cancellationToken);
-            await platform.HandOverPicturesAsync(cancellationToken);
+            await CopyAsync(files, folder, cancellationToken);
         }
         finally
         {

@@ -43,7 +43,7 @@ public sealed class PictureSearch(IEnumerable<string> names, Func<FileInfo, Canc
         if (taken > 0)
             await output.WriteLineAsync($"Missing photos taken from {description}: {taken}", CancellationToken.None);
 
-        // Some backups of deploy/backup have no checksums of pictures.
+        // Backups of early versions have no checksums of pictures.
         async ValueTask<bool> IsIntactAsync(FileInfo file, CancellationToken token) =>
             !checksums.TryGetValue($"{Backup.Pictures}/{file.Name}", out var checksum)
             || checksum == await Backup.HashAsync(file.FullName, token);

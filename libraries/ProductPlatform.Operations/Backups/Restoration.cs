@@ -5,11 +5,16 @@ namespace ProductPlatform.Operations.Backups;
 /// data. After an interruption, it can be repeated.
 /// </summary>
 /// <param name="output">Receives the progress.</param>
-public sealed class Restoration(IPlatform platform, Backup backup, TextWriter output)
+/// <param name="only">The single database to replace; null for all.</param>
+public sealed class Restoration(IPlatform platform, Backup backup, TextWriter output, SavedDatabase? only = null)
 {
+    private readonly RestoreScope _scope = new(platform, backup, only);
     private bool _isLoaded;
     private bool _dropsDamaged;
     private bool _lacksPictures;
+
+    /// <summary>The databases that are replaced.</summary>
+    public IReadOnlyList<SavedDatabase> Databases => _scope.Databases;
 
     /// <summary>Changes the restored and migrated data before any service can use it.</summary>
     public Func<CancellationToken, Task>? AdaptAsync { get; set; }
@@ -38,10 +43,10 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
     /// <returns>The outcome, for the operator.</returns>
     public static async Task<string> EndInterruptedAsync(IPlatform platform, CancellationToken cancellationToken)
     {
-        var isReversible = DataReplacement.CanRollBack(platform);
+        var isReversible = RestoreProgress.IsReversible(platform);
         await platform.StopAsync(cancellationToken);
-        foreach (var (_, worker) in Backup.Dumps)
-            await platform.RunAsync(worker, ["database", isReversible ? "rollback" : "commit"], cancellationToken);
+        foreach (var database in SavedDatabase.List(platform))
+            await database.GetCommand(platform, isReversible ? "rollback" : "commit").RunAsync(cancellationToken);
         File.Delete(platform.RestoreMarker);
         return isReversible ? "The databases have the data from before the restore." : "The databases have the data of the backup.";
     }
@@ -71,7 +76,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         {
             await SaveAsync(saveAsync, cancellationToken);
         }
-        else if (await platform.HasDataAsync(cancellationToken))
+        else if (await platform.HasDataAsync(Databases, cancellationToken))
         {
             throw new OperationException(
                 "This installation has data, which is unchanged. To replace it with the backup, add --replace. "
@@ -87,42 +92,43 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
             await ReplaceDataAsync(cancellationToken);
 
         await output.WriteLineAsync("Starting the services and comparing the likes", CancellationToken.None);
+        await DeliverProductsAsync(cancellationToken);
         await platform.StartAsync(Service.All, cancellationToken);
         var likes = await platform.ReconcileAsync(cancellationToken);
         await output.WriteLineAsync($"Restored {backup.Folder}. Products: {likes.Products}. Likes: {likes.Likes}.", CancellationToken.None);
-        await output.WriteLineAsync(
-            "Accounts, passwords and API tokens are those of the backup. Revoke again what was revoked after it.",
-            CancellationToken.None
-        );
-        await output.WriteLineAsync(
-            "If the shop has webhooks or weekly mails, they are off. If this is the real shop, turn them on in the dashboard's overview.",
-            CancellationToken.None
-        );
+        foreach (var note in _scope.ListNotes())
+            await output.WriteLineAsync(note, CancellationToken.None);
         if ((_lacksPictures || _isLoaded) && await Inventory.TryTakeAsync(platform, cancellationToken) is { } found)
             PictureWarning = PictureLoss.DescribeRemaining(platform, found);
-
-        if (platform.PictureFolder is null && backup.ListPictures() is [_, ..])
-        {
-            throw new OperationException(
-                $"The pictures are not restored. Copy the files in {backup.GetPath(Backup.Pictures)} to the bucket."
-            );
-        }
     }
 
     /// <summary>Records that the caller has done its own last steps too.</summary>
     public void Complete() => File.Delete(LoadedMarker);
+
+    /// <summary>Main's restored copy can show products that Admin has hidden, so the shop opens only after their events.</summary>
+    private async Task DeliverProductsAsync(CancellationToken cancellationToken)
+    {
+        await platform.StartAsync([Service.MainWorker, Service.AdminApi], cancellationToken);
+        if (await platform.GetProgram(Service.AdminWorker).WithArguments("await-shop").TryRunAsync(cancellationToken) is null)
+        {
+            await output.WriteLineAsync(
+                $"Warning: the shop may not have all products yet. To wait for them, run: {platform.AdminCommand} await-shop",
+                CancellationToken.None
+            );
+        }
+    }
 
     /// <summary>Without its databases, a restore would write its marker, and could neither continue nor return.</summary>
     private async Task RequireDatabasesAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await Task.WhenAll(Backup.Dumps.Select(dump => platform.RunAsync(dump.Worker, ["database", "connect"], cancellationToken)));
+            await Task.WhenAll(Databases.Select(database => database.GetCommand(platform, "connect").RunAsync(cancellationToken)));
         }
         catch (OperationException exception)
         {
             throw new OperationException(
-                $"{exception.Message}\nNothing was restored. Provide both databases, which can be empty, and repeat the command.",
+                $"{exception.Message}\nNothing was restored. Provide the databases, which can be empty, and repeat the command.",
                 exception
             );
         }
@@ -132,7 +138,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
     {
         try
         {
-            if (await platform.HasDataAsync(cancellationToken))
+            if (await platform.HasDataAsync(Databases, cancellationToken))
                 await output.WriteLineAsync($"The current data is saved in {(await saveAsync()).Folder}", CancellationToken.None);
         }
         catch (OperationException exception)
@@ -146,7 +152,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
 
     private async Task ReplaceDataAsync(CancellationToken cancellationToken)
     {
-        var replacement = new DataReplacement(platform, backup, output);
+        var replacement = new DataReplacement(platform, backup, Databases, output);
         try
         {
             await replacement.LoadAsync(_dropsDamaged, cancellationToken);
@@ -155,7 +161,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
                 await AdaptAsync(cancellationToken);
             await replacement.ResyncAsync(cancellationToken);
         }
-        catch (Exception exception) when (exception is not OperationCanceledException && DataReplacement.CanRollBack(platform))
+        catch (Exception exception) when (exception is not OperationCanceledException && RestoreProgress.IsReversible(platform))
         {
             // Catch everything: no failure may cost the previous data.
             throw new OperationException($"{exception.Message}\n{await RollBackAsync(replacement, cancellationToken)}", exception);
@@ -185,7 +191,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
         if (_dropsDamaged)
             outcome += " Only tables that the server reports as damaged don't return.";
         if (replacement.MayHaveLostEvents)
-            outcome += $" If the running shop lacks the latest changes of products, run '{platform.CommandPrefix} admin-worker resync'.";
+            outcome += $" If the running shop lacks the latest changes of products, run '{platform.AdminCommand} resync'.";
         if (!RestartsAfterFailure)
             return outcome;
 

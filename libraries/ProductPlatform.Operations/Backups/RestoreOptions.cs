@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace ProductPlatform.Operations.Backups;
 
-/// <summary>The arguments of <c>restore</c>, which are the same on a server and with <c>./run</c>.</summary>
+/// <summary>The arguments of <c>restore</c>, which are the same for every way to run.</summary>
 /// <param name="MayReplace">Whether the operator allows to replace data.</param>
 /// <param name="SkipsBackup">Whether that data isn't saved first.</param>
 public sealed record RestoreOptions(string Folder, bool MayReplace, bool SkipsBackup)

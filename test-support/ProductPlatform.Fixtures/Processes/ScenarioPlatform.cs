@@ -22,7 +22,11 @@ internal sealed class ScenarioPlatform(Scenario scenario) : IPlatform, IAsyncDis
 
     public string Version => PlatformVersion.Text;
 
-    public string CommandPrefix => "./run";
+    public IReadOnlyList<string> FurtherDatabases => [];
+
+    public string AdminCommand => "./run admin-worker";
+
+    public string RepairCommand => "./run repair";
 
     public string BackupFolder => Path.Combine(Files.Folder, "backups");
 

@@ -1,4 +1,5 @@
-# The Pod in which deploy/ci/backup runs deploy/backup. Without a volume for the photos, that script drops each line with "pictures".
+# The Pod in which deploy/ci/backup runs its commands. That script fills in the image and the name of the settings. Without a volume for the
+# photos, it drops each line with "pictures".
 apiVersion: v1
 kind: Pod
 metadata:
@@ -25,14 +26,22 @@ spec:
           labelSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [admin-api, admin-worker, main-api, backup] }] }
   containers:
     - name: backup
-      image: docker.io/library/mysql:9.7
-      # The Pod ends by itself if the script is killed.
-      command: [sleep, 1d]
+      image: productplatform/admin-worker
+      command: [dotnet, /app/ProductPlatform.BackupTool.dll, pod, idle]
+      envFrom: [{ configMapRef: { name: platform } }]
       env:
+        # A backup has the database of each connection string whose name ends with "db".
         - { name: ConnectionStrings__maindb, valueFrom: { secretKeyRef: { name: main, key: ConnectionStrings__maindb } } }
         - { name: ConnectionStrings__admindb, valueFrom: { secretKeyRef: { name: admin, key: ConnectionStrings__admindb } } }
-        - { name: Pictures__Folder, value: /pictures }
-      resources: { requests: { cpu: 50m, memory: 64Mi }, limits: { memory: 512Mi } }
+        - { name: ConnectionStrings__main-messaging, valueFrom: { secretKeyRef: { name: main, key: ConnectionStrings__messaging } } }
+        - { name: ConnectionStrings__admin-messaging, valueFrom: { secretKeyRef: { name: admin, key: ConnectionStrings__messaging } } }
+        # The mounted Secret provides only certificates. Its settings are those of one service.
+        - { name: Secrets__Directory, value: /none }
+        - { name: DataProtection__CertificateFile, value: /run/secrets/keys.pem }
+        - { name: Backup__AdminCommand, value: kubectl exec --namespace productplatform deployment/admin-worker -- dotnet /app/Admin.Worker.dll }
+        - { name: Backup__RepairCommand, value: deploy/ci/backup repair <an earlier backup> }
+      # A restore runs five processes.
+      resources: { requests: { cpu: 50m, memory: 128Mi }, limits: { memory: 1536Mi } }
       securityContext: { readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
       volumeMounts:
         - { name: tmp, mountPath: /tmp }
@@ -40,5 +49,5 @@ spec:
         - { name: pictures, mountPath: /pictures }
   volumes:
     - { name: tmp, emptyDir: {} }
-    - { name: trust, secret: { secretName: main, optional: true, items: [{ key: ca.pem, path: ca.pem }] } }
+    - { name: trust, secret: { secretName: admin } }
     - { name: pictures, persistentVolumeClaim: { claimName: pictures } }

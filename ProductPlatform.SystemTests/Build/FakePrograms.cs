@@ -1,13 +1,10 @@
 using ProductPlatform.TestEnvironment;
 
-namespace ProductPlatform.SystemTests.Backup;
+namespace ProductPlatform.SystemTests.Build;
 
 /// <summary>A folder of programs that replace the system's programs to simulate errors.</summary>
 internal sealed class FakePrograms
 {
-    /// <summary>The path of the real dump program.</summary>
-    internal static string Dump => Requires.Program("mariadb-dump", "mysqldump");
-
     internal FakePrograms(string folder) => Folder = Directory.CreateDirectory(Path.Combine(folder, "programs")).FullName;
 
     internal string Folder { get; }
