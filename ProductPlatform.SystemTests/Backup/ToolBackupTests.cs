@@ -65,7 +65,7 @@ public sealed class ToolBackupTests : IAsyncLifetime, IDisposable
         await using (var db = _scenario.OpenAdmin())
         {
             var store = new Admin.Data.Products.ProductStore(db, TimeProvider.System);
-            await store.CreateAsync(new("Vase", $"https://shop.example/uploads/{Name}.webp"), 0, "test", CancellationToken.None);
+            await store.CreateAsync(new("Vase", $"https://shop.example/pictures/{Name}.webp"), 0, "test", CancellationToken.None);
         }
 
         var intact = Path.Combine(Backups, "20200101T021700Z");
