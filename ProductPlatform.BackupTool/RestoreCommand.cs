@@ -46,6 +46,14 @@ internal static class RestoreCommand
         }
 
         await RequireStoppedAsync(platform, cancellationToken);
+        if (unfinished.Count > 0)
+        {
+            await Console.Out.WriteLineAsync(
+                "Repeating an interrupted restore. If its first attempt has saved the previous data, that is the latest backup.",
+                CancellationToken.None
+            );
+        }
+
         await restoration.PrepareAsync(options, SaveAsync, cancellationToken);
         await restoration.RunAsync(cancellationToken);
         if (restoration.PictureWarning is { } warning)

@@ -35,6 +35,12 @@ x-healthcheck: &healthcheck
   retries: 3
   start_period: 60s
 
+# Each service waits for both migrations, because one refuses to run while a restore is unfinished. Its repetition would discard what the
+# other service has saved meanwhile.
+x-migrated: &migrated
+  admin-migrate: { condition: service_completed_successfully }
+  main-migrate: { condition: service_completed_successfully }
+
 services:
   mysql:
     image: *mysql
@@ -77,7 +83,7 @@ services:
   admin-migrate:
     <<: *service
     image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}admin-worker:${VERSION:-latest}
-    restart: on-failure
+    restart: on-failure:2
     command: [migrate]
     environment: *environment
     secrets:
@@ -90,7 +96,7 @@ services:
   main-migrate:
     <<: *service
     image: ${REGISTRY:-localhost}/${IMAGE_PREFIX-productplatform/}main-worker:${VERSION:-latest}
-    restart: on-failure
+    restart: on-failure:2
     command: [migrate]
     environment: *environment
     secrets:
@@ -117,7 +123,7 @@ services:
     healthcheck: { <<: *healthcheck, test: [CMD, dotnet, /app/Admin.Api.dll, probe] }
     depends_on:
       pictures-folder: { condition: service_completed_successfully }
-      admin-migrate: { condition: service_completed_successfully }
+      <<: *migrated
 
   main-worker:
     <<: *service
@@ -130,7 +136,7 @@ services:
       - { source: internal-secret, target: Internal__Secret }
     healthcheck: { <<: *healthcheck, test: [CMD, dotnet, /app/Main.Worker.dll, probe] }
     depends_on:
-      main-migrate: { condition: service_completed_successfully }
+      <<: *migrated
       messaging: { condition: service_healthy }
 
   admin-worker:
@@ -146,7 +152,7 @@ services:
     healthcheck: { <<: *healthcheck, test: [CMD, dotnet, /app/Admin.Worker.dll, probe] }
     depends_on:
       pictures-folder: { condition: service_completed_successfully }
-      admin-migrate: { condition: service_completed_successfully }
+      <<: *migrated
       messaging: { condition: service_healthy }
 
   main-api:
@@ -163,7 +169,7 @@ services:
     healthcheck: { <<: *healthcheck, test: [CMD, dotnet, /app/Main.Api.dll, probe] }
     depends_on:
       pictures-folder: { condition: service_completed_successfully }
-      main-migrate: { condition: service_completed_successfully }
+      <<: *migrated
 
   # docker compose run --rm backup create /backups. deploy/restore also uses this service.
   backup:

@@ -37,6 +37,9 @@ public sealed record ArchivePlan(
     /// <summary>The number of products in the ZIP that this shop already has.</summary>
     public int ExistingProducts { get; init; }
 
+    /// <summary>The number of products that an earlier import has added, and that were deleted since. They aren't added again.</summary>
+    public int DeletedProducts { get; init; }
+
     /// <summary>Whether the new products keep the IDs that they had in the first shop.</summary>
     public bool KeepsIds { get; init; }
 
@@ -46,7 +49,7 @@ public sealed record ArchivePlan(
     /// <summary>The number of uploaded photos in the ZIP's shop that this shop now has.</summary>
     public int Photos { get; init; }
 
-    /// <summary>The titles of the products and pages, and the name of the shop, if a photo of theirs is missing.</summary>
+    /// <summary>The products, pages and settings that lack a photo, by their titles.</summary>
     public IReadOnlyList<string> WithMissingPhotos { get; init; } = [];
 
     /// <summary>Whether this shop has no products, or no name of its own.</summary>

@@ -15,7 +15,8 @@ public sealed class ArchivePlanner(AdminDbContext db, StoredPictures pictures, I
     {
         var (document, products) = archived;
         var shop = await StoredShop.ReadAsync(db, cancellationToken);
-        var existing = await new ProductFinder(db, products).FindAsync(cancellationToken);
+        var finder = new ProductFinder(db, products);
+        var existing = await finder.FindAsync(cancellationToken);
         var keepsIds = products.All(product => product.Id <= MaxKeptId) && await db.HasNeverHadProductsAsync(cancellationToken);
         var photos = (await pictures.FindSizesAsync(archived.ListPhotos(), cancellationToken)).Keys.ToHashSet();
         var ids = keepsIds ? products.ToDictionary(product => product.Id, product => product.Id) : existing;
@@ -27,7 +28,8 @@ public sealed class ArchivePlanner(AdminDbContext db, StoredPictures pictures, I
         var pages = await PlanPagesAsync([.. document.Pages.Select(links.Move)], cancellationToken);
         return new ArchivePlan(document, shop, settings, pages, added.ConvertAll(CreateDraft))
         {
-            ExistingProducts = existing.Count,
+            ExistingProducts = existing.Count - finder.Deleted,
+            DeletedProducts = finder.Deleted,
             KeepsIds = keepsIds,
             WithoutSku = [.. withoutSku.Values],
             Photos = photos.Count,
@@ -55,7 +57,8 @@ public sealed class ArchivePlanner(AdminDbContext db, StoredPictures pictures, I
         var settings = archived.Document.Settings;
         IEnumerable<(string Title, IEnumerable<string?> Texts)> places =
         [
-            (settings.Name, [settings.Logo?.GetPath(), settings.OpeningPicture?.GetPath()]),
+            (T("Logo"), [settings.Logo?.GetPath()]),
+            (T("Opening picture"), [settings.OpeningPicture?.GetPath()]),
             .. archived.Document.Pages.Select(page => (page.Title, (IEnumerable<string?>)[page.Text])),
             .. archived.Products.Select(product => (product.Content.Title, (IEnumerable<string?>)product.Content.GetPictures())),
         ];

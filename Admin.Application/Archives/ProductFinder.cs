@@ -10,6 +10,9 @@ internal sealed class ProductFinder(AdminDbContext db, IReadOnlyList<ArchivedPro
     private readonly Dictionary<int, int> _ids = [];
     private readonly HashSet<int> _taken = [];
 
+    /// <summary>The number of found products that were deleted here, and can still be restored.</summary>
+    internal int Deleted { get; private set; }
+
     /// <summary>Returns the IDs here by those in the first shop.</summary>
     internal async Task<Dictionary<int, int>> FindAsync(CancellationToken cancellationToken)
     {
@@ -32,15 +35,22 @@ internal sealed class ProductFinder(AdminDbContext db, IReadOnlyList<ArchivedPro
     private List<ArchivedProduct[]> SplitOpen() =>
         [.. archived.Where(product => !_ids.ContainsKey(product.Id)).Chunk(KnownProductsReader.ValuesPerQuery)];
 
-    /// <summary>An earlier import has added these.</summary>
+    /// <summary>An earlier import has added these. A deleted product keeps its handle while it can be restored.</summary>
     private async Task FindImportedAsync(ArchivedProduct[] chunk, CancellationToken cancellationToken)
     {
         var byKey = chunk.ToDictionary(product => SkuKeys.From(product.Handle));
         var keys = byKey.Keys.ToList();
         var handles = await db
             .ProductHandles.AsNoTracking()
-            .Where(handle => keys.Contains(handle.HandleKey) && db.Products.Any(product => product.Id == handle.ProductId))
+            .Where(handle => keys.Contains(handle.HandleKey))
+            .Select(handle => new
+            {
+                handle.HandleKey,
+                handle.ProductId,
+                Exists = db.Products.Any(product => product.Id == handle.ProductId),
+            })
             .ToListAsync(cancellationToken);
+        Deleted += handles.Count(handle => !handle.Exists);
         foreach (var handle in handles)
             TryAdd(byKey[handle.HandleKey], handle.ProductId);
     }

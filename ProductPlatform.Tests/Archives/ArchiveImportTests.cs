@@ -60,6 +60,17 @@ public sealed class ArchiveImportTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_repetition_does_not_publish_a_product_again_that_was_deleted()
+    {
+        var zip = Zips.Pack(Zips.CreateSmallShop());
+        await _shop.ConfirmAsync(await _shop.PreviewAsync(zip));
+        var mug = Assert.Single(await _shop.ListProductsAsync());
+        await _shop.WithAsync((ProductStore store) => store.DeleteAsync(mug.Id, condition: null, "owner", default));
+
+        AssertShows(await _shop.PreviewAsync(zip), "Products to add: 0", "stay deleted: 1");
+    }
+
+    [Fact]
     public async Task Another_currency_must_be_confirmed()
     {
         await _shop.AddAsync(new ProductContent("Jug", ""));

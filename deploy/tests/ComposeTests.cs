@@ -90,6 +90,20 @@ public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<Compo
         Assert.True(await platform.IsInShopAsync(later));
 
         Assert.Contains("The current data is saved in /backups/", await AssertRestoredAsync("--replace"), StringComparison.Ordinal);
+
+        // A restore that was interrupted in Main's database must keep Admin from starting too.
+        await platform.ComposeAsync("stop", "main-api", "main-worker", "admin-api", "admin-worker");
+        await platform.ComposeAsync(
+            "exec",
+            "-T",
+            "mysql",
+            "sh",
+            "-c",
+            "MYSQL_PWD=$(cat /run/secrets/mysql-root-password) mysql --user=root --execute 'CREATE TABLE maindb.`__kept__$open` (id int PRIMARY KEY)'"
+        );
+        Assert.NotEqual(0, (await platform.TryComposeAsync("up", "--detach")).ExitCode);
+        Assert.Equal("false", await platform.InspectAsync("admin-api", "{{.State.Running}}"));
+
         await platform.ComposeAsync("down", "--volumes", "--timeout=30");
         await AssertRestoredAsync();
 

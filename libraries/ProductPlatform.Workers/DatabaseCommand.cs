@@ -159,7 +159,7 @@ public static class DatabaseCommand
         if (await new KeptTables(connection).ExistAsync(cancellationToken))
         {
             throw new InvalidOperationException(
-                $"The loading of a dump into {connection.Database} is unfinished. Repeat it, or run 'database rollback'."
+                $"A restore into {connection.Database} is unfinished. Repeat it. Only after a 'database load' of your own, run 'database rollback'."
             );
         }
 
