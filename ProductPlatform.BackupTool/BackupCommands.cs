@@ -42,10 +42,13 @@ internal static class BackupCommands
             {
                 var backup = await Backup.OpenAsync(parse.GetRequiredValue(folder), cancellationToken);
                 if (backup.ReadContent() is { } content && content.ListLost() is [_, ..] lost)
+                {
                     await Console.Error.WriteLineAsync(
                         $"Warning: the backup lacks photos: {lost.Count}. {content.DescribeUses()}",
                         CancellationToken.None
                     );
+                }
+
                 await Console.Out.WriteLineAsync($"{backup.Folder} is complete.", CancellationToken.None);
             }
         );

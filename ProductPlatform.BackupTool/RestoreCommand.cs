@@ -34,9 +34,11 @@ internal static class RestoreCommand
         var restoration = new Restoration(platform, backup, Console.Out, FindDatabase(platform, parse.GetValue(Database)));
         var unfinished = await RestoreProgress.RecoverAsync(platform, restoration.Databases[0], cancellationToken);
         if (unfinished.Except(restoration.Databases).FirstOrDefault() is { } other)
+        {
             throw new OperationException(
                 $"An earlier restore of {other.Name} was interrupted, and this one wouldn't replace that database."
             );
+        }
 
         if (parse.GetValue(Check))
         {

@@ -1,7 +1,6 @@
 using CliWrap;
 using MySqlConnector;
 using ProductPlatform.TestEnvironment;
-using ProductPlatform.TestEnvironment.Servers;
 
 namespace ProductPlatform.SystemTests.Backup;
 

@@ -1,6 +1,7 @@
 """Runs the scripts that an operator uses on a laptop, in a copy of the sources. Run it with deploy/ci/test-scripts."""
 
 import base64
+import hashlib
 import json
 import os
 import re

@@ -32,6 +32,8 @@ public static class WorkerCommands
         CancellationToken cancellationToken
     ) =>
         await databases
+            // Admin has most kinds of data, so its answer usually decides.
+            .OrderByDescending(database => database == SavedDatabase.Admin)
             .ToAsyncEnumerable()
             .AnyAsync(async (database, token) => await database.AskAsync(platform, "has-data", token), cancellationToken);
 

@@ -42,9 +42,12 @@ public sealed class PictureRepair(IPlatform platform, string backupFolder, TextW
 
             var files = found.GetFiles();
             if (files.Length > 0)
+            {
                 await (
                     StopsServices ? CopyWhileStoppedAsync(files, folder, cancellationToken) : CopyAsync(files, folder, cancellationToken)
                 );
+            }
+
             var remaining = inventory with { Missing = [.. inventory.Missing.Where(picture => search.Missing.Contains(picture.Name))] };
             if (PictureLoss.DescribeRemaining(platform, remaining) is { } warning)
                 await output.WriteLineAsync(warning, CancellationToken.None);
