@@ -22,7 +22,7 @@ public sealed partial class PrintedCommandTests
         var depth = folder.Length == 0 ? SearchOption.TopDirectoryOnly : SearchOption.AllDirectories;
         var printed = Directory
             .GetFiles(Path.Combine(Repository.Root, folder), pattern, depth)
-            .SelectMany(file => Command().Matches(File.ReadAllText(file)))
+            .SelectMany(file => Command().Matches(Read(file)))
             .Select(match => (Name: match.Groups["name"].Value, Words: match.Groups["rest"].Value.Split(' ')))
             .ToList();
 
@@ -55,6 +55,9 @@ public sealed partial class PrintedCommandTests
             commands.Create("admin-worker", "remove-second-factor", "o'neil; id")
         );
     }
+
+    private static string Read(string file) =>
+        File.ReadAllText(file).Replace("{platform.AdminCommand}", "sudo productplatform admin-worker", StringComparison.Ordinal);
 
     /// <summary>Reads the sources, because this project doesn't build the workers.</summary>
     private static HashSet<string> ListWorkerCommands() =>
