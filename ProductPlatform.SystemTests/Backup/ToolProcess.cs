@@ -17,9 +17,14 @@ internal static class ToolProcess
             {
                 environment
                     .Set("ConnectionStrings__maindb", scenario.MainDatabase)
-                    .Set("ConnectionStrings__admindb", scenario.AdminDatabase)
-                    .Set("ConnectionStrings__main-messaging", scenario.Broker)
-                    .Set("ConnectionStrings__admin-messaging", scenario.Broker);
+                    .Set("ConnectionStrings__admindb", scenario.AdminDatabase);
+                if (arguments is ["restore", ..])
+                {
+                    environment
+                        .Set("ConnectionStrings__main-messaging", scenario.Broker)
+                        .Set("ConnectionStrings__admin-messaging", scenario.Broker);
+                }
+
                 foreach (var (name, value) in settings)
                     environment.Set(name, value);
             })

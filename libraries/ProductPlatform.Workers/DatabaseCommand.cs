@@ -112,7 +112,9 @@ public static class DatabaseCommand
             return command.WithAction<TWorker>(
                 (builder, parse) =>
                 {
-                    builder.AddDeadLetters();
+                    // A backup needs no broker.
+                    if (name is "load" or "commit" or "purge")
+                        builder.AddDeadLetters();
                     if (parse.GetValue(Connection) is { } further)
                         UseConnection(builder, connectionName, further);
                 },
