@@ -61,6 +61,8 @@ public sealed class LostServerTests(ITestOutputHelper output)
             productplatform upgrade /shared/second.tar.gz
             """
         );
+        // The changelog has this step.
+        await host.RunAsync($"sed -i /^Api__HiddenProductsNeedToken/d {Settings} && productplatform restart");
 
         Assert.Matches("note +Copy +None(.*\n)+note +Alerts +off", await host.RunAsync("productplatform status"));
         Assert.Contains("No copy in another place", await owner.ReadOverviewAsync(), StringComparison.Ordinal);
