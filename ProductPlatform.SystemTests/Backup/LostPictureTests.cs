@@ -147,7 +147,7 @@ public sealed class LostPictureTests : IAsyncLifetime, IAsyncDisposable
         Directory.Delete(_platform.PictureFolder, recursive: true);
         await using var output = new StringWriter();
 
-        await new PictureRepair(_platform, _platform.BackupFolder, output).RunAsync(None);
+        await new PictureRepair(_platform, _platform.BackupFolder, output) { StopsServices = true }.RunAsync(None);
 
         Assert.Equal(WebP("large a"), await File.ReadAllTextAsync(LargeFile('a')));
         Assert.Contains($"still missing: 1. They belong to product {teapot} (Teapot).", output.ToString(), StringComparison.Ordinal);

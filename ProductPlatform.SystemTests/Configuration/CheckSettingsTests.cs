@@ -18,12 +18,13 @@ public sealed class CheckSettingsTests
 
         """;
 
-    /// <summary>The beginnings of the names that only the AppHost or systemd uses, and of those that the code completes.</summary>
+    /// <summary>The beginnings of the names that only the AppHost, the backup of containers or systemd uses, and of those that the code completes.</summary>
     private static readonly string[] OtherNames =
     [
         "ASPIRE_",
         "Admin:SignInKey",
         "AppHost:",
+        "Backup:",
         "DataDirectory",
         "DataProtection:",
         "DataSet",

@@ -98,8 +98,9 @@ internal static class Deployments
     internal static IReadOnlyList<DeployedProcess> Compose() =>
         [
             .. from service in Assert.Single(Yaml(Path.Combine(Folder, "compose.yaml")))["services"]!.AsObject()
-            where service.Value!["command"] is null && $"{service.Value["image"]}".Contains("productplatform", StringComparison.Ordinal)
-            let environment = service.Value["environment"]!.AsObject()
+            where service.Value!["command"] is null && service.Value["entrypoint"] is null
+            where $"{service.Value!["image"]}".Contains("productplatform", StringComparison.Ordinal)
+            let environment = service.Value!["environment"]!.AsObject()
             let secrets = service.Value["secrets"]!.AsArray().OfType<JsonObject>().Select(secret => $"{secret["target"]}").ToList()
             select new DeployedProcess(
                 service.Key,
