@@ -46,7 +46,7 @@ internal sealed class ConnectedPlatform : IPlatform, IAsyncDisposable
     public string? PictureFolder =>
         this["Pictures:Bucket"] is null && this["Pictures:Folder"] is { } folder ? Path.GetFullPath(folder) : null;
 
-    /// <summary>A container keeps no files, so each command <see cref="RestoreProgress.RecoverAsync">derives</see> it anew.</summary>
+    /// <summary>A container keeps no files, so <see cref="RestoreProgress.RecoverAsync"/> creates the marker from the databases.</summary>
     public string RestoreMarker => Path.Combine(_temporary.FullName, "restore-unfinished");
 
     public IReadOnlyList<string> FurtherDatabases =>

@@ -34,7 +34,7 @@ internal static class PodCommands
                 await using var input = Console.OpenStandardInput();
                 var folder = Directory.CreateDirectory(parse.GetRequiredValue(Folder)).FullName;
                 await TarFile.ExtractToDirectoryAsync(input, folder, overwriteFiles: false, cancellationToken);
-                // The sender fails if nobody reads the padding at the end of its archive.
+                // Read the padding at the end of the archive. Otherwise, the sender fails with a broken pipe.
                 await input.CopyToAsync(Stream.Null, cancellationToken);
             }
         );

@@ -9,7 +9,7 @@ namespace Admin.Worker.Resync;
 internal static class AwaitShopCommand
 {
     /// <summary>The command fails if the number of waiting events hasn't fallen for this long.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromMinutes(1);
 
     private static readonly Option<bool> OnlyQueues = new("--only-queues")
     {
@@ -49,7 +49,7 @@ internal static class AwaitShopCommand
                 fewest = waiting;
                 lastProgress = time.GetTimestamp();
             }
-            else if (time.GetElapsedTime(lastProgress) > Patience)
+            else if (time.GetElapsedTime(lastProgress) > ProgressTimeout)
             {
                 throw new InvalidOperationException($"Events still wait: {waiting}. Check that Admin.Api and Main.Worker run.");
             }

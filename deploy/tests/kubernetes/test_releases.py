@@ -17,6 +17,16 @@ def read_peak_memory() -> dict[str, int]:
 
 
 class ReleasesTest(unittest.TestCase):
+    def test_nothing_is_deployed_while_a_restore_is_unfinished(self) -> None:
+        with prepare() as cluster:
+            cluster.kubectl("create", "configmap", "unfinished-restore")
+            self.assertRaisesRegex(ChildProcessError, "A restore is unfinished", cluster.script, "deploy", "production", version="1.5")
+            self.assertEqual([], cluster.names("deployments"))
+
+            cluster.kubectl("delete", "configmap", "unfinished-restore")
+            cluster.script("deploy", "production", version="1.5")
+            self.assertEqual({"1.5"}, cluster.versions())
+
     def test_a_first_installation_has_its_settings_and_rolls_back_to_what_ran(self) -> None:
         with prepare() as cluster:
             cluster.edit("production", "components: [", "components: [../../components/volume")
