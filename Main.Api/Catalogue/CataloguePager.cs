@@ -50,16 +50,19 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         var catalogue = state.Snapshot;
         var words = new TitleQuery(query.Search);
         using var titles = new TitleSearch(state.Titles, words);
-        List<int> described = [.. state.Descriptions.Find(words)];
         var isRanked = query.Sort == CatalogueQuery.DefaultSort;
         var named = isRanked ? Relevance.Group(titles, words, catalogue) : [titles.FindExact()];
         List<Selection> exact = [.. named.Select(matches => catalogue.Select(order, query.Category, matches))];
         var hasFewTitles = exact.Sum(group => group.Count) <= MaxFewResults;
-        var onlyDescribed = described.Where(id => !named.Exists(matches => matches.Contains(id)));
-        if (described.Count > 0 && isRanked)
-            exact.Add(catalogue.Select(order, query.Category, TitleMatches.From(onlyDescribed)));
-        else if (described.Count > 0)
+        if (isRanked)
+        {
+            var groups = Relevance.GroupDescribed(state.Descriptions, words, named);
+            exact.AddRange(groups.Select(matches => catalogue.Select(order, query.Category, matches)));
+        }
+        else if (state.Descriptions.Find(words).ToList() is { Count: > 0 } described)
+        {
             exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
+        }
 
         return hasFewTitles && !query.IsPriceList
             ? await ReadWithSimilarAsync(

@@ -3,7 +3,7 @@ using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue;
 
-/// <summary>Divides the titles that a search finds into the groups of the order "Best match".</summary>
+/// <summary>Divides the products that a search finds into the groups of the order "Best match".</summary>
 internal static class Relevance
 {
     /// <summary>For "ring", the rings come first, then the other products in "Rings &amp; Chains", and then the earrings.</summary>
@@ -17,6 +17,11 @@ internal static class Relevance
             ? [atWordStarts, insideWords]
             : [TitleMatches.From(atWordStarts.Ascending().Except(byCategory)), TitleMatches.From(byCategory), insideWords];
     }
+
+    /// <summary>For "teak table 1960s", a teak table comes before a daybed whose description mentions one.</summary>
+    /// <param name="named">The products that match without their descriptions. They are left out.</param>
+    internal static IEnumerable<TitleMatches> GroupDescribed(DescriptionList descriptions, TitleQuery words, List<TitleMatches> named) =>
+        descriptions.FindRanked(words).Select(ids => TitleMatches.From(ids.Where(id => !named.Exists(matches => matches.Contains(id)))));
 
     private static List<int> FindByCategoryOnly(IEnumerable<Listing> products, TitleQuery words) =>
         [

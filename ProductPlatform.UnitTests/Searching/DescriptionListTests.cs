@@ -30,6 +30,17 @@ public sealed class DescriptionListTests
         Assert.Equal(isFound ? [1] : [], list.Find(new TitleQuery(search)));
     }
 
+    [Fact]
+    public void Titles_with_more_of_the_words_rank_first()
+    {
+        string[] titles = ["Teak table", "Adjustable teak lamp", "Teak daybed", "Oak table", "Walnut daybed"];
+        var rows = titles.Select((title, index) => new DescriptionRow(index + 1, title, "Goes with our teak tables. Period: 1960s"));
+
+        var groups = DescriptionList.Empty.With(rows, gone: []).FindRanked(new TitleQuery("teak table 1960s"));
+
+        Assert.Equal(["1", "2", "4 3", "5"], groups.Select(ids => string.Join(' ', ids)));
+    }
+
     [Theory]
     [InlineData(1, DescriptionList.MaxProducts)]
     [InlineData(4999, DescriptionList.MaxCharacters / 5000)]

@@ -57,18 +57,22 @@ public sealed class DescriptionList
     }
 
     /// <summary>Returns the products with a description that have each word of the search in it or in their title.</summary>
-    public IEnumerable<int> Find(TitleQuery query)
+    public IEnumerable<int> Find(TitleQuery query) => FindEntries(query).Select(product => product.Id);
+
+    /// <summary>Divides the results of <see cref="Find"/> by the number of words that their titles have, the most first.</summary>
+    public IEnumerable<IEnumerable<int>> FindRanked(TitleQuery query) =>
+        FindEntries(query).GroupBy(product => query.CountIn(product.TitleKey), product => product.Id).OrderByDescending(group => group.Key);
+
+    private IEnumerable<Entry> FindEntries(TitleQuery query)
     {
         var terms = query.Terms.ConvertAll(term => (Term: term, Words: GetPattern(term.Key)));
-        return _products
-            .Where(product =>
-                product.Words.Length > 0
-                && terms.TrueForAll(term =>
-                    term.Term.Matches(product.Id, product.TitleKey)
-                    || (term.Words.Length > 0 && product.Words.Contains(term.Words, StringComparison.Ordinal))
-                )
+        return _products.Where(product =>
+            product.Words.Length > 0
+            && terms.TrueForAll(term =>
+                term.Term.Matches(product.Id, product.TitleKey)
+                || (term.Words.Length > 0 && product.Words.Contains(term.Words, StringComparison.Ordinal))
             )
-            .Select(product => product.Id);
+        );
     }
 
     private bool IsListed(int id) => !IsFull || id > _firstOmitted;

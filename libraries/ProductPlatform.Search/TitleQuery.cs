@@ -38,5 +38,9 @@ public sealed class TitleQuery
 
     internal bool Matches(int id, string titleKey) => Terms.TrueForAll(term => term.Matches(id, titleKey));
 
+    /// <summary>Counts the terms that a title has, and those of them that begin one of its words.</summary>
+    internal (int Anywhere, int AtWordStarts) CountIn(string titleKey) =>
+        (Terms.Count(term => term.Matches(id: 0, titleKey)), Terms.Count(term => WordParts.HasAtStart(titleKey, term.Key)));
+
     internal bool MatchesWordStarts(string titleKey) => Terms.TrueForAll(term => WordParts.HasAtStart(titleKey, term.Key));
 }
