@@ -1,3 +1,4 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Changes;
 
 namespace Admin.Application.Shop;
@@ -26,7 +27,9 @@ public sealed class CategoryChoices(CacheSource<AdminDbContext> source) : LiveCa
     protected override async Task<Choices> LoadAsync(AdminDbContext db)
     {
         var categories = await db.Products.ReadCategoriesAsync(CancellationToken.None);
-        return new Choices([.. categories.Take(MaxNames).Select(category => category.Name)], categories.Sum(category => category.Products));
+        var shop = await StoredShop.ReadAsync(db, CancellationToken.None);
+        var names = categories.Select(category => category.Name).Order(NameOrder.For(shop.Identity));
+        return new Choices([.. names.Take(MaxNames)], categories.Sum(category => category.Products));
     }
 
     public sealed record Choices(IReadOnlyList<string> Names, int Products);

@@ -17,9 +17,9 @@ public sealed class CategoryOperations(
     AuditLog audit
 )
 {
-    /// <summary>Returns the names in the owner's order.</summary>
+    /// <summary>Returns the names in the owner's order. Those that it doesn't name follow by name.</summary>
     public static List<string> Sort(IEnumerable<string> names, ShopIdentity identity) =>
-        OwnOrder.Apply(names, identity.CategoryOrder.Select(Category.GetKey), Category.GetKey);
+        OwnOrder.Apply(names.Order(NameOrder.For(identity)), identity.CategoryOrder.Select(Category.GetKey), Category.GetKey);
 
     /// <summary>Gives all products of a category a new one, and lets the old address lead there.</summary>
     public async Task<Renaming> RenameAsync(Actor actor, Category category, string? typed, CancellationToken cancellationToken)

@@ -22,7 +22,7 @@ internal sealed class CategoriesModel(CatalogueReader catalogue, CurrentShop sho
     public async Task OnGetAsync([FromQuery(Name = "page")] int page = 1)
     {
         var snapshot = await catalogue.GetAsync(HttpContext);
-        var all = snapshot.Categories.Arrange((await shop.GetAsync(version)).Identity.CategoryOrder);
+        var all = snapshot.Categories.Arrange((await shop.GetAsync(version)).Identity);
         Pages = Math.Max(1, (all.Count + PageSize - 1) / PageSize);
         Number = Math.Clamp(page, 1, Pages);
         Categories = [.. all.Skip((Number - 1) * PageSize).Take(PageSize)];

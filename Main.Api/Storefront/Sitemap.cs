@@ -61,7 +61,7 @@ internal static class Sitemap
 
     private static async Task<SitemapFile> GetPagesAsync(HttpContext context, CatalogueReader catalogue, CurrentShop shop)
     {
-        var categories = (await catalogue.GetAsync(context)).Categories.All;
+        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(await shop.GetIdentityAsync());
         List<string> paths = ["/", .. categories.Take(MaxCategories).Select(category => CatalogueQuery.From(category.Name).GetUrl())];
         paths.AddRange((await shop.GetPagesAsync()).Select(page => TextPage.GetPath(page.Slug)));
         return new SitemapFile("urlset", "url", paths.ToAsyncEnumerable());

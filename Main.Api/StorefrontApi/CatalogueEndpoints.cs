@@ -53,7 +53,7 @@ internal static class CatalogueEndpoints
     private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CurrentShop shop, CatalogueReader catalogue)
     {
         var identity = await shop.GetIdentityAsync();
-        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(identity.CategoryOrder);
+        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(identity);
         return TypedResults.Ok(
             new ShopResponse(
                 identity.Name,

@@ -59,7 +59,7 @@ public sealed class CataloguePropertyTests
             var categories = await shop.Db.Products.Where(product => product.DeletedAt == null).ReadCategoriesAsync(default);
             Assert.Equal(
                 categories.Select(one => (one.Name, one.Products)),
-                snapshot.Categories.All.Select(one => (one.Name, one.Products))
+                snapshot.Categories.Arrange(ShopIdentity.Default).Select(one => (one.Name, one.Products))
             );
             foreach (var sort in Enum.GetValues<Sorting>())
             {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using static ProductPlatform.Catalogue.UnicodeText;
 
@@ -10,14 +9,6 @@ namespace ProductPlatform.Catalogue;
 /// </summary>
 public sealed class Category
 {
-    /// <summary>Sorts categories by the alphabet.</summary>
-    public static readonly IComparer<Category> ByName = Comparer<Category>.Create(
-        (one, other) =>
-            CultureInfo.InvariantCulture.CompareInfo.Compare(one.Name, other.Name, CompareOptions.IgnoreCase) is not 0 and var order
-                ? order
-                : string.CompareOrdinal(one.Name, other.Name)
-    );
-
     /// <summary>Phones type these marks where a computer's keyboard has the straight ones.</summary>
     public static readonly IReadOnlyList<(string Curly, string Straight)> QuotationMarks =
     [

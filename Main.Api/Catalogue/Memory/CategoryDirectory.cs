@@ -16,33 +16,45 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
         CompareOptions.IgnoreCase | CompareOptions.IgnoreNonSpace | CompareOptions.IgnoreKanaType | CompareOptions.IgnoreWidth
     );
 
-    private readonly Lazy<List<Category>> _sorted = new(() => [.. byKey.Values.Order(Category.ByName)]);
-
     private readonly Lazy<List<Category>> _largest = new(() =>
-        [.. byKey.Values.OrderByDescending(category => category.Products).ThenBy(category => category, Category.ByName).Take(MaxInMenu)]
+        [
+            .. byKey
+                .Values.OrderByDescending(category => category.Products)
+                .ThenBy(category => category.Name, NameOrder.Default)
+                .Take(MaxInMenu),
+        ]
     );
 
     private readonly Lazy<ILookup<string, Category>> _similar = new(() =>
         byKey.ToLookup(entry => entry.Key, entry => entry.Value, Similarity)
     );
 
+    private SortedNames? _sorted;
     private Menu? _menu;
 
     internal int Count => byKey.Count;
 
-    /// <summary>All categories, sorted by name.</summary>
-    internal IReadOnlyList<Category> All => _sorted.Value;
+    /// <summary>Returns all categories in the owner's order. Those that it doesn't name follow by name.</summary>
+    internal IReadOnlyList<Category> Arrange(ShopIdentity shop)
+    {
+        var alphabet = NameOrder.For(shop);
+        if (_sorted is not { } sorted || sorted.Alphabet != alphabet)
+        {
+            sorted = new SortedNames(alphabet, [.. byKey.Values.OrderBy(category => category.Name, alphabet)]);
+            _sorted = sorted;
+        }
 
-    /// <summary>Returns all categories in the owner's order.</summary>
-    internal IReadOnlyList<Category> Arrange(IReadOnlyList<string> order) => order is [] ? All : [.. FindAll(order).Union(All)];
+        return shop.CategoryOrder is [] ? sorted.Categories : [.. FindAll(shop.CategoryOrder).Union(sorted.Categories)];
+    }
 
     /// <summary>Returns the first categories of the owner's order. The largest of the others fill the menu, sorted by name.</summary>
-    internal IReadOnlyList<Category> GetMenu(IReadOnlyList<string> order)
+    internal IReadOnlyList<Category> GetMenu(ShopIdentity shop)
     {
-        if (_menu is not { } menu || !ReferenceEquals(menu.Order, order))
+        if (_menu is not { } menu || !ReferenceEquals(menu.Shop, shop))
         {
-            var first = FindAll(order).Take(MaxInMenu).ToList();
-            menu = new Menu(order, [.. first, .. _largest.Value.Except(first).Take(MaxInMenu - first.Count).Order(Category.ByName)]);
+            var first = FindAll(shop.CategoryOrder).Take(MaxInMenu).ToList();
+            var others = _largest.Value.Except(first).Take(MaxInMenu - first.Count);
+            menu = new Menu(shop, [.. first, .. others.OrderBy(category => category.Name, NameOrder.For(shop))]);
             _menu = menu;
         }
 
@@ -78,5 +90,7 @@ internal sealed class CategoryDirectory(ImmutableDictionary<string, Category> by
     private IEnumerable<Category> FindAll(IEnumerable<string> names) =>
         names.Select(name => byKey.GetValueOrDefault(Category.GetKey(name))).OfType<Category>().Distinct();
 
-    private sealed record Menu(IReadOnlyList<string> Order, IReadOnlyList<Category> Categories);
+    private sealed record SortedNames(NameOrder Alphabet, IReadOnlyList<Category> Categories);
+
+    private sealed record Menu(ShopIdentity Shop, IReadOnlyList<Category> Categories);
 }

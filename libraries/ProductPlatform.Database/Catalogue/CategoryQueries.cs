@@ -13,7 +13,7 @@ public static class CategoryQueries
     /// <summary>MySQL and MariaDB both have this collation.</summary>
     private const string Exact = "utf8mb4_bin";
 
-    /// <summary>Returns the categories, sorted by name. The time grows with the number of products.</summary>
+    /// <summary>Returns the categories, in <see cref="NameOrder.Default"/>. The time grows with the number of products.</summary>
     public static async Task<List<Category>> ReadCategoriesAsync<T>(this IQueryable<T> products, CancellationToken cancellationToken)
         where T : ProductColumns
     {
@@ -23,7 +23,7 @@ public static class CategoryQueries
             .. spellings
                 .GroupBy(spelling => Category.GetKey(spelling.Text))
                 .Select(group => new Category(group.Key, group))
-                .Order(Category.ByName),
+                .OrderBy(category => category.Name, NameOrder.Default),
         ];
     }
 
