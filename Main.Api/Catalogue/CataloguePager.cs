@@ -64,15 +64,13 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
             exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
         }
 
-        return hasFewTitles && !query.IsPriceList
-            ? await ReadWithSimilarAsync(
-                catalogue,
-                query,
-                exact,
-                catalogue.Select(order, query.Category, titles.FindSimilar()),
-                cancellationToken
-            )
-            : await ReadPageAsync(catalogue, query, exact, cancellationToken);
+        if (!hasFewTitles || query.IsPriceList)
+            return await ReadPageAsync(catalogue, query, exact, cancellationToken);
+
+        var similar = titles.FindSimilar();
+        if (exact.TrueForAll(group => group.Count == 0))
+            similar = similar.Union(state.Descriptions.FindSimilar(words));
+        return await ReadWithSimilarAsync(catalogue, query, exact, catalogue.Select(order, query.Category, similar), cancellationToken);
     }
 
     private async Task<CataloguePage> ReadWithSimilarAsync(

@@ -31,6 +31,7 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
         var lamp = await main.AddProductAsync($"{_word} Adjustable lamp", details: new() { Description = "For a table." }, id: 2);
         var cloth = await main.AddProductAsync($"{_word} Cloth", details: new() { Description = "For a table." }, id: 3);
 
+        Assert.Equal([lamp, cloth], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table+for")));
         Assert.Equal([table, lamp, cloth], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table")));
         Assert.Equal([cloth, lamp, table], ListProducts(await main.Http.GetStringAsync($"/?q={_word}+table&sort=newest")));
     }
@@ -47,6 +48,7 @@ public sealed partial class ShopSearchTests(MainApiFixture main) : IClassFixture
 
         Assert.Equal([tray, stool], ListProducts(page));
         Assert.Contains(">2 products<", page, StringComparison.Ordinal);
+        Assert.Equal([stool], ListProducts((await main.Http.GetStringAsync($"/?q={_word}+soild")).Split("These products are similar")[1]));
     }
 
     [Theory]

@@ -13,6 +13,9 @@ public sealed class DescriptionListTests
     [InlineData("1\uFE0F\u20E3Wash \uF0B7Dry", "wash dry", true)]
     [InlineData("30×40 cm, €15", "40 15 30×40", true)]
     [InlineData("このケースはiPhoneとKindleに対応", "iphone kindle 対応", true)]
+    [InlineData("このケースはiPhoneとKindleに対応", "kindle対応", true)]
+    [InlineData("適用於iPhone15的手機殼", "手機殼iphone15", true)]
+    [InlineData("このケースはiPhoneとKindleに対応", "\"kindle対応\"", false)]
     [InlineData("适用于iPhone手机", "iphone", true)]
     [InlineData("لطيف على البشرة", "بشرة", true)]
     [InlineData("מתאים למטבח", "מטבח", true)]
@@ -28,6 +31,22 @@ public sealed class DescriptionListTests
         var list = DescriptionList.Empty.With([new DescriptionRow(1, "Stool", description)], gone: []);
 
         Assert.Equal(isFound ? [1] : [], list.Find(new TitleQuery(search)));
+    }
+
+    [Theory]
+    [InlineData("With a celadon glaze", "celdon", true)]
+    [InlineData("With a celadon glaze", "stol celadon", true)]
+    [InlineData("With a celadon glaze", "celdon bowl", false)]
+    [InlineData("A sample for music lovers", "lamp", false)]
+    [InlineData("A sample for music lovers", "mugs", false)]
+    [InlineData("Number 1043", "1042", false)]
+    [InlineData("ทำจากข้าวหอมมะลิ", "ข้าวหอมมลิ", true)]
+    [InlineData("إبريق قهوة نحاسي", "القهوة", true)]
+    public void A_similar_description_has_the_words_with_typing_errors(string description, string search, bool isFound)
+    {
+        var list = DescriptionList.Empty.With([new DescriptionRow(1, "Stool", description)], gone: []);
+
+        Assert.Equal(isFound ? [1] : [], list.FindSimilar(new TitleQuery(search)));
     }
 
     [Fact]

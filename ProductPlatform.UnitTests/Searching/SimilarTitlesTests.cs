@@ -14,7 +14,24 @@ public sealed class SimilarTitlesTests
     [InlineData("Red sunglasses", "zunklases", false)]
     [InlineData("Holzstuhl", "stul", true)]
     [InlineData("Crème brûlée", "BRULEES", true)]
-    [InlineData("Mug", "mag", false)]
+    [InlineData("Stoneware mug", "mgu", true)]
+    [InlineData("Stoneware mug", "stoneware muh", true)]
+    [InlineData("Stoneware mug", "rug", false)]
+    [InlineData("Smug cat", "muh", false)]
+    [InlineData("Mug", "mu", true)]
+    [InlineData("Mug", "mo", false)]
+    [InlineData("Vase SAMPLE-01", "lamp", false)]
+    [InlineData("Stamp", "lamp", false)]
+    [InlineData("Guitar Music", "mugs", false)]
+    [InlineData("Charger", "chair", false)]
+    [InlineData("Chart", "chair", false)]
+    [InlineData("Tables", "tabel", true)]
+    [InlineData("Pot-holder", "pots", true)]
+    [InlineData("ข้าวหอมมะลิ", "ข้าวหอมมลิ", true)]
+    [InlineData("เสื้อสีขาว", "เสือ", true)]
+    [InlineData("चाय की केतली", "केतलि", true)]
+    [InlineData("إبريق قهوة نحاسي", "القهوة", true)]
+    [InlineData("كوب شاي", "للشاي", true)]
     [InlineData("Chair 24", "24", true)]
     [InlineData("Chair 24", "25", false)]
     [InlineData("Sun glasses", "sunglasses", true)]
@@ -47,6 +64,16 @@ public sealed class SimilarTitlesTests
 
         Assert.Equal([1], search.FindExact().Ascending());
         Assert.Equal([1, 2], search.FindSimilar().Ascending());
+    }
+
+    [Fact]
+    public async Task A_short_word_that_a_title_has_is_no_typing_error()
+    {
+        var titles = await TitleList.ReadAsync(new TitleRow[] { new(1, "Cap"), new(2, "Cup"), new(3, "Cat") }.ToAsyncEnumerable());
+
+        using var search = new TitleSearch(titles, new TitleQuery("cup"));
+
+        Assert.Equal([2], search.FindSimilar().Ascending());
     }
 
     [Fact]

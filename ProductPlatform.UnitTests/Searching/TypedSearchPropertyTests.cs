@@ -83,6 +83,31 @@ public sealed class TypedSearchPropertyTests
     }
 
     [Fact]
+    public void A_word_with_one_typing_error_after_its_first_letter_is_similar()
+    {
+        var searches =
+            from alphabet in Gen.OneOf("abcdefgh", "вгджзклм", "กขคงจมลว")
+            from word in Words.From(alphabet, 4, 12)
+            from at in Gen.Int[1, word.Length - 2]
+            from letter in Gen.Char[alphabet]
+            from text in Gen.OneOf(
+                word.Remove(at, 1),
+                word.Insert(at, $"{letter}"),
+                word.Remove(at, 1).Insert(at, $"{letter}"),
+                word.Remove(at, 1).Insert(at + 1, $"{word[at]}")
+            )
+            select (title: $"Old {word}, new", text);
+
+        searches.ForAll(sample =>
+        {
+            var descriptions = DescriptionList.Empty.With([new DescriptionRow(1, "", sample.title)], gone: []);
+
+            AssertSimilar(sample.title, sample.text);
+            Assert.True(sample.text.Length == 3 || descriptions.FindSimilar(new TitleQuery(sample.text)) is [1]);
+        });
+    }
+
+    [Fact]
     public void A_match_ranks_first_only_at_the_beginning_of_a_word()
     {
         // The search has none of the letters before it, so it occurs only once.
@@ -109,6 +134,11 @@ public sealed class TypedSearchPropertyTests
     [InlineData("Bottle 15 l", "1.5")]
     [InlineData("Blue vase", "\"vase,\"")]
     [InlineData("Blue vase", "?")]
+    [InlineData("เสื้อสีขาว", "ข้าว")]
+    [InlineData("ชั้นวางข่าว", "ข้าว")]
+    [InlineData("เสื่อ เสือ", "เสื้อ")]
+    [InlineData("ເສື້ອ", "ເສືອ")]
+    [InlineData("シャツ white", "Tシャツ")]
     [InlineData("Grüne Vase", "\"vase gruene\"")]
     public void Other_words_are_no_exact_match(string title, string text)
     {

@@ -63,7 +63,19 @@ public sealed class DescriptionList
     public IEnumerable<IEnumerable<int>> FindRanked(TitleQuery query) =>
         FindEntries(query).GroupBy(product => query.CountIn(product.TitleKey), product => product.Id).OrderByDescending(group => group.Key);
 
-    private IEnumerable<Entry> FindEntries(TitleQuery query)
+    /// <summary>Like <see cref="Find"/>, but the words can have typing errors. When its budget ends, it finds fewer products.</summary>
+    public List<int> FindSimilar(TitleQuery query)
+    {
+        var budget = new SearchBudget();
+        return [.. FindEntries(query, IsSimilar).Select(product => product.Id)];
+
+        bool IsSimilar(SearchTerm term, Entry product) =>
+            term is { CanVary: true, Loose.MaxErrors: > 0 }
+            && (term.Loose.IsAmongWords(product.TitleKey, budget) || term.Loose.IsAmongWords(product.Words, budget));
+    }
+
+    /// <param name="isSimilar">Decides about a term that the product doesn't have.</param>
+    private IEnumerable<Entry> FindEntries(TitleQuery query, Func<SearchTerm, Entry, bool>? isSimilar = null)
     {
         var terms = query.Terms.ConvertAll(term => (Term: term, Words: GetPattern(term.Key)));
         return _products.Where(product =>
@@ -71,6 +83,7 @@ public sealed class DescriptionList
             && terms.TrueForAll(term =>
                 term.Term.Matches(product.Id, product.TitleKey)
                 || (term.Words.Length > 0 && product.Words.Contains(term.Words, StringComparison.Ordinal))
+                || isSimilar?.Invoke(term.Term, product) == true
             )
         );
     }

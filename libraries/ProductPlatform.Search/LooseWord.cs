@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Search;
 
-/// <summary>The ways in which a similar title can write a word of a search: with other punctuation, other spaces, or typing errors.</summary>
+/// <summary>The ways in which a similar title can write a word of a search: with other punctuation, other spaces, no article, or typing errors.</summary>
 internal sealed partial class LooseWord
 {
     private const int MaxLength = 64;
@@ -19,7 +19,7 @@ internal sealed partial class LooseWord
 
     internal LooseWord(string key)
     {
-        _key = TimesSign.Replace(key, "x");
+        _key = TimesSign.Replace(Scripts.RemoveArticle(key), "x");
         _parts = WordParts.Split(_key);
         var parts = _parts.ConvertAll(part => _key[part]);
         Joined = string.Concat(parts);
@@ -51,7 +51,7 @@ internal sealed partial class LooseWord
     internal static bool CanVary(string key) =>
         key.Length is > 0 and <= MaxLength
         && !key.Contains(' ')
-        && (key.Length >= TypingErrors.MinLength || !(key.All(char.IsLetter) || key.All(char.IsDigit)));
+        && (key.Length > TypingErrors.ShortLength || !(key.All(Scripts.IsLetter) || key.All(char.IsDigit)));
 
     internal bool Matches(string titleKey) =>
         IsIn(titleKey)
@@ -62,8 +62,31 @@ internal sealed partial class LooseWord
     internal bool IsIn(ReadOnlySpan<char> text)
     {
         var buffer = text.Length <= MaxStackLength ? stackalloc char[text.Length] : new char[text.Length];
-        return TypingErrors.IsSimilar(WordParts.RemovePunctuation(text, buffer), Joined, MaxErrors);
+        var joined = WordParts.RemovePunctuation(text, buffer);
+
+        // Punctuation can also end the word: "pots" finds "pot-holder".
+        return TypingErrors.IsSimilar(joined, Joined, MaxErrors)
+            || (MaxErrors == 1 && joined.Length < text.Length && TypingErrors.IsSimilar(text, Joined, MaxErrors));
     }
+
+    /// <summary>Like <see cref="IsIn"/>, for a long text. It compares only the words with the right first letter, if the script has spaces.</summary>
+    internal bool IsAmongWords(ReadOnlySpan<char> text, SearchBudget budget)
+    {
+        if (Scripts.JoinsWords(Joined[0]))
+            return budget.TrySpend(text.Length * Joined.Length) && IsIn(text);
+
+        for (var start = text.StartsWith(Joined[0]) ? 0 : FindInitial(text); start >= 0; start = FindInitial(text))
+        {
+            text = text[start..];
+            var word = text.IndexOf(' ') is >= 0 and var end ? text[..end] : text;
+            if (budget.TrySpend(word.Length * Joined.Length) && IsIn(word))
+                return true;
+        }
+
+        return false;
+    }
+
+    private int FindInitial(ReadOnlySpan<char> text) => text.IndexOf([' ', Joined[0]]) is >= 0 and var space ? space + 1 : -1;
 
     private List<string> SeparateParts()
     {

@@ -66,6 +66,10 @@ public static class SearchKey
             '\u3099' or '゛' => "\u3099",
             '\u309A' or '゜' => "\u309A",
 
+            // So do the tone marks and signs of Thai, Lao, Burmese and Khmer: ข้าว is rice, and ข่าว is news.
+            (>= '\u0E47' and <= '\u0E4D') or (>= '\u0EC8' and <= '\u0ECD') => rune.ToString(),
+            (>= '\u1036' and <= '\u1038') or (>= '\u17C6' and <= '\u17CB') => rune.ToString(),
+
             // Normalize rejects this character.
             0xFFFE => "\uFFFD",
             _ when Rune.IsWhiteSpace(rune) => " ",

@@ -12,6 +12,10 @@ public static partial class SearchText
     // Whitespace, and invisible characters that are often copied with text.
     private const string Space = @"\s\u200B\u200E\u200F\u202A-\u202E\u2060\u2066-\u2069\uFEFF";
     private const string Quotes = "\"“”„‟«»「」『』＂";
+
+    // The Latin letters, also in their wide forms, and the scripts of Asia that attach their words to them.
+    private const string Latin = "A-Za-zＡ-Ｚａ-ｚ";
+    private const string Attached = @"\u0E00-\u0EFF\u3040-\u30FF\u3400-\u9FFF\uAC00-\uD7A3";
     private const string SingleQuotes = "'‘’‚‛‹›";
 
     private static readonly char[] OpeningMarks = [.. "¿¡"];
@@ -23,17 +27,18 @@ public static partial class SearchText
     );
 
     /// <summary>Returns the words and phrases. A quotation mark inside a word, as in 5", belongs to the word.</summary>
-    public static IReadOnlyList<string> Parse(string text) => Parse(Terms().Matches(text), word => word);
+    public static IReadOnlyList<string> Parse(string text) => Parse(Terms().Matches(text), word => [word]);
 
     /// <summary>
     /// Also removes the punctuation of a sentence around the words, unless the search has nothing else. A conjunction between two words is
-    /// optional, because a title can have "&amp;" for "and", or the reverse.
+    /// optional, because a title can have "&amp;" for "and", or the reverse. A change of the script separates words: "Kindle対応".
     /// </summary>
     internal static IReadOnlyList<string> ParseSentence(string text)
     {
         var all = Terms().Matches(text);
         var required = all.Where((term, index) => index == 0 || index == all.Count - 1 || !Conjunctions.Contains(term.Value));
-        return Parse(required, word => word.TrimStart(OpeningMarks).TrimEnd(ClosingMarks)) is { Count: > 0 } terms ? terms : Parse(text);
+        var terms = Parse(required, word => ScriptChanges().Split(word.TrimStart(OpeningMarks).TrimEnd(ClosingMarks)));
+        return terms.Count > 0 ? terms : Parse(text);
     }
 
     /// <summary>Filters rows other than products in the database. They must match every word and phrase, in either canonical form.</summary>
@@ -49,10 +54,10 @@ public static partial class SearchText
             .Select(term => GetForms(term).Concat(findSynonyms?.Invoke(term) ?? []))
             .Aggregate(rows, (found, forms) => found.Where(forms.Select(matches).Aggregate(Or)));
 
-    private static List<string> Parse(IEnumerable<Match> terms, Func<string, string> trimWord) =>
+    private static List<string> Parse(IEnumerable<Match> terms, Func<string, string[]> readWords) =>
         [
             .. terms
-                .Select(match => match.Groups["phrase"] is { Success: true } phrase ? phrase.Value.Trim() : trimWord(match.Value))
+                .SelectMany(match => match.Groups["phrase"] is { Success: true } phrase ? [phrase.Value.Trim()] : readWords(match.Value))
                 .Where(term => term.Length > 0)
                 .Distinct(StringComparer.Ordinal),
         ];
@@ -69,4 +74,12 @@ public static partial class SearchText
         matchTimeoutMilliseconds: 1000
     )]
     private static partial Regex Terms();
+
+    /// <summary>A single letter belongs to its neighbor, as in "Tシャツ".</summary>
+    [GeneratedRegex(
+        $"(?=[{Attached}])(?<=[{Latin}][{Latin}0-9]+)|(?<=[{Attached}])(?=[{Latin}][{Latin}0-9])",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 1000
+    )]
+    private static partial Regex ScriptChanges();
 }

@@ -32,8 +32,8 @@ internal sealed class SimilarWords
         _index = index;
         for (var word = 0; word < words.Count; word++)
         {
-            var (letters, count) = Collect(words[word], char.IsLetter);
-            if (count >= TypingErrors.MinLength - 1)
+            var (letters, count) = Collect(words[word], Scripts.IsLetter);
+            if (count >= TypingErrors.ShortLength)
                 _withLetters.Add((word, letters));
             if (Collect(words[word], char.IsPunctuation).Count > 0)
                 _withPunctuation.Add((word, Collect(words[word], char.IsLetterOrDigit).Characters));

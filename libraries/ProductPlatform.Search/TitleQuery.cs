@@ -6,7 +6,7 @@ namespace ProductPlatform.Search;
 internal sealed record SearchTerm(string Key, int? Id)
 {
     /// <summary>Whether a similar title may write this term differently.</summary>
-    internal bool CanVary { get; } = LooseWord.CanVary(Key);
+    internal bool CanVary { get; init; } = LooseWord.CanVary(Key);
 
     internal LooseWord Loose => field ??= new LooseWord(Key);
 
@@ -28,7 +28,16 @@ public sealed class TitleQuery
         }
     }
 
+    private TitleQuery(List<SearchTerm> terms) => Terms = terms;
+
     internal List<SearchTerm> Terms { get; } = [];
+
+    /// <summary>Returns the query in which some of its short words can have a typing error too; null if it has no such word.</summary>
+    internal TitleQuery? AllowShortErrors(Func<TitleQuery, bool> findsNothing)
+    {
+        var unknown = Terms.FindAll(term => !term.CanVary && TypingErrors.CountAllowed(term.Key) > 0 && findsNothing(new([term])));
+        return unknown is [] ? null : new(Terms.ConvertAll(term => unknown.Contains(term) ? term with { CanVary = true } : term));
+    }
 
     /// <summary>Whether a text has at least one of the words.</summary>
     public bool OccursIn(string text) => SearchKey.FromTitle(text) is var key && Terms.Exists(term => term.Matches(id: 0, key));

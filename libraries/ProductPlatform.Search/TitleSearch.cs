@@ -21,7 +21,14 @@ public sealed class TitleSearch : IDisposable
     public (TitleMatches AtWordStarts, TitleMatches InsideWords) FindRanked() => _titles.FindRanked(_query, _candidates);
 
     /// <summary>Finds the products that match if the words of the search may have typing errors or other punctuation.</summary>
-    public TitleMatches FindSimilar() => _titles.FindSimilar(_query, _candidates);
+    public TitleMatches FindSimilar()
+    {
+        if (_query.AllowShortErrors(word => _titles.Find(word).Count == 0) is not { } looser)
+            return _titles.FindSimilar(_query, _candidates);
+
+        using var candidates = _titles.FindCandidates(looser);
+        return _titles.FindSimilar(looser, candidates);
+    }
 
     public void Dispose() => _candidates.Dispose();
 }

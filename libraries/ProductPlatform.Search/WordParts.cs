@@ -10,6 +10,9 @@ internal static class WordParts
         || char.IsDigit(previous) != char.IsDigit(current)
         || Scripts.JoinsWords(previous) != Scripts.JoinsWords(current);
 
+    /// <summary>Returns whether a word or one of its parts begins or ends before a position.</summary>
+    internal static bool IsBoundary(ReadOnlySpan<char> text, int at) => at == 0 || at >= text.Length || IsStart(text[at - 1], text[at]);
+
     /// <summary>Returns whether the text has the key at the beginning of a word or of one of its parts.</summary>
     internal static bool HasAtStart(ReadOnlySpan<char> text, string key)
     {
@@ -17,7 +20,7 @@ internal static class WordParts
         while (key.Length > 0 && text[offset..].IndexOf(key) is >= 0 and var distance)
         {
             var at = offset + distance;
-            if (at == 0 || IsStart(text[at - 1], text[at]))
+            if (IsBoundary(text, at))
                 return true;
             offset = at + 1;
         }
