@@ -44,6 +44,7 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();
         builder.Services.AddSingleton<ProductDescriptions>();
+        builder.Services.AddSingleton<UsedAttributes>();
     }
 
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>

@@ -66,6 +66,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
         modelBuilder.Entity<ConsistencyState>();
         modelBuilder.Entity<ForeignLikeCount>();
         modelBuilder.ApplyConfiguration(new StoredShopModel());
+        modelBuilder.MapAttributeQueries();
         base.OnModelCreating(modelBuilder);
     }
 }

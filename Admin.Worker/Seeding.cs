@@ -1,4 +1,5 @@
 using Admin.Data.Auth;
+using Admin.Data.Products;
 using Admin.Data.Seeding;
 using Admin.Data.Shop;
 using Admin.Worker.Users;
@@ -15,6 +16,7 @@ internal static class Seeding
             await services.GetRequiredService<DemoData>().SeedEmptyAsync(cancellationToken);
         // Gives stored links the hash of their accounts if they lack it. A migration can't compute it with SQL.
         await services.GetRequiredService<AdminDbContext>().EndOutdatedLinksAsync(cancellationToken);
+        await services.GetRequiredService<AdminDbContext>().RecoverAttributesAsync(cancellationToken);
         await ActivatorUtilities.CreateInstance<FirstSuperuser>(services).ApplyAsync(cancellationToken);
     }
 }

@@ -18,6 +18,8 @@ public sealed class ProductRequest : ProductFields
         init => field = SupplyTitle(value) ?? "";
     } = "";
 
+    private protected override bool KeepsOtherAttributes => false;
+
     /// <summary>Returns the content after a PUT. As in an import, a product keeps its picture if none is supplied.</summary>
     /// <param name="sku">The SKU of the path, which only a new product takes over.</param>
     /// <exception cref="UnsetFieldsException">Nulls that the caller hasn't chosen would clear stored values.</exception>
@@ -45,6 +47,8 @@ public sealed class ProductPatchRequest : ProductFields, IValidatableObject
         init => field = SupplyTitle(value);
     }
 
+    private protected override bool KeepsOtherAttributes => true;
+
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (HasUnsetFields)
@@ -67,6 +71,7 @@ public abstract class ProductFields
         nameof(SoldOut),
         nameof(Reserved),
         nameof(Visible),
+        nameof(Attributes),
     ];
 
     private readonly Dictionary<string, (bool IsNull, ProductPatch Apply)> _changes = [];
@@ -173,6 +178,18 @@ public abstract class ProductFields
         }
     }
 
+    /// <summary>The owner's own facts, such as {"Material":["Teak"]}. In a PATCH, a name replaces its values, null removes it, and other names stay.</summary>
+    [Attributes]
+    public Dictionary<string, string[]?>? Attributes
+    {
+        get;
+        init
+        {
+            Record(value, content => ProductMembers.Attributes.Write(content, Combine(content.Details.Attributes, value)));
+            field = value;
+        }
+    }
+
     /// <summary>Whether the shop shows the product. Without a value, a new product is visible and an existing one stays as it is.</summary>
     public bool? Visible
     {
@@ -188,6 +205,8 @@ public abstract class ProductFields
 
     /// <summary>Whether a serializer has written null for each property that its caller hasn't set, as NSwag's clients do by default.</summary>
     private protected bool HasUnsetFields => _changes.Count >= FieldCount && Array.Exists(NeverNull, IsNull);
+
+    private protected abstract bool KeepsOtherAttributes { get; }
 
     /// <summary>Returns the content with the supplied fields.</summary>
     internal ProductContent ApplyTo(ProductContent current) => ApplyTo(current, current.Details.GetPricing());
@@ -211,6 +230,16 @@ public abstract class ProductFields
 
     private protected string? SupplyTitle(string? value) =>
         Supply(value, (content, text) => content with { Title = text ?? "" }, "Title") ?? (value is null ? null : "");
+
+    private ProductAttributes Combine(ProductAttributes stored, Dictionary<string, string[]?>? members)
+    {
+        var supplied = AttributesAttribute.Read(members);
+        return KeepsOtherAttributes && members is not null
+            ? ProductAttributes.From([.. stored.ExceptBy(members.Keys.Select(GetKey), attribute => GetKey(attribute.Name)), .. supplied])
+            : supplied;
+
+        static string GetKey(string name) => ProductPlatform.Catalogue.Category.GetKey(UnicodeText.Trim(name));
+    }
 
     private string? Supply(string? value, Func<ProductContent, string?, ProductContent> change, [CallerMemberName] string name = "")
     {

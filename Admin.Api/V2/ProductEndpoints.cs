@@ -20,7 +20,9 @@ internal static class ProductEndpoints
             .MapGetAndHead("/", ListAsync)
             .WithName("listProductsV2")
             .WithSummary("List products")
-            .WithDescription("Ordered by ID. Without `visible`, the list includes hidden products.")
+            .WithDescription(
+                "Ordered by ID. Without `visible`, the list includes hidden products. Repeat `attribute`, as in `attribute=Material:Teak`: a product needs one of the values for each name."
+            )
             .ProducesValidationProblem();
         products
             .MapPost("/", CreateAsync)
@@ -68,7 +70,7 @@ internal static class ProductEndpoints
             .WithName("putProductBySku")
             .WithSummary("Create or replace a product by its SKU")
             .WithDescription(
-                "Safe to repeat: equal content makes no change. Absent fields are cleared, except `image`, `visible`, `gallery`, `soldOut`, `featured`, `formerPrice` and `reserved`."
+                "Safe to repeat: equal content makes no change. Absent fields are cleared, except `image`, `visible`, `gallery`, `soldOut`, `featured`, `formerPrice`, `reserved` and `attributes`."
             )
             .ProducesProblem(412)
             .DescribeIfMatch()
@@ -83,21 +85,28 @@ internal static class ProductEndpoints
             .DescribeDelete("deleteProductBySku", "Delete a product by its SKU");
     }
 
-    private static async Task<Ok<Page<ProductResponse>>> ListAsync(
+    private static async Task<Results<Ok<Page<ProductResponse>>, ValidationProblem>> ListAsync(
         AdminDbContext db,
         ProductTitles titles,
+        UsedAttributes attributes,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductMembers.Category))] string? category,
+        string[]? attribute,
         bool? visible,
         Cursor<int>? after,
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
         CancellationToken cancellationToken = default
     )
     {
+        if (AttributeFilter.Parse(attribute ?? []) is not { } filter)
+            return RequestProblems.FromField(nameof(attribute), AttributeFilter.Rule);
+
         var lastId = after?.Position ?? 0;
         var products = db.Products.AsNoTracking().OrderBy(product => product.Id).Where(product => product.Id > lastId);
         if (TextRule.Clean(category) is { } name)
             products = products.InCategory(await db.Products.FindCategoryAsync(name, cancellationToken));
+        if (!filter.IsEmpty)
+            products = products.Matching(filter, await attributes.GetAsync(cancellationToken));
         if (visible == true)
             products = products.Where(product => product.HiddenAt == null);
         if (visible == false)
@@ -252,6 +261,10 @@ internal static class ProductEndpoints
         catch (SkuInUseException exception)
         {
             return TypedResults.Problem(exception.Message, statusCode: StatusCodes.Status409Conflict);
+        }
+        catch (InvalidAttributesException exception)
+        {
+            return RequestProblems.FromField("attributes", exception.Message);
         }
         catch (UnsetFieldsException exception)
         {

@@ -49,7 +49,7 @@ internal static class ShopAudit
         rule switch
         {
             // The operations that change an order describe it themselves.
-            _ when rule == ShopRules.CategoryOrder || rule == ShopRules.PageOrder => [],
+            _ when rule == ShopRules.CategoryOrder || rule == ShopRules.Attributes || rule == ShopRules.PageOrder => [],
             _ when rule == ShopRules.FooterLinks => [.. shop.FooterLinks.Select(link => (AuditText)$"{link.Text} ({link.Address})")],
             _ when rule == ShopRules.HidesName => [DescribeSwitch(!shop.HidesName)],
             _ when rule == ShopRules.TileShape => [DescribeShape(shop.TileShape)],

@@ -70,8 +70,13 @@ public sealed class Product : RecordedColumns
     }
 
     /// <summary>Sets the content and the columns that follow from it.</summary>
+    /// <exception cref="InvalidAttributesException">Main would refuse the attributes. Changes of several names can add up to that.</exception>
     internal void SetContent(ProductContent content)
     {
+        var attributes = content.Details.Attributes;
+        if (!attributes.Equals(Content.Details.Attributes) && AttributeRules.Check(attributes) is { } fault)
+            throw new InvalidAttributesException(content.Title, fault);
+
         Content = content;
         AddMembers(MemberSet.FindFilled(content));
         SkuKey = Sku is null ? null : SkuKeys.From(Sku);

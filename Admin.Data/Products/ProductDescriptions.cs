@@ -1,8 +1,9 @@
+using ProductPlatform.Catalogue;
 using ProductPlatform.Search;
 
 namespace Admin.Data.Products;
 
-/// <summary>Searches the descriptions of the existing products, with the shop's rule and limits. It uses no memory before its first search.</summary>
+/// <summary>Searches the descriptions and attributes of the existing products, with the shop's rule and limits. It uses no memory before its first search.</summary>
 public sealed class ProductDescriptions(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, DescriptionList>(source)
 {
     private const int RowsPerQuery = 250;
@@ -53,12 +54,21 @@ public sealed class ProductDescriptions(CacheSource<AdminDbContext> source) : Li
         return list;
     }
 
-    private static Task<List<DescriptionRow>> ReadAsync(IQueryable<Product> products) =>
-        products
-            .Select(product => new DescriptionRow(
+    private static async Task<List<DescriptionRow>> ReadAsync(IQueryable<Product> products)
+    {
+        var rows = await products
+            .Select(product => new
+            {
                 product.Id,
-                product.Title + " " + product.Sku + " " + product.Category,
-                product.Description
-            ))
+                Title = product.Title + " " + product.Sku + " " + product.Category,
+                product.Description,
+                product.AttributesJson,
+            })
             .ToListAsync();
+        return rows.ConvertAll(row => new DescriptionRow(
+            row.Id,
+            row.Title,
+            ProductAttributes.FromStored(row.AttributesJson).AddValuesTo(row.Description)
+        ));
+    }
 }

@@ -11,6 +11,7 @@ namespace Admin.Data.Products;
 /// <param name="Featured">The place at the start of the home page, from 1.</param>
 /// <param name="FormerPrice">The price before a reduction. The shop shows it only while it is higher than `price`.</param>
 /// <param name="Reserved">Whether a buyer has asked for the product. `soldOut` takes precedence.</param>
+/// <param name="Attributes">The owner's own facts, such as {"Material":["Teak","Brass"]}.</param>
 public sealed record ProductResponse(
     int Id,
     string Title,
@@ -28,7 +29,8 @@ public sealed record ProductResponse(
     bool SoldOut,
     int? Featured,
     string? FormerPrice,
-    bool Reserved
+    bool Reserved,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> Attributes
 )
 {
     public static ProductResponse From(Product product) =>
@@ -49,6 +51,7 @@ public sealed record ProductResponse(
             product.SoldOut,
             product.Featured,
             product.FormerPrice?.ToString(CultureInfo.InvariantCulture),
-            product.Reserved
+            product.Reserved,
+            product.Content.Details.Attributes.ToDictionary()
         );
 }

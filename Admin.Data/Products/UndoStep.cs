@@ -18,7 +18,8 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
         ProductMembers.Price,
         ProductMembers.FormerPrice,
         ProductMembers.SoldOut,
-        ProductMembers.Reserved
+        ProductMembers.Reserved,
+        ProductMembers.Attributes
     );
 
     /// <summary>The parts of a group return together. Otherwise, a picture that has changed places could be lost.</summary>
@@ -55,6 +56,7 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
 
         var isUnchanged =
             !Groups.SelectMany(group => group).Any(part => part.Differs(product.Content, added))
+            && product.Content.Details.Attributes.Equals(added.Details.Attributes)
             && product.IsHidden == change.Revision.Hidden;
         return new UndoStep(change, product) { Action = isUnchanged ? UndoAction.Delete : UndoAction.None, IsOvertaken = !isUnchanged };
     }
@@ -69,13 +71,21 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
         var written = change.Revision;
         var content = product.Content;
         var isOvertaken = false;
-        foreach (var group in Groups)
+        var names = previous.Content.Details.Attributes.FindChangedNames(written.Content.Details.Attributes);
+        foreach (var group in Groups.Concat(names.Select(name => new[] { ProductMembers.Attributes.GetPart(name) })))
         {
             var parts = Array.FindAll(group, part => part.Differs(previous.Content, written.Content));
             if (!Array.Exists(parts, part => part.Differs(product.Content, written.Content)))
                 content = parts.Aggregate(content, (target, part) => part.Copy(wanted, target));
             else if (Array.Exists(parts, part => part.Differs(product.Content, wanted)))
                 isOvertaken = true;
+        }
+
+        // The previous attributes may not fit beside those that were added since.
+        if (AttributeRules.Check(content.Details.Attributes) is not null)
+        {
+            content = ProductMembers.Attributes.Copy(product.Content, content);
+            isOvertaken = true;
         }
 
         var skuInUse = isSkuTaken && content.Details.Sku != product.Sku ? content.Details.Sku : null;

@@ -38,7 +38,7 @@ public abstract class ProductField
         Reserved,
     ];
 
-    /// <summary>The fields in the order of an export.</summary>
+    /// <summary>The fields in the order of an export. Each attribute has an <see cref="AttributeField"/> in addition.</summary>
     public static readonly IReadOnlyList<ProductField> All =
     [
         Id,
@@ -46,7 +46,7 @@ public abstract class ProductField
         Image,
         Likes,
         Visible,
-        .. ProductMembers.Details.Select(For),
+        .. ProductMembers.Details.Where(member => member != ProductMembers.Attributes).Select(For),
         Revision,
     ];
 

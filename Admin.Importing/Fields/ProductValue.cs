@@ -2,12 +2,13 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-/// <summary>What previews, the history and conflicts treat as one: the prices, the availability, or any other single field.</summary>
+/// <summary>What previews, the history and conflicts treat as one: the prices, the availability, one attribute, or any other single field.</summary>
 public class ProductValue(ProductPart part, params ContentField[] members)
 {
     public static readonly ProductValue Prices = new PricesValue();
     public static readonly ProductValue State = new StateValue();
 
+    /// <summary>The values that every product has, so without attributes.</summary>
     public static readonly IReadOnlyList<ProductValue> All = [.. ProductField.Content.Select(Create).Distinct()];
 
     /// <summary>The fields in forms and files.</summary>
@@ -20,7 +21,11 @@ public class ProductValue(ProductPart part, params ContentField[] members)
 
     /// <summary>Returns the values that differ. Without an earlier content, these are the filled ones.</summary>
     public static IEnumerable<ProductValue> FindChanged(ProductContent? before, ProductContent after) =>
-        All.Where(value => value.Differs(before ?? ProductContent.Empty, after));
+        All.Where(value => value.Differs(before ?? ProductContent.Empty, after))
+            .Concat((before ?? ProductContent.Empty).Details.Attributes.FindChangedNames(after.Details.Attributes).Select(ForAttribute));
+
+    /// <summary>The results for equal names are equal.</summary>
+    public static ProductValue ForAttribute(string name) => new AttributeValue(name);
 
     /// <summary>Creates a patch that sets these values and keeps all others.</summary>
     public static ProductPatch CreatePatch(IReadOnlyCollection<ProductValue> values, ProductContent source) =>
@@ -41,6 +46,15 @@ public class ProductValue(ProductPart part, params ContentField[] members)
 
     private static ProductValue Create(ContentField field) =>
         Array.Find([Prices, State], value => value.Members.Contains(field)) ?? new ProductValue(new ProductPart(field.Copy), field);
+
+    private sealed class AttributeValue(string name) : ProductValue(ProductMembers.Attributes.GetPart(name), new AttributeField(name))
+    {
+        public override string Format(ProductContent content) => string.Join(", ", content.Details.Attributes.GetValues(Field.Label));
+
+        public override bool Equals(object? obj) => obj is AttributeValue other && Field.Equals(other.Field);
+
+        public override int GetHashCode() => Field.GetHashCode();
+    }
 
     private sealed class PricesValue() : ProductValue(ProductPart.Prices, ProductField.Price, ProductField.FormerPrice)
     {

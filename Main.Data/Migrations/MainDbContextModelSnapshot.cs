@@ -112,6 +112,10 @@ namespace Main.Data.Migrations
                         .HasDefaultValue(0L)
                         .HasColumnName("admin_members");
 
+                    b.Property<string>("AttributesJson")
+                        .HasColumnType("text")
+                        .HasColumnName("attributes");
+
                     b.Property<string>("Category")
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")

@@ -13,7 +13,7 @@ namespace ProductPlatform.SystemTests.Products;
 public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<CatalogueFixture>
 {
     /// <summary>A member that only a later version knows.</summary>
-    private const long FutureMember = 1L << 31;
+    private const long FutureMember = 1L << 30;
 
     public static TheoryData<string> Names => [.. MemberSet.Known.Except(MemberSet.First).Members.Select(member => member.Name)];
 
@@ -32,7 +32,14 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
 
         Assert.Equal(changed, await catalogue.ReadCopyAsync(product.Id));
 
-        await catalogue.SaveAsync(await catalogue.ReadAsync(product.Id), (name, name == "soldOut" ? "false" : ""));
+        await catalogue.Dashboard.QueryAsync(db =>
+            new ProductStore(db, TimeProvider.System).UpdateAsync(
+                product.Id,
+                new(content => ProductMembers.Get(name).Copy(ProductContent.Empty, content), "owner"),
+                condition: null,
+                default
+            )
+        );
 
         Assert.Equal(MemberSet.None, MemberSet.FindFilled(await catalogue.ReadCopyAsync(product.Id)));
     }
@@ -82,9 +89,37 @@ public sealed class LaterFieldTests(CatalogueFixture catalogue) : IClassFixture<
         Assert.Equal(entry.Members.Union(new(FutureMember)), (await catalogue.ReadAsync(product.Id)).Members);
     }
 
+    [Fact]
+    public async Task A_product_that_the_previous_release_has_restored_gets_its_attributes_back_at_the_upgrade()
+    {
+        const string name = "attributes";
+        var restored = await AddAsync(name);
+        await catalogue.SubmitAsync($"/admin/products/{restored.Id}/delete", ("version", "1"));
+        await catalogue.SubmitAsync($"/admin/products/restore?id={restored.Id}");
+        await ForgetAsync(restored.Id, version: 2, name);
+        await ForgetAsync(restored.Id, version: 3, name);
+        var cleared = await AddAsync(name);
+        await using var admin = catalogue.Scenario.OpenAdmin();
+        await new ProductStore(admin, TimeProvider.System).UpdateAsync(
+            cleared.Id,
+            new(_ => new("Mug", ""), "owner"),
+            condition: null,
+            default
+        );
+        await admin.Database.ExecuteSqlAsync($"UPDATE product SET attributes = NULL WHERE id = {restored.Id}");
+
+        await admin.RecoverAttributesAsync(default);
+
+        Assert.Equal(restored.Content, (await catalogue.ReadAsync(restored.Id)).Content);
+        Assert.Empty((await catalogue.ReadAsync(cleared.Id)).Content.Details.Attributes);
+    }
+
     private async Task<Product> AddAsync(string name)
     {
-        var field = ProductField.Content.Single(field => field.Name == name);
+        var field =
+            name == ProductMembers.Attributes.Name
+                ? new AttributeField("Material")
+                : ProductField.Content.Single(field => field.Name == name);
         var text = field switch
         {
             FlagField => "true",

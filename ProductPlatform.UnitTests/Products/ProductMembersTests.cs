@@ -16,6 +16,7 @@ public sealed class ProductMembersTests
     [InlineData("featured", 0x080)]
     [InlineData("formerPrice", 0x100)]
     [InlineData("reserved", 0x200)]
+    [InlineData("attributes", 0x8000_0000)]
     public void A_member_keeps_the_bit_that_databases_have_stored(string name, long bits)
     {
         Assert.Equal(bits, MemberSet.From(ProductMembers.Get(name)).Bits);

@@ -19,7 +19,9 @@ public sealed class DetailMemberTests
     private static readonly MemberSet Later = MemberSet.Known.Except(MemberSet.First);
 
     /// <summary>A product with a value in every field of the dashboard.</summary>
-    private static readonly ProductContent Full = ProductField.Content.Aggregate(ProductContent.Empty, Fill);
+    private static readonly ProductContent Full = ProductField
+        .Content.Append(new AttributeField("Material"))
+        .Aggregate(ProductContent.Empty, Fill);
 
     private static readonly ProductContent Plain = new(Full.Title, Full.Image);
 
@@ -66,7 +68,7 @@ public sealed class DetailMemberTests
         var details = body["details"]!.AsObject();
         Assert.Equal(Plain, Apply(body, Full));
 
-        details[name] = new JsonObject();
+        details[name] = new JsonObject { ["other"] = 1 };
         Assert.Equal(expected, Apply(body, Full));
 
         details.Remove(name);
@@ -95,6 +97,45 @@ public sealed class DetailMemberTests
             member.WithRequired().Members.Select(sent => sent.Name),
             CreateBody(member.Copy(Full, Plain), Plain)["details"]!.AsObject().Select(sent => sent.Key)
         );
+    }
+
+    /// <summary>Each text has the characters that need the most bytes. The attributes have the most names and values.</summary>
+    [Theory]
+    [InlineData(20, 1)]
+    [InlineData(1, 40)]
+    public void The_largest_product_arrives_whole(int values, int nameLength)
+    {
+        var names = Enumerable.Range(0, AttributeRules.MaxNames).Select(number => Emojis(number, nameLength)).ToList();
+        var valueLength = (AttributeRules.MaxLength / names.Count - nameLength) / values;
+        var attributes = ProductAttributes.From(
+            names.Select(name => new ProductAttribute(name, [.. Enumerable.Range(0, values).Select(number => Emojis(number, valueLength))]))
+        );
+        var rest = AttributeRules.MaxLength - names.Count * (nameLength + values * valueLength);
+        attributes = attributes.With(names[0], [Emojis(0, valueLength + Math.Min(rest, 90)), .. attributes.GetValues(names[0]).Skip(1)]);
+        var largest = Full with
+        {
+            Title = Wide(200),
+            Image = Wide(200),
+            Details = Full.Details with
+            {
+                Description = Wide(5000),
+                Link = "tel:" + Wide(1996),
+                Sku = Wide(100),
+                Category = Wide(100),
+                Attributes = attributes,
+            },
+            Display = Full.Display with { Gallery = new(Enumerable.Repeat(Wide(200), Gallery.MaxCount)), Featured = int.MaxValue },
+        };
+
+        var body = OutgoingEvents
+            .ProductUpdated(new ProductState(int.MaxValue, largest, ulong.MaxValue, MemberSet.Known), 2, DateTime.UnixEpoch)
+            .Body;
+
+        var received = new IncomingMessage(new BasicProperties { Type = EventNames.ProductUpdated }, body).Read<ProductEvent>("main");
+        Assert.Equal(largest, received.ApplyTo(ProductContent.Empty));
+
+        static string Wide(int length) => new('\u2028', length);
+        static string Emojis(int number, int length) => string.Concat(Enumerable.Repeat(char.ConvertFromUtf32(0x1F600 + number), length));
     }
 
     [Fact]

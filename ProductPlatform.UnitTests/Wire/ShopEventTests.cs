@@ -32,6 +32,13 @@ public sealed class ShopEventTests
             OpeningPicture = new(new string('b', 32), 1600, 1200),
             OpeningText = Wide(ShopIdentity.MaxOpeningTextLength),
             CategoryOrder = [.. Enumerable.Repeat(Wide(100), ShopIdentity.MaxOrderedCategories)],
+            Attributes =
+            [
+                .. Enumerable.Repeat(
+                    new AttributeSetting(string.Concat(Enumerable.Repeat("🫖", 40)), IsFilter: false),
+                    AttributeSettings.MaxCount
+                ),
+            ],
             PageOrder = [.. Enumerable.Range(1, TextPage.MaxCount)],
             WholePhotos = true,
             SinglePieces = true,

@@ -44,6 +44,17 @@ public sealed record ProductDetails
 
     public string? Category { get; init; }
 
+    [JsonIgnore]
+    public ProductAttributes Attributes
+    {
+        get => FilledAttributes ?? ProductAttributes.Empty;
+        init => FilledAttributes = value.IsEmpty ? null : value;
+    }
+
+    /// <summary>Null without attributes, so that JSON can leave them out like the other missing values.</summary>
+    [JsonInclude, JsonPropertyName("attributes")]
+    private ProductAttributes? FilledAttributes { get; init; }
+
     /// <summary>Returns the former price; null unless it is higher than the price.</summary>
     public decimal? FindStruckPrice() => FormerPrice > Price ? FormerPrice : null;
 

@@ -104,6 +104,11 @@ public static class ProductMembers
         )
     );
 
+    /// <summary>Its key is the platform's last one, because a team that has added a field to version 1.4.0 has used 10.</summary>
+    public static readonly AttributesMember Attributes = Declared.Add(
+        new AttributesMember(key: 31, name: "attributes", label: "Attributes")
+    );
+
     // Add a field here, because programs rely on the order of an export's columns.
     // Releases of the platform use the keys up to 31. Your own fields take those from 32 to 62.
 

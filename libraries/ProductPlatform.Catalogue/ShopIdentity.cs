@@ -72,6 +72,9 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>The names of the categories that come first. The others follow by name.</summary>
     public IReadOnlyList<string> CategoryOrder { get; init; } = [];
 
+    /// <summary>The names of the attributes that come first, and which of them are filters.</summary>
+    public IReadOnlyList<AttributeSetting> Attributes { get; init; } = [];
+
     /// <summary>The IDs of the text pages that come first. The others follow by ID.</summary>
     public IReadOnlyList<int> PageOrder { get; init; } = [];
 

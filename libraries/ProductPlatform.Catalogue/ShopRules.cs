@@ -166,6 +166,11 @@ public static class ShopRules
         && shop.CategoryOrder.All(name => Fits(name, ProductDetails.MaxCategoryLength))
     );
 
+    public static readonly SettingRule Attributes = new("attributes", shop =>
+        shop.Attributes.Count <= AttributeSettings.MaxCount
+        && shop.Attributes.All(setting => setting is not null && AttributeRules.CheckName(setting.Name) is null)
+    );
+
     public static readonly SettingRule PageOrder = new("pageOrder", shop => shop.PageOrder.Count <= TextPage.MaxCount);
 
     public static readonly SettingRule<bool> WholePhotos = new(
@@ -222,6 +227,7 @@ public static class ShopRules
         OpeningPicture,
         OpeningText,
         CategoryOrder,
+        Attributes,
         PageOrder,
     ];
 

@@ -88,6 +88,14 @@ public abstract class ProductColumns
         init => Display = Display with { Gallery = value is null ? Gallery.Empty : new(JsonSerializer.Deserialize<string[]>(value)!) };
     }
 
+    /// <summary>The attributes as a JSON object; null if there are none.</summary>
+    [Column("attributes", TypeName = "text")]
+    public string? AttributesJson
+    {
+        get => Details.Attributes.IsEmpty ? null : Details.Attributes.ToString();
+        init => Content = value == AttributesJson ? Content : ProductMembers.Attributes.Write(Content, ProductAttributes.FromStored(value));
+    }
+
     public bool SoldOut
     {
         get => Display.SoldOut;
