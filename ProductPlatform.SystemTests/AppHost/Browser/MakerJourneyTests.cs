@@ -109,7 +109,9 @@ public sealed partial class MakerJourneyTests : IDisposable
         }
 
         await maker.Button("Publish").ClickAsync();
-        await Expect(maker.Message).ToContainTextAsync("15 products were added.");
+        // The form waits for its 45 uploads, which take longer than one action.
+        await Expect(maker.Message)
+            .ToContainTextAsync("15 products were added.", new() { Timeout = 5 * (float)Eventually.Timeout.TotalMilliseconds });
         await maker.GoAsync("/admin");
     }
 
