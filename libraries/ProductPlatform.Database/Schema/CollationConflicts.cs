@@ -14,7 +14,8 @@ internal static class CollationConflicts
                 $"""
                 SELECT s.TABLE_NAME AS `Table`, s.INDEX_NAME AS `Key`, s.COLUMN_NAME AS Name, c.CHARACTER_SET_NAME = 'utf8mb4' AS IsText
                 FROM information_schema.STATISTICS s JOIN information_schema.COLUMNS c USING (TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME)
-                WHERE s.TABLE_SCHEMA = DATABASE() AND s.NON_UNIQUE = 0 ORDER BY s.TABLE_NAME, s.INDEX_NAME, s.SEQ_IN_INDEX
+                WHERE s.TABLE_SCHEMA = DATABASE() AND c.TABLE_SCHEMA = DATABASE() AND s.NON_UNIQUE = 0
+                ORDER BY s.TABLE_NAME, s.INDEX_NAME, s.SEQ_IN_INDEX
                 """
             )
             .ToListAsync(cancellationToken);

@@ -40,13 +40,15 @@ public static class DatabaseCollation
         await ExecuteAsync(db, $"ALTER DATABASE CHARACTER SET {CharacterSet} COLLATE {text}", cancellationToken);
 
         // Selects only columns with another collation, because changing a collation rewrites the table.
+        // Each view needs its own condition for the schema. Otherwise, MariaDB opens the tables of all databases.
         var columns = await db
             .Database.SqlQuery<Column>(
                 $"""
                 SELECT c.TABLE_NAME AS `Table`, c.COLUMN_NAME AS Name, c.COLUMN_TYPE AS Type, c.IS_NULLABLE = 'YES' AS IsNullable,
                     c.CHARACTER_SET_NAME = 'ascii' AS IsExact, c.COLUMN_DEFAULT AS DefaultValue
                 FROM information_schema.COLUMNS c JOIN information_schema.TABLES t USING (TABLE_SCHEMA, TABLE_NAME)
-                WHERE c.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE = 'BASE TABLE' AND c.COLLATION_NAME NOT LIKE '%\_bin' AND c.COLLATION_NAME <> {text}
+                WHERE c.TABLE_SCHEMA = DATABASE() AND t.TABLE_SCHEMA = DATABASE() AND t.TABLE_TYPE = 'BASE TABLE'
+                    AND c.COLLATION_NAME NOT LIKE '%\_bin' AND c.COLLATION_NAME <> {text}
                     AND LOCATE({KeptPrefix}, c.TABLE_NAME) <> 1
                 """
             )
