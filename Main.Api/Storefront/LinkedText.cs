@@ -6,7 +6,8 @@ namespace Main.Api.Storefront;
 /// <summary>Encodes plain text as HTML in which web addresses, email addresses and phone numbers are links.</summary>
 internal static class LinkedText
 {
-    internal static IHtmlContent Create(string text, string? country = null)
+    /// <param name="country">The shop's country, which completes local phone numbers.</param>
+    internal static IHtmlContent Create(string text, string? country)
     {
         var html = new HtmlContentBuilder();
         var end = 0;

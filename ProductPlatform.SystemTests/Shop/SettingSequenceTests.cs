@@ -33,6 +33,7 @@ public sealed class SettingSequenceTests(DashboardFixture dashboard) : IClassFix
                 new("showsName", "Show the name", shop => shop.HidesName ? "no" : "yes", Box),
                 new("singlePieces", "single piece", shop => shop.SinglePieces ? "yes" : "no", Box),
                 new("alwaysLight", "Always light", shop => shop.AlwaysLight ? "yes" : "no", Box),
+                new("serifHeadings", "Serif headings", shop => shop.SerifHeadings ? "yes" : "no", Box),
                 new("timeZone", "Time zone", shop => shop.TimeZone, ["", "America/Toronto", "Asia/Kathmandu"]),
                 new("countsVisits", "Count views", shop => shop.CountsVisits ? "yes" : "no", Box),
                 Currency,

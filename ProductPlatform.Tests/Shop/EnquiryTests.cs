@@ -93,15 +93,17 @@ public sealed class EnquiryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_note_stands_beneath_each_price_as_text()
+    public async Task The_note_on_prices_is_text_and_appears_once_on_each_page_with_prices()
     {
         const string note = "incl. <b>VAT</b>";
         await _main.SetIdentityAsync(ShopIdentity.Default with { PriceNote = note });
-        await _main.AddProductAsync("Without a price");
+        var unpriced = await _main.AddProductAsync("Without a price");
+        await _main.AddProductAsync("Jug", details: new() { Price = 30 });
         var priced = await _main.AddProductAsync("Mug", details: new() { Price = 12 });
 
-        foreach (var path in (string[])["/", $"/products/{priced}"])
-            Assert.Equal(note, Assert.Single((await ReadAsync(path)).QuerySelectorAll(".price + .price-note")).TextContent);
+        foreach (var path in (string[])["/", "/price-list", $"/likes?products={priced}", $"/products/{priced}", $"/products/{unpriced}"])
+            Assert.Equal(note, Assert.Single((await ReadAsync(path)).QuerySelectorAll(".price-note bdi")).TextContent);
+        Assert.Empty((await ReadAsync("/?q=without")).QuerySelectorAll(".price-note"));
         Assert.Equal(note, (string?)(await _main.Http.ExpectAsync(200, "GET", "/storefront/v1/shop"))["priceNote"]);
     }
 

@@ -122,6 +122,28 @@ public sealed class SinglePieceTests : IAsyncLifetime
         Assert.Matches(@"^12,50\s€$", page.QuerySelector(".price")!.TextContent);
     }
 
+    [Fact]
+    public async Task The_language_and_the_country_of_the_shop_sort_its_categories_and_complete_its_phone_number()
+    {
+        string[] sorted = ["Bord", "Zink", "Åror", "Äpplen", "Örhängen"];
+        foreach (var category in sorted.Reverse())
+            await _main.AddProductAsync(details: new() { Category = category });
+        await _main.SetIdentityAsync(
+            new("Shop", "SEK")
+            {
+                Language = "sv",
+                Country = "SE",
+                OpeningText = "Ring 08-465 004 00.",
+            }
+        );
+
+        var home = await ReadAsync("/");
+
+        Assert.Equal(sorted, home.QuerySelectorAll(".categories a").Skip(1).Select(link => link.TextContent));
+        Assert.Equal(sorted, (await ReadAsync("/categories")).QuerySelectorAll(".directory strong").Select(name => name.TextContent));
+        Assert.StartsWith("tel:+46", home.QuerySelector(".opening a")?.GetAttribute("href"), StringComparison.Ordinal);
+    }
+
     private async Task<IDocument> ReadAsync(string path) =>
         await new HtmlParser().ParseDocumentAsync(await _main.Http.GetStringAsync(path));
 }

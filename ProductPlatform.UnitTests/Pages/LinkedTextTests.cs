@@ -17,7 +17,7 @@ public sealed class LinkedTextTests
     {
         using var writer = new StringWriter();
 
-        LinkedText.Create(text).WriteTo(writer, HtmlEncoder.Default);
+        LinkedText.Create(text, country: null).WriteTo(writer, HtmlEncoder.Default);
 
         Assert.Equal(html, writer.ToString());
     }

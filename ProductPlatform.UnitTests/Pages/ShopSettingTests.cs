@@ -23,7 +23,7 @@ public sealed class ShopSettingTests
 
     [Theory]
     [InlineData(100, null)]
-    [InlineData(101, "Note beneath prices is too long: 101 of 100 characters.")]
+    [InlineData(101, "Note on prices is too long: 101 of 100 characters.")]
     public void An_emoji_counts_as_one_character(int count, string? error)
     {
         ModelStateDictionary state = new();

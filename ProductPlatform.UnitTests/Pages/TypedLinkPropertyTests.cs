@@ -71,7 +71,7 @@ public sealed class TypedLinkPropertyTests
         {
             using var html = new StringWriter();
 
-            LinkedText.Create(sample.Text).WriteTo(html, HtmlEncoder.Default);
+            LinkedText.Create(sample.Text, country: null).WriteTo(html, HtmlEncoder.Default);
 
             Assert.Equal([sample.Link], ReadLinks(html.ToString()));
         });

@@ -44,6 +44,7 @@ public sealed class ShopEventTests
             SinglePieces = true,
             TimeZone = Wide(64),
             AlwaysLight = true,
+            SerifHeadings = true,
         },
         RenamesVersion = 1,
         Renames = [.. Enumerable.Repeat(new CategoryRename(Wide(100), Wide(100)), CategoryRename.MaxCount)],

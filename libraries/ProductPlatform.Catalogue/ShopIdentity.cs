@@ -52,7 +52,7 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>Whether the shop counts views, clicks, searches and arrivals.</summary>
     public bool CountsVisits { get; init; }
 
-    /// <summary>The text beneath each price, such as "incl. VAT, plus shipping".</summary>
+    /// <summary>The text that applies to all prices, such as "incl. VAT, plus shipping".</summary>
     public string? PriceNote { get; init; }
 
     /// <summary>The ISO 639-1 code of the owner's texts. Requests that name no supported language get this one.</summary>
@@ -81,7 +81,7 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>Whether lists show each photo uncropped. It is no further <see cref="TileShape"/>, because earlier workers would refuse that.</summary>
     public bool WholePhotos { get; init; }
 
-    /// <summary>Whether each product is a single piece. A sold-out one is then called sold, has no price and comes last.</summary>
+    /// <summary>Whether each product is a single piece. Pages then show no like counts, and a sold piece has no price and comes last.</summary>
     public bool SinglePieces { get; init; }
 
     /// <summary>The IANA name of the zone in which the shop's days begin; null for UTC.</summary>
@@ -89,6 +89,9 @@ public sealed record ShopIdentity(string Name, string Currency)
 
     /// <summary>Whether the shop keeps its light colors on a device with a dark theme.</summary>
     public bool AlwaysLight { get; init; }
+
+    /// <summary>Whether the shop's name, its headings and the titles of products have a font with serifs.</summary>
+    public bool SerifHeadings { get; init; }
 
     /// <summary>Returns the shape of the pictures in lists: <see cref="WholeShape"/>, one of <see cref="TileShapes"/>, or null.</summary>
     public string? GetShape() => WholePhotos ? WholeShape : TileShape;

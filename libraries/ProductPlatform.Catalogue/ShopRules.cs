@@ -202,6 +202,13 @@ public static class ShopRules
         _ => true
     );
 
+    public static readonly SettingRule<bool> SerifHeadings = new(
+        "serifHeadings",
+        shop => shop.SerifHeadings,
+        (shop, haveSerifs) => shop with { SerifHeadings = haveSerifs },
+        _ => true
+    );
+
     /// <summary>The settings in the order in which the audit log lists their changes.</summary>
     public static readonly IReadOnlyList<SettingRule> All =
     [
@@ -214,6 +221,7 @@ public static class ShopRules
         Logo,
         Accent,
         AlwaysLight,
+        SerifHeadings,
         LinkText,
         HidesName,
         TileShape,

@@ -23,6 +23,7 @@ internal sealed class ShopSetting
         Picture(ShopRules.Logo, Translatable("Logo")),
         Text(ShopRules.Accent, Translatable("Accent colour"), field => field.ReadColor()),
         new(ShopRules.AlwaysLight, Translatable("Always light"), (form, shop) => form.ApplySwitch(ShopRules.AlwaysLight, shop)),
+        new(ShopRules.SerifHeadings, Translatable("Serif headings"), (form, shop) => form.ApplySwitch(ShopRules.SerifHeadings, shop)),
         Text(ShopRules.LinkText, Translatable("Text of the link button"), field => field.ReadLine()),
         new(ShopRules.HidesName, Translatable("Show the name beside the logo"), (form, shop) => form.ApplyShowsName(shop)),
         Text(ShopRules.TileShape, Translatable("Shape of pictures in lists"), field => field.ReadShape()),
@@ -34,7 +35,7 @@ internal sealed class ShopSetting
         new(ShopRules.CountsVisits, Translatable("Count views, clicks and searches"), (form, shop) =>
             form.ApplySwitch(ShopRules.CountsVisits, shop)
         ),
-        Text(ShopRules.PriceNote, Translatable("Note beneath prices"), field => field.ReadLine()),
+        Text(ShopRules.PriceNote, Translatable("Note on prices"), field => field.ReadLine()),
         new(ShopRules.FooterLinks, Translatable("Footer links"), (form, shop) => form.ApplyFooterLinks(shop)),
         Text(ShopRules.Announcement, Translatable("Announcement"), field => field.ReadLine()),
         Picture(ShopRules.OpeningPicture, Translatable("Opening picture")),

@@ -50,6 +50,8 @@ internal sealed class EditModel(AdminDbContext db, ShopStore shop, PageOperation
         }
     }
 
+    internal string? Country => _shop.Country;
+
     /// <param name="earlier">The version whose content fills the form; null for the current one.</param>
     public async Task<IActionResult> OnGetAsync(int? id, bool privacy, long? earlier, CancellationToken cancellationToken)
     {

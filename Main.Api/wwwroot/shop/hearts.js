@@ -168,12 +168,14 @@ function connect(form) {
     const likes = Math.max(0, stored.likes + Number(wanted) - Number(stored.liked));
     part('button').setAttribute('aria-pressed', `${wanted}`);
     part('[data-word]').textContent = wanted ? T('Liked') : T('Like');
+    part('[data-message]').className = `message ${kind}`;
+    part('[data-message]').textContent = text;
+    // Single pieces have no public count.
+    if (!form.querySelector('.count')) return;
     part('.count').hidden = likes === 0;
     part('[data-count]').textContent = likes.toLocaleString('en').replaceAll(',', dataset.group ?? ',');
     const plural = new Intl.PluralRules(lang).select(likes);
     part('[data-noun]').textContent = plural === 'one' ? T('like') : (translated[`likes|${plural}`] ?? T('likes'));
-    part('[data-message]').className = `message ${kind}`;
-    part('[data-message]').textContent = text;
   }
 
   async function save() {

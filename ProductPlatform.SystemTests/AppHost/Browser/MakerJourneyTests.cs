@@ -78,7 +78,7 @@ public sealed partial class MakerJourneyTests : IDisposable
     {
         await maker.Link("Name the shop").ClickAsync();
         await maker.Page.FillAsync("[name=name]", "Töpferei Käthe Kuhn");
-        await maker.Field("Note beneath prices").FillAsync("inkl. MwSt.");
+        await maker.Field("Note on prices").FillAsync("inkl. MwSt.");
         await maker.Button("Save").ClickAsync();
         await Expect(maker.Message).ToContainTextAsync("The shop was changed.");
         await maker.GoAsync("/admin");

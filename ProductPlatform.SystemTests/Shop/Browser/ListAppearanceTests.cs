@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ProductPlatform.Catalogue;
 using static Microsoft.Playwright.Assertions;
@@ -51,9 +52,65 @@ public sealed class ListAppearanceTests(StorefrontFixture storefront) : IClassFi
         var card = tab.Page.Locator(".products > li");
         await Expect(card).ToHaveCSSAsync("border-top-left-radius", "0px");
         await Expect(card.Locator("img")).ToHaveCSSAsync("background-size", "calc(100% - 2px) calc(45% - 2px)");
+        await Expect(card.Locator("img")).ToHaveCSSAsync("background-position", new Regex("1px.*1px"));
         var picture = (await card.Locator(".picture").BoundingBoxAsync())!;
         foreach (var part in (string[])[".reserved", ".like button"])
             Assert.True((await card.Locator(part).BoundingBoxAsync())!.Y >= picture.Y + picture.Height, part);
+    }
+
+    [Fact]
+    public async Task A_small_phone_shows_whole_titles_and_prices_and_a_single_piece_has_no_like_count()
+    {
+        await storefront.SetIdentityAsync(
+            new("Patina", "SEK")
+            {
+                WholePhotos = true,
+                SinglePieces = true,
+                SerifHeadings = true,
+            }
+        );
+        var word = BrowserFixture.Word();
+        await storefront.AddAsync(
+            "Extending dining table in teak and brass by Alfred Hendrickx for Belform, with two leaves",
+            details: new() { Price = 1234.5m, Category = word }
+        );
+        await using var tab = await storefront.OpenAsync(new TabOptions { Width = 320, Language = "de-DE" });
+        await tab.GoAsync($"/?category={word}");
+        var card = tab.Page.Locator(".products > li");
+
+        await card.Locator(".like button").ClickAsync();
+
+        await Expect(card.Locator(".message.good")).ToBeAttachedAsync();
+        await Expect(card.Locator(".count")).ToHaveCountAsync(0);
+        var title = card.Locator("h2 a");
+        await Expect(title).ToHaveCSSAsync("font-family", new Regex("^ui-serif"));
+        Assert.Equal((await card.BoundingBoxAsync())!.Width, (await title.BoundingBoxAsync())!.Width);
+        Assert.InRange(await title.EvaluateAsync<int>("link => link.scrollHeight - link.clientHeight"), 0, 2);
+        Assert.InRange((await card.Locator(".price").BoundingBoxAsync())!.Height, 15, 30);
+        await tab.AssertFitsAsync();
+        await tab.AssertAccessibleAsync();
+        tab.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task A_wide_table_is_whole_on_a_wide_screen_and_on_paper()
+    {
+        const int paperWidth = 700;
+        const string table = """
+            | Bestimmungsland | Versanddienstleister | Transportversicherung | Zustellgeschwindigkeit | Sendungsverfolgung |
+            |---|---|---|---|---|
+            | Liechtenstein | Speditionsunternehmen | eingeschlossen | 3 bis 5 Werktage | Benachrichtigungsdienst |
+            """;
+        await storefront.SetPagesAsync([new TextPage("versand", "Versand", table)]);
+        await using var tab = await storefront.OpenAsync();
+        await tab.GoAsync("/pages/versand");
+        var lastCell = tab.Page.Locator("td").Last;
+
+        await Expect(lastCell).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        await tab.Page.SetViewportSizeAsync(paperWidth, TabOptions.Height);
+        await tab.AssertFitsAsync();
+        await tab.Page.EmulateMediaAsync(new() { Media = Media.Print });
+        await Expect(lastCell).ToBeInViewportAsync(new() { Ratio = 0.99f });
     }
 
     [Theory]
