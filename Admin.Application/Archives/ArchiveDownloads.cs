@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using Admin.Data.Pictures;
+using Admin.Importing.Formats;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Pictures;
 
@@ -10,6 +11,9 @@ namespace Admin.Application.Archives;
 /// <param name="LinkedPictures">The pictures of products that aren't files of this shop.</param>
 public sealed record DownloadSummary(int Products, int Pages, int Photos, long PhotoBytes, int LinkedPictures)
 {
+    /// <summary>Whether the names of attributes need more columns than an import reads.</summary>
+    public bool HasTooManyAttributes { get; init; }
+
     public bool CanBeImported =>
         Products <= ArchiveFormat.MaxProducts
         && PhotoBytes + ArchiveFormat.MaxProductsFileBytes <= ArchiveFormat.MaxBytes
@@ -41,7 +45,10 @@ public sealed class ArchiveDownloads(
         }
 
         var sizes = await pictures.FindSizesAsync(photos, cancellationToken);
-        return new DownloadSummary(products, document.Pages.Count, sizes.Count, sizes.Values.Sum(size => (long)size), linked);
+        return new DownloadSummary(products, document.Pages.Count, sizes.Count, sizes.Values.Sum(size => (long)size), linked)
+        {
+            HasTooManyAttributes = !(await FindColumnsAsync(document, cancellationToken)).CanBeImported,
+        };
     }
 
     /// <summary>Streams the ZIP. It has no files that the storage has lost.</summary>
@@ -52,6 +59,7 @@ public sealed class ArchiveDownloads(
         await audit.WriteAsync(actor, AuditKind.Exported, AuditPhrase.Shop, "zip");
         var document = await ReadDocumentAsync(cancellationToken);
         var photos = document.FindPhotos().ToHashSet();
+        var columns = await FindColumnsAsync(document, cancellationToken);
 
         // Disposing writes the list of entries. After a failure, that would make a part of the shop look like all of it.
         var zip = await ZipArchive.CreateAsync(output, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, cancellationToken);
@@ -59,7 +67,7 @@ public sealed class ArchiveDownloads(
             await document.WriteAsync(entry, cancellationToken);
 
         await using (var entry = await zip.CreateEntry(ArchiveFormat.ProductsFile).OpenAsync(cancellationToken))
-            await ArchivedProducts.WriteAsync(entry, ReadProductsAsync(photos, cancellationToken), cancellationToken);
+            await ArchivedProducts.WriteAsync(entry, columns, ReadProductsAsync(photos, cancellationToken), cancellationToken);
 
         foreach (var file in photos.Order(StringComparer.Ordinal).SelectMany(PictureName.ListFiles))
             await AddPhotoAsync(zip, file, cancellationToken);
@@ -86,6 +94,9 @@ public sealed class ArchiveDownloads(
         await using var content = await entry.OpenAsync(cancellationToken);
         await photo.CopyToAsync(content, cancellationToken);
     }
+
+    private Task<ExportColumns> FindColumnsAsync(ShopDocument document, CancellationToken cancellationToken) =>
+        ExportColumns.FindAsync(db.Products.ListAttributesAsync(cancellationToken), document.Settings, cancellationToken);
 
     private async Task<ShopDocument> ReadDocumentAsync(CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using Admin.Importing.Fields;
+using Admin.Importing.Formats;
 using Admin.Importing.Spreadsheets;
 using Admin.Languages;
 using ProductPlatform.Catalogue;
@@ -18,13 +19,12 @@ internal static class ArchivedProducts
 {
     private static readonly ProductField[] Required = [ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Revision];
 
-    internal static Task WriteAsync(Stream file, IAsyncEnumerable<ProductSnapshot> products, CancellationToken cancellationToken) =>
-        Csv.WriteAsync(
-            file,
-            [.. ProductField.All.Select(field => field.Name)],
-            products.Select(product => ProductField.All.Select(field => field.ExportText(product)).ToArray()),
-            cancellationToken
-        );
+    internal static Task WriteAsync(
+        Stream file,
+        ExportColumns columns,
+        IAsyncEnumerable<ProductSnapshot> products,
+        CancellationToken cancellationToken
+    ) => Csv.WriteAsync(file, columns.GetHeadings(), products.Select(columns.GetTexts), cancellationToken);
 
     /// <summary>Returns the products in the order of the rows. Columns that this release doesn't know are ignored.</summary>
     /// <exception cref="ArchiveException">The file has an invalid value, or too many products.</exception>
@@ -51,6 +51,7 @@ internal static class ArchivedProducts
         if (Array.Find(Required, field => columns[field] is null) is { } missing)
             throw Invalid(T("The column “{0}” is missing.", missing.Name));
 
+        var attributes = headings.ToDictionary(cell => cell.Column, cell => AttributeField.FromName(Csv.Unescape(cell.Text)));
         OrderedDictionary<int, ArchivedProduct> products = [];
         foreach (var row in rows.Skip(1))
         {
@@ -58,7 +59,7 @@ internal static class ArchivedProducts
                 throw new ArchiveException(T("The ZIP has more than {0} products.", Numbers.Format(ArchiveFormat.MaxProducts)));
 
             List<string> errors = [];
-            var product = ReadRow(field => Csv.Unescape(row[columns[field]].Text), errors);
+            var product = ReadRow(field => Csv.Unescape(row[columns[field]].Text), ReadAttributes(row, attributes, errors), errors);
             if (product.Id == 0 || product.Revision == "" || !products.TryAdd(product.Id, product))
                 errors.Add(T("Each product needs a revision and an ID of its own."));
             if (errors is [var error, ..])
@@ -68,10 +69,30 @@ internal static class ArchivedProducts
         return [.. products.Values];
     }
 
-    private static ArchivedProduct ReadRow(Func<ProductField, string> read, List<string> errors)
+    /// <param name="fields">By their columns; null for a column that is no attribute.</param>
+    private static ProductAttributes ReadAttributes(SheetRow row, Dictionary<int, AttributeField?> fields, List<string> errors)
+    {
+        var attributes = ProductAttributes.From(
+            from cell in row.Cells
+            let field = fields.GetValueOrDefault(cell.Column)
+            where field is not null
+            select new ProductAttribute(field.Attribute, Csv.Unescape(cell.Text).Split('\r', '\n'))
+        );
+        if (AttributeRules.Check(attributes) is { } fault)
+        {
+            var name = attributes.FirstOrDefault(attribute => AttributeRules.Check(attribute) is not null)?.Name;
+            errors.Add(
+                T("{0}: {1}", name is null ? T("Attributes") : AttributeField.Prefix + Excerpt.From(name), AttributeField.Describe(fault))
+            );
+        }
+
+        return attributes;
+    }
+
+    private static ArchivedProduct ReadRow(Func<ProductField, string> read, ProductAttributes attributes, List<string> errors)
     {
         // A product of the Python services can lack a title or a picture.
-        var content = ProductContent.Empty;
+        var content = ProductMembers.Attributes.Write(ProductContent.Empty, attributes);
         foreach (var field in ProductField.Content)
         {
             if (read(field) is var text && TextRule.Clean(text) is not null)

@@ -9,7 +9,13 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Spreadsheets;
 
-public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictures, PictureUploads uploads, DownloadOrders copies)
+public sealed class KnownProductsReader(
+    AdminDbContext db,
+    StoredPictures pictures,
+    PictureUploads uploads,
+    DownloadOrders copies,
+    UsedAttributes attributes
+)
 {
     /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
     internal const int ValuesPerQuery = 500;
@@ -49,6 +55,7 @@ public sealed class KnownProductsReader(AdminDbContext db, StoredPictures pictur
             MissingPhotos = await FindMissingPhotosAsync(addresses, cancellationToken),
             Handles = await ReadHandlesAsync(map.HandleColumn is null ? [] : found.Keys, cancellationToken),
             Categories = await ReadCategoriesAsync(table, cancellationToken),
+            Attributes = map.Attributes.HasColumns ? await attributes.GetAsync(cancellationToken) : AttributeDirectory.Empty,
         };
         known.Earlier = await db.ReadExportedAsync(table, known, cancellationToken);
         return known;

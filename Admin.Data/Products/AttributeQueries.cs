@@ -41,7 +41,7 @@ public static class AttributeQueries
             attribute.Name.Spellings.Keys.Select(name => JsonSerializer.Serialize(new Dictionary<string, string[]> { [name] = [] }))
         );
 
-    internal static async IAsyncEnumerable<ProductAttributes> ListAttributesAsync(
+    public static async IAsyncEnumerable<ProductAttributes> ListAttributesAsync(
         this IQueryable<Product> products,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )

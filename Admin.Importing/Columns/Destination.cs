@@ -37,6 +37,15 @@ public sealed class Destination(string name, Func<string> getLabel)
     public static readonly Destination Tracking = new("tracking", () => T("Whether the stock is counted"));
     public static readonly Destination BackOrders = new("backOrders", () => T("Whether it can be ordered without stock"));
 
+    /// <summary>An attribute whose values are in separate lines, or separated as the format does it.</summary>
+    public static readonly Destination Attribute = new("attribute", () => T("Attribute")) { TakesSeveral = true };
+
+    /// <summary>An attribute whose values are also separated by commas.</summary>
+    public static readonly Destination AttributeList = new("attributeList", () => T("Attribute")) { TakesSeveral = true };
+
+    /// <summary>See <see cref="AttributeColumn.Parts"/>.</summary>
+    public static readonly Destination AttributePart = new("attributePart", () => T("Belongs to an attribute")) { TakesSeveral = true };
+
     private static readonly Dictionary<ProductField, Destination> ByField = ProductField.All.ToDictionary(field => field, Create);
 
     public static readonly Destination Title = FromField(ProductField.Title);
@@ -47,7 +56,7 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     public static readonly IReadOnlyList<Destination> Stocks = [Quantity, InStock, Sold, State];
 
-    /// <summary>The first of the three groups from which the user can choose.</summary>
+    /// <summary>The first of the four groups from which the user can choose.</summary>
     public static readonly IReadOnlyList<Destination> ForDetails =
     [
         Title,
@@ -77,6 +86,8 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     public static readonly IReadOnlyList<Destination> ForStates = [Visible, Availability, .. Stocks, Reserved, Tracking, BackOrders];
 
+    public static readonly IReadOnlyList<Destination> ForAttributes = [Attribute, AttributeList];
+
     public string Name => name;
 
     public string Label => getLabel();
@@ -88,7 +99,12 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     /// <summary>Returns null unless the user can choose a destination with this name.</summary>
     public static Destination? Find(string name) =>
-        ForDetails.Concat(ForPrices).Concat(ForStates).Append(Unused).FirstOrDefault(destination => destination.Name == name);
+        ForDetails
+            .Concat(ForPrices)
+            .Concat(ForStates)
+            .Concat(ForAttributes)
+            .Append(Unused)
+            .FirstOrDefault(destination => destination.Name == name);
 
     public override string ToString() => name;
 

@@ -36,6 +36,9 @@ internal sealed class ExportFormat : ImportFormat
 
     public override bool NeedsAllValues { get; }
 
+    public override IEnumerable<int> OwnAttributeColumns =>
+        Table.Header.Cells.Where(cell => IsAttribute(GetName(cell.Text.Trim()))).Select(cell => cell.Column);
+
     internal static bool Recognizes(TableLocation table)
     {
         var names = GetNames(table);
@@ -99,7 +102,10 @@ internal sealed class ExportFormat : ImportFormat
         ProductField.All.FirstOrDefault(field => field.Name.Equals(heading, StringComparison.OrdinalIgnoreCase))?.Name
         ?? heading.ToLowerInvariant();
 
-    private static bool IsOwn(string name) => ProductField.All.Any(field => field.Name == name);
+    private static bool IsOwn(string name) => IsAttribute(name) || ProductField.All.Any(field => field.Name == name);
 
-    private static bool IsDetail(string name) => ProductField.All.Any(field => field is DetailField && field.Name == name);
+    private static bool IsAttribute(string name) => name.StartsWith(AttributeField.Prefix, StringComparison.Ordinal);
+
+    private static bool IsDetail(string name) =>
+        IsAttribute(name) || ProductField.All.Any(field => field is DetailField && field.Name == name);
 }

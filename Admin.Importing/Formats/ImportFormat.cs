@@ -85,6 +85,18 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
             _ => [.. table.FindColumns(field.Headings).Union(table.FindColumns(field.LikelyHeadings))],
         };
 
+    /// <summary>The columns that are attributes without a request. Those of other programs can be private.</summary>
+    public virtual IEnumerable<int> OwnAttributeColumns => [];
+
+    /// <summary>Returns how a column is read as an attribute. Some plugins of other programs have the headings of an export.</summary>
+    public virtual AttributeColumn DescribeAttribute(int column, string heading) =>
+        AttributeField.FromName(heading) is { } field
+            ? new AttributeColumn(column, field) { IsOffered = true }
+            : new AttributeColumn(column, new AttributeField(heading.ReplaceLineEndings(" ").TrimEnd(':').TrimEnd()));
+
+    /// <summary>Returns the values of an attribute that one line lists.</summary>
+    public virtual IEnumerable<string> SplitValues(string line, char separator) => line.Split(separator);
+
     /// <summary>Whether a product without a SKU gets its handle as one. A key that a database has generated means nothing to visitors.</summary>
     public virtual bool HasReadableHandles(int column) => true;
 

@@ -62,6 +62,9 @@ internal sealed class ShopifyFormat(TableLocation table, ImportSettings settings
     public override bool IsOwnColumn(int column) =>
         Table.Header[column].Text is var heading && (Typical.Contains(heading) || Common.Contains(heading) || Options.OccursIn(heading));
 
+    public override AttributeColumn DescribeAttribute(int column, string heading) =>
+        ShopifyAttributes.Describe(Table, base.DescribeAttribute(column, heading));
+
     public override bool IsVariant(SheetRow row) =>
         HandleColumn is null
         && _titleColumn is not null

@@ -39,6 +39,7 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     private readonly int? _idColumn = table.FindColumn(ProductField.Id.Headings);
     private readonly int? _skuColumn = FindColumn(table, ProductField.Sku);
     private readonly int? _titleColumn = FindColumn(table, ProductField.Title);
+    private readonly WooCommerceAttributes _attributes = new(table);
 
     public override FormatKind Kind => FormatKind.WooCommerce;
 
@@ -66,6 +67,11 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
 
     public override bool IsOwnColumn(int column) => IsOwnHeading(Table.Header[column].Text);
 
+    public override AttributeColumn DescribeAttribute(int column, string heading) =>
+        _attributes.Describe(base.DescribeAttribute(column, heading));
+
+    public override IEnumerable<string> SplitValues(string line, char separator) => SplitList(line);
+
     public override bool IsVariant(SheetRow row) =>
         row[_typeColumn].IsEmpty ? !row[_parentColumn].IsEmpty : row[_typeColumn].Text.StartsWith("variation", StringComparison.Ordinal);
 
@@ -90,15 +96,19 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     /// <summary>A stored text with the escapes of the file is no match: the import corrects it.</summary>
     public override bool Repeats(string cell, string stored) => false;
 
-    /// <summary>A cell lists all categories, and escapes the commas in their names.</summary>
-    public override CategoryCell ReadCategory(string heading, string text) =>
-        new(CellLists.GetPath(CategorySeparator.Split(text, 2)[0].Replace(@"\,", ",", StringComparison.Ordinal)));
+    /// <summary>A cell lists all categories.</summary>
+    public override CategoryCell ReadCategory(string heading, string text) => new(CellLists.GetPath(SplitList(text, maxCount: 2).First()));
 
     /// <summary>The value 2 means that a product waits for a review.</summary>
     public override bool? IsVisible(string text) => text == "2" ? false : base.IsVisible(text);
 
     protected override string ToPlainText(ProductField field, string text) =>
         field == ProductField.Description ? ConvertHtml(UnescapeLineBreaks(text), hasOwnLines: true) : base.ToPlainText(field, text);
+
+    /// <summary>The commas within the items of a list are escaped.</summary>
+    /// <param name="maxCount">0 for all items.</param>
+    private static IEnumerable<string> SplitList(string text, int maxCount = 0) =>
+        ListSeparator.Split(text, maxCount).Select(item => item.Replace(@"\,", ",", StringComparison.Ordinal));
 
     private static bool IsOwnHeading(string heading) => Specific.Contains(heading) || Typical.Contains(heading) || Common.Contains(heading);
 
@@ -125,7 +135,7 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
         string.Join(@"\n", text.Split(@"\\n").Select(part => LineBreak.Replace(part, "\n")));
 
     [GeneratedRegex(@"(?<!\\),", RegexOptions.None, 5000)]
-    private static partial Regex CategorySeparator { get; }
+    private static partial Regex ListSeparator { get; }
 
     [GeneratedRegex(@"\r?\\n", RegexOptions.None, 5000)]
     private static partial Regex LineBreak { get; }

@@ -19,6 +19,7 @@ public sealed class ColumnMap
     {
         Table = table;
         Format = format;
+        _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
         Uses = ColumnProposals.Create(table, format, choices);
         Prices = new PriceRule(table, format, Uses, choices.DateOrder);
         Stock = new StockCells(Uses, choices.DecisiveStock);
@@ -29,6 +30,7 @@ public sealed class ColumnMap
         Uses.Propose(Destination.Structure, new[] { HandleColumn, foreignIds }.OfType<int>().Concat(format.StructureColumns));
         UsesHandlesAsSkus = HandleColumn is { } handle && IsStructure(handle) && format.HasReadableHandles(handle);
         FormerSkuColumn = table.FindColumn(FormerSkuHeadings);
+        Attributes = new AttributeMap(this, choices);
 
         _columns = ProductField.All.ToDictionary(field => field, field => Uses.GetColumns(Destination.FromField(field)));
         _columns[ProductField.Price] = Prices.Price is { } price ? [price] : [];
@@ -46,11 +48,10 @@ public sealed class ColumnMap
         _translated = choices
             .Meanings.Where(choice => IsDropped(choice.Key) || (choice.Value.HasWords && Uses.IsUsed(choice.Key)))
             .ToDictionary();
-        _isListOfWrongRows = table.Header.ValueCount is not null && table.Headings.Contains(ExportFormat.Reason);
 
         bool IsStructure(int column) => Uses.GetUse(column).Destination == Destination.Structure;
 
-        bool IsDropped(int column) => !Uses.IsUsed(column) && !(IsHandleChosen && column == HandleColumn);
+        bool IsDropped(int column) => !Uses.IsUsed(column) && !Attributes.IsPart(column) && !(IsHandleChosen && column == HandleColumn);
     }
 
     public TableLocation Table { get; }
@@ -62,6 +63,8 @@ public sealed class ColumnMap
     public PriceRule Prices { get; }
 
     public StockCells Stock { get; }
+
+    public AttributeMap Attributes { get; }
 
     public IdOrigin Ids { get; }
 
@@ -92,10 +95,17 @@ public sealed class ColumnMap
 
     public IReadOnlyList<int> GetColumns(ProductField field) => _columns[field];
 
-    public bool Has(ProductValue value) => value == ProductValue.State ? Stock.HasColumns : Find(value.Field) is not null;
+    public bool Has(ProductValue value) =>
+        value.Field switch
+        {
+            AttributeField attribute => Attributes.Fields.Contains(attribute),
+            _ when value == ProductValue.State => Stock.HasColumns,
+            var field => Find(field) is not null,
+        };
 
     /// <summary>Whether a row keeps the cell of a column.</summary>
-    public bool IsKept(int column) => Uses.IsUsed(column) || column == HandleColumn || column == FormerSkuColumn;
+    public bool IsKept(int column) =>
+        Uses.IsUsed(column) || column == HandleColumn || column == FormerSkuColumn || Attributes.IsPart(column);
 
     public bool IsReason(int column) =>
         !Uses.IsUsed(column) && Table.Header[column].Text.Trim().Equals(ExportFormat.Reason, StringComparison.OrdinalIgnoreCase);
@@ -143,6 +153,9 @@ public sealed class ColumnMap
 
     public string ReadText(SheetRow row, ProductField field) => ReadText(GetCell(row, field), field);
 
+    public string ReadText(Cell cell, ProductField field) =>
+        cell.IsEmpty ? "" : Format.Decode(field, Unescape(field.Read(cell)).Trim()).Trim();
+
     public CellInput Read(Cell cell, ProductField field)
     {
         var column = cell.IsEmpty ? Find(field) : cell.Column;
@@ -159,7 +172,4 @@ public sealed class ColumnMap
 
     /// <summary>Removes the guards of the dashboard's CSV files. A list of wrong rows has them in every format.</summary>
     public string Unescape(string text) => _isListOfWrongRows ? Csv.Unescape(text) : Format.RemoveGuards(text);
-
-    private string ReadText(Cell cell, ProductField field) =>
-        cell.IsEmpty ? "" : Format.Decode(field, Unescape(field.Read(cell)).Trim()).Trim();
 }

@@ -14,6 +14,7 @@ internal static class ColumnProposals
     {
         var chosen = choices.Meanings.ToDictionary(choice => choice.Key, choice => Resolve(choice.Key, choice.Value, format.Stock));
         var uses = new ColumnUses(chosen, [.. choices.SwitchedOff]);
+        uses.Propose(Destination.Attribute, format.OwnAttributeColumns);
         if (choices.Find(ImportChoices.IdsName) == ImportChoices.Own)
             uses.Propose(Destination.FromField(ProductField.Id), table.FindColumn(ProductField.Id.Headings));
 

@@ -108,10 +108,10 @@ internal sealed class ColumnQuestions(ColumnMap map, IReadOnlyDictionary<int, Co
                 ? T("Is the column “{0}” a price that customers see? It has {1}.", heading, examples)
                 : T("Does the column “{0}” say whether a product is hidden or sold? It has {1}.", heading, examples);
         var uses = prices.Select(price => new ColumnUse(price)).Concat(ColumnAnswers.ListStates(values));
-        return new Question(text, [.. uses.Select(use => Answer.Use(column, use)), Answer.Ignore([column], T("No, don’t use it"))])
-        {
-            Column = column,
-        };
+        var answers = uses.Select(use => Answer.Use(column, use)).ToList();
+        if (prices.Length == 0)
+            answers.Add(Answer.Use(column, Destination.Attribute, T("No, show it as an attribute")));
+        return new Question(text, [.. answers, Answer.Ignore([column], T("No, don’t use it"))]) { Column = column };
     }
 
     private Question AskForWord(int column, string word) =>

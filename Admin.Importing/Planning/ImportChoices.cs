@@ -32,9 +32,11 @@ public sealed class ImportChoices
     internal const string StockName = "stock";
     internal const string IdsName = "ids";
     internal const string MarksName = "marks";
+    internal const string AttributesName = "attributes";
     internal const string CurrencyPrefix = "currency-";
     internal const string Own = "own";
     internal const string Foreign = "foreign";
+    internal const string Offered = "offered";
     internal const string Skip = "skip";
 
     private const string MeaningPrefix = "meaning-";
@@ -68,7 +70,9 @@ public sealed class ImportChoices
 
     /// <summary>The answers about the whole file that a page has no control for.</summary>
     public IEnumerable<KeyValuePair<string, string>> Answers =>
-        _values.Where(choice => choice.Key is DatesName or StockName or IdsName or MarksName || HasPrefix(choice.Key, CurrencyPrefix));
+        _values.Where(choice =>
+            choice.Key is DatesName or StockName or IdsName or MarksName or AttributesName || HasPrefix(choice.Key, CurrencyPrefix)
+        );
 
     internal int? VariantsColumn => ParseNumber(Find(VariantsName));
 
@@ -158,6 +162,7 @@ public sealed class ImportChoices
             LaterName => value is Keep or Undo or Replace,
             IdsName => value is Own or Foreign,
             MarksName => value is Keep,
+            AttributesName => value is Offered,
             _ when HasPrefix(name, CurrencyPrefix) => value is Keep or Skip,
             _ when HasPrefix(name, MeaningPrefix) => ParseNumber(name[MeaningPrefix.Length..]) is not null
                 && ColumnUse.Parse(value) is not null,

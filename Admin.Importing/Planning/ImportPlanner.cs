@@ -122,7 +122,8 @@ public sealed class ImportPlanner
             );
         }
 
-        notes.Errors.AddRange(new[] { row.Error, match?.Error }.OfType<string>());
+        var excess = _reader.Attributes.FindExcess(row, stored?.Content, draft.Content);
+        notes.Errors.AddRange(new[] { row.Error, match?.Error, excess }.OfType<string>());
         if (notes.Errors.Count > 0)
             return new ImportLine(row.Number, RowOutcome.Wrong, draft) { Before = stored, Errors = notes.Errors };
 
@@ -211,7 +212,7 @@ public sealed class ImportPlanner
 
     /// <summary>
     /// Another user can change the product before the import locks it. That user's other fields stay, and the old values of the
-    /// changed ones must still be there.
+    /// changed ones must still be there. The attributes of both must fit the limits together.
     /// </summary>
     private static ImportedProduct LimitToChanges(ImportedProduct draft, ProductSnapshot stored)
     {
@@ -220,11 +221,12 @@ public sealed class ImportPlanner
         if (fields.Length == 0 && isHidden is null)
             return draft with { KeepsProduct = true };
 
+        var patch = ProductValue.CreatePatch(fields, draft.Content);
         return draft with
         {
             IsHidden = isHidden,
-            Patch = ProductValue.CreatePatch(fields, draft.Content),
-            Condition = HasOldValues,
+            Patch = patch,
+            Condition = current => HasOldValues(current) && AttributeRules.Check(patch(current.Content).Details.Attributes) is null,
         };
 
         bool HasOldValues(ProductSnapshot current) =>

@@ -34,6 +34,9 @@ public sealed class KnownProducts(IReadOnlyList<ProductSnapshot> products)
     /// <summary>The categories of the whole catalogue, if the table has a column for them.</summary>
     public IReadOnlyList<string> Categories { get; init; } = [];
 
+    /// <summary>The attributes of the whole catalogue, if the table has columns for some.</summary>
+    public AttributeDirectory Attributes { get; init; } = AttributeDirectory.Empty;
+
     /// <summary>What products were like when the table was exported, if they have another version now.</summary>
     public IReadOnlyDictionary<int, ExportedState> Earlier { get; set; } = new Dictionary<int, ExportedState>();
 

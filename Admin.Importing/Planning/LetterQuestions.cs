@@ -1,6 +1,7 @@
 using Admin.Importing.Fields;
 using Admin.Importing.Spreadsheets;
 using Admin.Importing.Values;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Planning;
 
@@ -35,9 +36,8 @@ public static class LetterQuestions
         var damaged =
             from line in choices.Find(ImportChoices.MarksName) is null ? lines : []
             where line.Outcome is RowOutcome.Added or RowOutcome.Changed
-            from field in Texts
-            let text = field.Format(line.After.Content)
-            where LostLetters.AreLikelyIn(text) && (line.Before is null || text != field.Format(line.Before.Content))
+            from text in ListTexts(line.After.Content)
+            where LostLetters.AreLikelyIn(text) && (line.Before is null || !ListTexts(line.Before.Content).Contains(text))
             select T(
                 "In line {0}, “{1}” has question marks. Excel’s plain CSV writes them for letters of other languages. Save the original as a workbook (.xlsx) or as CSV UTF-8, and import that.",
                 line.Number,
@@ -78,6 +78,11 @@ public static class LetterQuestions
             );
         return misread.FirstOrDefault();
     }
+
+    private static IEnumerable<string> ListTexts(ProductContent content) =>
+        Texts
+            .Select(field => field.Format(content))
+            .Concat(content.Details.Attributes.SelectMany(attribute => attribute.Values.Prepend(attribute.Name)));
 
     private static string Shorten(string text) => Excerpt.From(text, maxLength: 80);
 }

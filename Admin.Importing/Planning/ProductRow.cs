@@ -60,6 +60,9 @@ public sealed class ProductRow
     /// <summary>The cells of pictures in the other rows of the product.</summary>
     public IReadOnlyList<string> FurtherPictures { get; set; } = [];
 
+    /// <summary>The cells of attributes in the other rows of the product.</summary>
+    public IReadOnlyList<Cell> FurtherAttributes { get; set; } = [];
+
     /// <summary>The SKU for a product that has none; empty if the handle can't be one.</summary>
     public string HandleAsSku => Handle.Length <= ProductDetails.MaxSkuLength ? Handle : "";
 

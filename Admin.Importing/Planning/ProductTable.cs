@@ -24,6 +24,9 @@ public sealed record ProductTable(
     /// <summary>What the user must decide about whole columns.</summary>
     public IReadOnlyList<Question> Questions { get; private init; } = [];
 
+    /// <summary>The attributes that the user can accept at once. Unlike the other questions, it needs no answer.</summary>
+    public Question? Offer { get; private init; }
+
     /// <summary>What the user should know about whole columns.</summary>
     public IReadOnlyList<string> Warnings { get; private init; } = [];
 
@@ -77,6 +80,7 @@ public sealed record ProductTable(
         var priceQuestions = new PriceQuestions(map);
         var stockQuestions = new StockQuestions(map, choices);
         var furtherPrices = new FurtherPrices(map);
+        var offer = new AttributeOffer(map);
         var cells = new SharedCells(map);
         List<ProductRow> products = [];
         List<ImportLine> others = [];
@@ -95,11 +99,16 @@ public sealed record ProductTable(
             stockQuestions.Check(row);
             furtherPrices.Check(row);
             if (line is not null)
+            {
                 variants.Add(row, products.LastOrDefault());
-            else if (products.Count < MaxProducts)
-                products.Add(new ProductRow(row with { Cells = cells.Keep(row) }, map) { Error = classifier.CheckValueCount(written) });
-            else
+                continue;
+            }
+
+            if (products.Count == MaxProducts)
                 throw new SpreadsheetException(T("There are more than {0} products. Import them in parts.", Numbers.Format(MaxProducts)));
+
+            offer.Check(row);
+            products.Add(new ProductRow(row with { Cells = cells.Keep(row) }, map) { Error = classifier.CheckValueCount(written) });
         }
 
         variants.Complete(products);
@@ -118,6 +127,7 @@ public sealed record ProductTable(
         return new ProductTable(file, choices, map, columns, products, others)
         {
             Questions = [.. questions.OfType<Question>()],
+            Offer = offer.Find(),
             Warnings = [.. warnings.All],
         };
     }

@@ -29,6 +29,8 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
 
     internal ForeignCurrencies Currencies => _pricing.Currencies;
 
+    internal AttributeCells Attributes { get; } = new(table.Map, known);
+
     /// <param name="stored">The product that the row changes; null for a new one.</param>
     internal ImportedProduct Read(ProductRow row, ProductSnapshot? stored, RowNotes notes)
     {
@@ -36,6 +38,9 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
         foreach (var field in _fieldsWithOneCell)
             content = ReadField(field, row, stored, content, notes);
 
+        content = Attributes.Read(row, content, notes, (written, current) =>
+            HasLostLetters(row, written.Heading, written.Text, current, notes)
+        );
         var pricing = _pricing.Read(row, stored, notes);
         content = pricing == content.Details.GetPricing() ? content : content.With(pricing);
         content = _states.ReadStock(row, ReadGallery(row, stored, content, notes), notes);

@@ -4,7 +4,7 @@ using Admin.Importing.Values;
 
 namespace Admin.Importing.Planning;
 
-/// <summary>Decides the SKU, the price and the stock of products where a program has them only for each variant.</summary>
+/// <summary>Decides the SKU, the price, the stock and the attributes of products where a program has them only for each variant.</summary>
 internal sealed class Variants(ColumnMap map)
 {
     private readonly HashSet<string> _handles = [];
@@ -12,6 +12,7 @@ internal sealed class Variants(ColumnMap map)
     private readonly Dictionary<string, RowPrices> _pricesByParent = [];
     private readonly VariantPictures _pictures = new(map);
     private readonly VariantStock _stock = new(map);
+    private readonly VariantAttributes _attributes = new(map);
 
     /// <param name="previous">The last product above the variant.</param>
     internal void Add(SheetRow variant, ProductRow? previous)
@@ -31,6 +32,7 @@ internal sealed class Variants(ColumnMap map)
 
         _pictures.Add(variant);
         _stock.Add(variant, previous, isOffer);
+        _attributes.Add(variant, previous);
     }
 
     /// <summary>Call it after all variants are added.</summary>
@@ -38,6 +40,7 @@ internal sealed class Variants(ColumnMap map)
     {
         // This comes first, because it depends on the product's own price.
         products.ForEach(_stock.Complete);
+        products.ForEach(_attributes.Complete);
         foreach (var product in products.Where(product => product.Prices.Current.IsEmpty))
         {
             if (Array.Find(AddHandle(map.Format.GetKeys(product.Cells), product.Cells), _pricesByParent.ContainsKey) is { } key)

@@ -17,7 +17,10 @@ public static class WrongRows
         using var file = new MemoryStream();
         await using (var writer = Csv.CreateWriter(file, ragged: true))
         {
-            await writer.WriteRowAsync([.. columns.Select(map.Table.GetHeading), ExportFormat.Reason], cancellationToken);
+            await writer.WriteRowAsync(
+                [.. columns.Select(map.Table.GetHeading).Select(map.Unescape), ExportFormat.Reason],
+                cancellationToken
+            );
             foreach (var row in plan.Table.Location.Sheet.Rows.Where(row => errors.Contains(row.Number)))
             {
                 var values = row.Cells.ToLookup(cell => cell.Column, cell => GetValue(map, cell));

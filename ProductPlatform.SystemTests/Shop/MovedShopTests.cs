@@ -29,6 +29,7 @@ public sealed partial class MovedShopTests
         "/sitemap.xml",
         "/pages/about",
         "/?category=Mugs",
+        "/?attribute=Größe:001",
         "/products/5",
         "/products/50",
     ];
@@ -90,6 +91,9 @@ public sealed partial class MovedShopTests
                     Sku = id % 2 == 0 ? $"00{id}" : null,
                     Category = Categories[id % Categories.Length],
                     Link = id % 11 == 0 ? $"{shop.Address}/pages/story" : null,
+                    Attributes = ProductAttributes
+                        .Empty.With("Glaze, =raw", Titles.Take(id % 4))
+                        .With("Größe", id % 5 == 0 ? [] : [$"00{id % 2}"]),
                 },
                 Display = new ProductDisplay
                 {
@@ -134,6 +138,7 @@ public sealed partial class MovedShopTests
             OpeningPicture = opening,
             OpeningText = "Welcome",
             CategoryOrder = ["Plates & bowls", "Cups"],
+            Attributes = [new AttributeSetting("Größe"), new AttributeSetting("Glaze, =raw", IsFilter: false)],
             PageOrder = [3, 1, 2],
             SinglePieces = true,
             TimeZone = "Europe/Berlin",

@@ -37,6 +37,7 @@ public sealed class ArchiveFileTests(DashboardFixture dashboard) : IClassFixture
     [InlineData("shop.json", "\"pages\":[", "\"pages\":[null,", "$.pages")]
     [InlineData("shop.json", "\"renamedCategories\":[]}", "", "shop.json in the ZIP is not valid")]
     [InlineData("products.csv", "12.50", "cheap", "Line 2: price: “cheap” is not a price.")]
+    [InlineData("products.csv", "price", "attribute:Size:cm", "Line 2: attribute:Size:cm: The name of an attribute")]
     [InlineData("products.csv", "True", "", "Line 2: visible")]
     [InlineData("products.csv", "id,", "number,", "The column “id” is missing.")]
     [InlineData("products.csv", "\n7,", "\n7,Jug,,True,,r1-1\n7,", "Line 3: Each product needs")]

@@ -19,7 +19,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     private const string Basic = "id,title,image,likes";
     private const string Released = $"{Basic},visible,description,price,link,sku,category,gallery,soldOut,featured,formerPrice,reserved";
 
-    private static readonly string All = Released + string.Concat(ProductField.Plain.Select(field => $",{field.Name}"));
+    private static readonly string Plain = string.Concat(ProductField.Plain.Select(field => $",{field.Name}"));
 
     private readonly string _word = Guid.NewGuid().ToString("N");
 
@@ -41,6 +41,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
                         Price = likes % 100_000 / 1000m,
                         Sku = $"={likes}{_word}",
                         Category = $"a > {start}, b",
+                        Attributes = ProductAttributes.Empty.With($"Size;={likes % 3}", "007", $"={likes}"),
                     },
                 },
                 likes
@@ -55,6 +56,36 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
         var page = await ImportSteps.ImportAsync(visitor, await ExportAsync(visitor, format));
 
         Assert.Contains("300 unchanged.", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_export_ends_with_the_attributes_of_its_products_unless_no_import_could_read_them()
+    {
+        ImportedProduct Create(string title, params IEnumerable<string> names) =>
+            new(
+                null,
+                new(title, "/i")
+                {
+                    Details = new() { Attributes = ProductAttributes.From(names.Select(name => new ProductAttribute(name, ["007"]))) },
+                },
+                0
+            );
+        await AddAsync(Create($"{_word} a", "Period", "Maker"), Create($"{_word} b", "Period"), Create("Other", "Weight"));
+        using var visitor = await dashboard.VisitAsSuperuserAsync();
+
+        var rows = MiniExcel.Query(new MemoryStream(await ExportAsync(visitor, "xlsx"))).Cast<IDictionary<string, object>>().ToList();
+        await AddAsync([.. Enumerable.Range(0, 500).Chunk(25).Select(numbers => Create(_word, numbers.Select(number => $"n{number}")))]);
+        using var refused = await visitor.Http.GetAsync($"/admin/products/export?format=csv&q={_word}");
+
+        Assert.Equal<object>(["revision", "attribute:Maker", "attribute:Period"], rows[0].Values.TakeLast(3));
+        Assert.Equal<object>(["007", "007"], rows[2].Values.TakeLast(2));
+        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        Assert.Contains("Export fewer products", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Contains(
+            "revision",
+            await visitor.Http.GetStringAsync("/admin/products/export?format=csv&state=deleted"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -144,7 +175,7 @@ public sealed class ExportTests(DashboardFixture dashboard) : IClassFixture<Dash
     }
 
     /// <summary>Only a table can be imported, so JSON has no revision.</summary>
-    private static string GetAll(string format) => format == "json" ? All : $"{All},revision";
+    private static string GetAll(string format) => format == "json" ? $"{Released},attributes{Plain}" : $"{Released}{Plain},revision";
 
     /// <summary>In JSON, these are the members of the first product and of its details.</summary>
     private static IEnumerable<string> GetColumns(string format, byte[] file) =>

@@ -1,19 +1,18 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using Admin.Application.Lists;
-using Admin.Importing.Fields;
+using Admin.Data.Shop;
+using Admin.Importing.Formats;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products;
 
 /// <summary>Reads the sorted IDs first and the rows in parts, so that no database connection stays open for a slow client.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) : PageModel
+internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, ShopStore shop) : PageModel
 {
     private const string AllColumns = "all";
     private const string BasicColumns = "basic";
-
-    private static readonly ProductField[] BasicFields = [ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes];
 
     public async Task<IActionResult> OnGetAsync(string? format, string? columns, CancellationToken cancellationToken)
     {
@@ -26,32 +25,41 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports) :
         await exports.BeginProductsAsync(this.Actor, $"{format}{Request.QueryString}");
         var ids = await filter.FindIdsAsync(db, cancellationToken);
         var products = ReadAsync(filter, ids, cancellationToken);
-        Response.StartDownload("products", format);
         var isBasic = columns == BasicColumns;
-        var fields = isBasic ? BasicFields : [.. ProductField.All];
         if (format == "json")
         {
+            Response.StartDownload("products", format);
             await new JsonRows<JsonProduct>(products.Select(product => JsonProduct.From(product, isBasic))).ExecuteAsync(HttpContext);
-        }
-        else if (format == "xlsx")
-        {
-            var rows = products.Select(product => ToCells(product.ToSnapshot(), fields));
-            await Response.SendWorkbookAsync("products", [.. fields.Select(field => field.Name)], rows);
-        }
-        else
-        {
-            var rows = products.Select(product => ToTexts(product.ToSnapshot(), fields));
-            await Response.SendCsvAsync(Array.ConvertAll(fields, field => field.Name), rows);
+            return new EmptyResult();
         }
 
+        var table = isBasic ? ExportColumns.Basic : await FindColumnsAsync(filter, ids, cancellationToken);
+        if (!table.CanBeImported)
+        {
+            return BadRequest(
+                T(
+                    "The attributes of these products have more than {0} names. Export fewer products at once, or export them as JSON.",
+                    ExportColumns.MaxAttributes
+                )
+            );
+        }
+
+        Response.StartDownload("products", format);
+        var snapshots = products.Select(product => product.ToSnapshot());
+        if (format == "xlsx")
+            await Response.SendWorkbookAsync("products", table.GetHeadings(), snapshots.Select(table.GetCells));
+        else
+            await Response.SendCsvAsync(table.GetHeadings(), snapshots.Select(table.GetTexts));
         return new EmptyResult();
     }
 
-    private static object[] ToCells(ProductSnapshot product, ProductField[] fields) =>
-        Array.ConvertAll(fields, field => field.Export(product));
-
-    private static string[] ToTexts(ProductSnapshot product, ProductField[] fields) =>
-        Array.ConvertAll(fields, field => field.ExportText(product));
+    private async Task<ExportColumns> FindColumnsAsync(ProductFilter filter, List<int> ids, CancellationToken cancellationToken)
+    {
+        var attributes = ids.Chunk(RowPages.Size)
+            .ToAsyncEnumerable()
+            .SelectMany(chunk => filter.Rows(db).Where(row => chunk.Contains(row.Id)).ListAttributesAsync(cancellationToken));
+        return await ExportColumns.FindAsync(attributes, await shop.ReadAsync(cancellationToken), cancellationToken);
+    }
 
     private async IAsyncEnumerable<Product> ReadAsync(
         ProductFilter filter,

@@ -233,6 +233,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
                 Title = entry.Title,
                 Price = entry.Price,
                 Category = entry.Category,
+                AttributesJson = entry.AttributesJson,
                 SoldOut = entry.SoldOut,
                 Featured = entry.Featured,
                 HadDetails = entry.HadDetails,

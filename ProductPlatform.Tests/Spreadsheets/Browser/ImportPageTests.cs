@@ -84,6 +84,38 @@ public sealed class ImportPageTests(BrowserFixture dashboard) : IClassFixture<Br
     }
 
     [Fact]
+    public async Task One_button_adds_the_attributes_of_a_Shopify_file_and_the_next_file_gets_them_too()
+    {
+        var word = BrowserFixture.Word();
+        await dashboard.AddOwnAccountAsync();
+        await using var tab = await dashboard.OpenAsync(new TabOptions { Width = 390 });
+        await PreviewAsync("Oak");
+        await Expect(tab.Page.Locator("tbody")).Not.ToContainTextAsync("Hansen");
+        await tab.AssertAccessibleAsync();
+        await tab.AssertFitsAsync();
+
+        await tab.Button("Add as attributes").ClickAsync();
+
+        await Expect(tab.Page.Locator("tbody")).ToContainTextAsync("Vendor: Hansen");
+        await tab.Button("Import 1 product").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("1 product added.");
+        await PreviewAsync("Teak");
+        await Expect(tab.Page.Locator("tbody")).ToContainTextAsync("Teak");
+        await Expect(tab.Page.Locator("tbody")).Not.ToContainTextAsync("Hansen");
+        tab.AssertNoErrors();
+
+        async Task PreviewAsync(string tag)
+        {
+            await tab.GoAsync("/admin/products/import");
+            await tab.Page.FillAsync(
+                "textarea",
+                $"Handle,Title,Vendor,Tags,Variant Price\n{word},{word} desk,Hansen,\"1960s, {tag}\",800\n"
+            );
+            await tab.Button("Preview").ClickAsync();
+        }
+    }
+
+    [Fact]
     public async Task Another_format_suggests_its_columns_and_is_shown_before_it_is_saved()
     {
         var word = BrowserFixture.Word();

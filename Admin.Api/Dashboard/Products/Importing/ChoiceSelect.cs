@@ -125,19 +125,36 @@ internal sealed record ChoiceSelect(string Name, string Label, ChoiceOption Curr
             var isForeignId = column == map.Find(ProductField.Id) && !plan.UsesIds && !isChosen;
             var use = isForeignId ? new ColumnUse(Destination.Structure) : map.Uses.GetUse(column);
             var switches = ColumnAnswers.ListSwitches(values).Select(words => ToOption(words, T("The words of this column")));
-            var current = isOpen ? new ChoiceOption("", T("Choose its meaning")) : ToOption(use);
+            var attributes = ListAttributeOptions(map.Attributes, column);
+            var current = isOpen
+                ? new ChoiceOption("", T("Choose its meaning"))
+                : attributes.Find(option => option.Value == use.Destination.Name) ?? ToOption(use);
             yield return new ChoiceSelect(
                 ImportChoices.GetName(column),
                 map.Table.GetHeading(column),
                 current,
                 isChosen,
-                [.. switches, .. destinations]
+                [.. switches, .. attributes, .. destinations]
             )
             {
                 Sample = string.Join(" · ", values.Different.Take(ShownValues)) + (values.Different.Count > ShownValues ? " …" : ""),
                 IsOpen = isOpen,
             };
         }
+    }
+
+    private static List<ChoiceOption> ListAttributeOptions(AttributeMap map, int column)
+    {
+        var attribute = map.Describe(column);
+        Destination[] destinations = attribute.Separator == ',' ? [Destination.Attribute] : [.. Destination.ForAttributes];
+        return
+        [
+            .. destinations.Select(destination => new ChoiceOption(
+                destination.Name,
+                map.GetLabel(attribute, destination),
+                T("Attributes")
+            )),
+        ];
     }
 
     private static ChoiceSelect Create(ProductTable table, string name, string label, string value, List<ChoiceOption> options) =>

@@ -1,0 +1,54 @@
+using Admin.Importing.Fields;
+using Admin.Importing.Spreadsheets;
+using ProductPlatform.Catalogue;
+
+namespace Admin.Importing.Formats;
+
+/// <summary>The columns of an export: those of the fields, and then one for each name of an attribute.</summary>
+public sealed class ExportColumns(IReadOnlyList<ProductField> fields, IReadOnlyList<string> attributes)
+{
+    /// <summary>An import reads a file with this many, also after <see cref="ExportFormat.Reason"/> was added.</summary>
+    public static readonly int MaxAttributes = SheetLimits.MaxColumns - ProductField.All.Count - 1;
+
+    public static readonly ExportColumns Basic = new([ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes], []);
+
+    private readonly Dictionary<string, int> _places = attributes
+        .Index()
+        .ToDictionary(name => Category.GetKey(name.Item), name => name.Index);
+
+    public bool CanBeImported => attributes.Count <= MaxAttributes;
+
+    /// <summary>Returns all columns that some products need. A name has the spelling that most of them have.</summary>
+    public static async Task<ExportColumns> FindAsync(
+        IAsyncEnumerable<ProductAttributes> products,
+        ShopIdentity shop,
+        CancellationToken cancellationToken
+    )
+    {
+        var spellings = await products.SelectMany(product => product.Names).CountBy(name => name).ToListAsync(cancellationToken);
+        var names = spellings
+            .GroupBy(spelling => Category.GetKey(spelling.Key), (_, same) => new UsedText(same.ToDictionary()).Text)
+            .Order(NameOrder.For(shop));
+        return new ExportColumns(ProductField.All, shop.OrderAttributes(names, name => name));
+    }
+
+    public string[] GetHeadings() => [.. fields.Select(field => field.Name), .. attributes.Select(name => AttributeField.Prefix + name)];
+
+    /// <summary>Returns the row of a workbook.</summary>
+    public object[] GetCells(ProductSnapshot product) => [.. fields.Select(field => field.Export(product)), .. GetAttributes(product)];
+
+    /// <summary>Returns the row of a CSV file.</summary>
+    public string[] GetTexts(ProductSnapshot product) => [.. fields.Select(field => field.ExportText(product)), .. GetAttributes(product)];
+
+    private string[] GetAttributes(ProductSnapshot product)
+    {
+        string[] cells = [.. Enumerable.Repeat("", attributes.Count)];
+        foreach (var (name, values) in cells.Length == 0 ? ProductAttributes.Empty : product.Content.Details.Attributes)
+        {
+            if (_places.TryGetValue(Category.GetKey(name), out var place))
+                cells[place] = string.Join('\n', values);
+        }
+
+        return cells;
+    }
+}
