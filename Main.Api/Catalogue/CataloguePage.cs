@@ -8,6 +8,9 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
     /// <summary>The number of items at the end of the page that have only words similar to those of the search.</summary>
     internal int Similar { get; init; }
 
+    /// <summary>The list of which this is a page; null for a list of likes, which has no filter.</summary>
+    internal FilteredList? List { get; init; }
+
     internal int Pages => CountPages(Query, Total);
 
     /// <summary>Returns the pages to link: the first, the last and those next to the current one. Null represents omitted pages.</summary>

@@ -18,11 +18,21 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         var catalogue = state.Snapshot;
         if (query.Category is { } name)
             query = query with { Category = catalogue.Categories.Find(name).Name };
-        var order = await FindOrderAsync(query);
-        if (query.Search.Length > 0)
-            return await SearchAsync(state, query, order, cancellationToken);
+        var identity = (await shop.GetAsync(version)).Identity;
+        var order = query.Sort.ForPages(identity);
+        if (query.Search.Length == 0)
+        {
+            var whole = new FilteredList(catalogue, identity, query.Filter, query.Category);
+            return await ReadPageAsync(catalogue, query, [whole.Select(order)], cancellationToken) with { List = whole };
+        }
 
-        return await ReadPageAsync(catalogue, query, [catalogue.Select(order, query.Category)], cancellationToken);
+        var (exact, similar) = Search(state, query, order);
+        var list = new FilteredList(catalogue, identity, query.Filter, query.Category, similar is null ? exact : [.. exact, similar]);
+        var groups = exact.ConvertAll(matches => list.Select(order, matches));
+        var page = similar is null
+            ? await ReadPageAsync(catalogue, query, groups, cancellationToken)
+            : await ReadWithSimilarAsync(catalogue, query, groups, list.Select(order, similar), cancellationToken);
+        return page with { List = list };
     }
 
     /// <summary>Returns a page of these products. They keep their order unless the query has one.</summary>
@@ -40,37 +50,31 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         return await ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
     }
 
-    private async Task<CataloguePage> SearchAsync(
-        CatalogueState state,
-        CatalogueQuery query,
-        Sorting order,
-        CancellationToken cancellationToken
-    )
+    /// <summary>The result doesn't depend on the filter, so that the count of a value is the length of the list that it leads to.</summary>
+    /// <returns>The groups of exact matches, which follow each other, and the similar products to add, if any.</returns>
+    private static (List<TitleMatches> Exact, TitleMatches? Similar) Search(CatalogueState state, CatalogueQuery query, Sorting order)
     {
-        var catalogue = state.Snapshot;
         var words = new TitleQuery(query.Search);
         using var titles = new TitleSearch(state.Titles, words);
         var isRanked = query.Sort == CatalogueQuery.DefaultSort;
-        var named = isRanked ? Relevance.Group(titles, words, catalogue) : [titles.FindExact()];
-        List<Selection> exact = [.. named.Select(matches => catalogue.Select(order, query.Category, matches))];
-        var hasFewTitles = exact.Sum(group => group.Count) <= MaxFewResults;
-        if (isRanked)
-        {
-            var groups = Relevance.GroupDescribed(state.Descriptions, words, named);
-            exact.AddRange(groups.Select(matches => catalogue.Select(order, query.Category, matches)));
-        }
-        else if (state.Descriptions.Find(words).ToList() is { Count: > 0 } described)
-        {
-            exact = [catalogue.Select(order, query.Category, named[0].Union(described))];
-        }
+        var named = isRanked ? Relevance.Group(titles, words, state.Snapshot) : [titles.FindExact()];
+        List<TitleMatches> exact = isRanked
+            ? [.. named, .. Relevance.GroupDescribed(state.Descriptions, words, named)]
+            : [named[0].Union(state.Descriptions.Find(words))];
+        if (query.IsPriceList || named.Sum(CountInCategory) > MaxFewResults)
+            return (exact, null);
 
-        if (!hasFewTitles || query.IsPriceList)
-            return await ReadPageAsync(catalogue, query, exact, cancellationToken);
+        var found = exact.Sum(CountInCategory);
+        if (found == 0)
+            return (exact, titles.FindSimilar().Union(state.Descriptions.FindSimilar(words)));
 
-        var similar = titles.FindSimilar();
-        if (exact.TrueForAll(group => group.Count == 0))
-            similar = similar.Union(state.Descriptions.FindSimilar(words));
-        return await ReadWithSimilarAsync(catalogue, query, exact, catalogue.Select(order, query.Category, similar), cancellationToken);
+        // Beside exact matches, similar products only end the first page.
+        var others = Select(titles.FindSimilar()).From(0).Where(id => !exact.Exists(matches => matches.Contains(id)));
+        return (exact, TitleMatches.From(others.Take(Math.Max(PageSize - found, PlacesForSimilar))));
+
+        int CountInCategory(TitleMatches matches) => query.Category is null ? matches.Count : Select(matches).Count;
+
+        Selection Select(TitleMatches matches) => state.Snapshot.Select(order, query.Category, matches);
     }
 
     private async Task<CataloguePage> ReadWithSimilarAsync(
@@ -88,8 +92,7 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
             return all with { Similar = all.Items.Count };
         }
 
-        // Beside exact matches, similar products only end the first page.
-        List<int> added = [.. similar.From(0).Except(found).Take(Math.Max(PageSize - found.Count, PlacesForSimilar))];
+        List<int> added = [.. similar.From(0)];
         found.InsertRange(Math.Min(found.Count, PageSize - added.Count), added);
         var page = await ReadItemsAsync(catalogue, query, found.Count, found.Skip(CountSkipped(query, found.Count)), cancellationToken);
         return page with { Similar = page.Items.Count(item => added.Contains(item.Id)) };

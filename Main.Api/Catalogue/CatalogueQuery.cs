@@ -1,10 +1,11 @@
 using Main.Api.Catalogue.Memory;
 using Microsoft.AspNetCore.Http.Extensions;
+using ProductPlatform.Catalogue;
 using ProductPlatform.Search;
 
 namespace Main.Api.Catalogue;
 
-/// <summary>The search text, category, order and page that a visitor selected. The URL contains all of them.</summary>
+/// <summary>The search text, category, filter, order and page that a visitor selected. The URL contains all of them.</summary>
 internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
 {
     /// <summary>The order of a URL that names none. Lists of likes then keep their own order.</summary>
@@ -13,6 +14,8 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
     internal static readonly CatalogueQuery All = new("", DefaultSort, 1);
 
     internal string? Category { get; init; }
+
+    internal ProductFilter Filter { get; init; } = ProductFilter.None;
 
     /// <summary>Whether the list has only the products that the visitor likes, or those of <see cref="Shared"/>.</summary>
     internal bool IsMyLikes { get; init; }
@@ -28,13 +31,20 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
     internal string SortKey => Sort == DefaultSort ? "" : Sort.ToKey();
 
     /// <summary>Creates a query from URL parameters. Text that the list would refuse is dropped, and unknown orders become the default.</summary>
-    internal static CatalogueQuery From(string? search, string? category, string? sort, int page) =>
+    internal static CatalogueQuery From(string? search, string? category, string? sort, int page, ProductFilter? filter = null) =>
         new(search?.Trim() is { Length: <= SearchText.MaxLength } text ? text : "", ProductOrder.Parse(sort) ?? DefaultSort, page)
         {
             Category = category is { Length: > 0 and <= SearchText.MaxLength } ? category : null,
+            Filter = filter ?? ProductFilter.None,
         };
 
     internal static CatalogueQuery From(string category) => All with { Category = category };
+
+    internal static CatalogueQuery FromValue(string name, string value) =>
+        All with
+        {
+            Filter = new ProductFilter(AttributeFilter.None.With(name, value), minPrice: null, maxPrice: null, onlyAvailable: false),
+        };
 
     internal static CatalogueQuery MyLikes(string? shared, string? sort, int page) =>
         From(search: null, category: null, sort, page) with
@@ -46,6 +56,12 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
     /// <summary>Returns the URL of this page, optionally with a fragment for a product.</summary>
     internal string GetUrl(int? product = null)
     {
+        var path = IsPriceList ? "/price-list" : "/";
+        return (IsMyLikes ? "/likes" : path) + GetArguments().ToQueryString() + (product is { } id ? $"#p{id}" : "");
+    }
+
+    internal QueryBuilder GetArguments()
+    {
         var query = new QueryBuilder();
         if (Shared is not null)
             query.Add("products", Shared.ToString());
@@ -53,11 +69,12 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
             query.Add("q", Search);
         if (Category is not null)
             query.Add("category", Category);
+        foreach (var (name, value) in Filter.Arguments)
+            query.Add(name, value);
         if (SortKey.Length > 0)
             query.Add("sort", SortKey);
         if (Page > 1)
             query.Add("page", Page.ToString(CultureInfo.InvariantCulture));
-        var path = IsPriceList ? "/price-list" : "/";
-        return (IsMyLikes ? "/likes" : path) + query.ToQueryString() + (product is { } id ? $"#p{id}" : "");
+        return query;
     }
 }

@@ -1,3 +1,4 @@
+using Main.Api.Catalogue.Memory;
 using Main.Data.Browsing;
 using ProductPlatform.Catalogue;
 
@@ -20,6 +21,10 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
         Content.GetPictures().Where(image => image != ProductContent.NoPicture).Select(PictureAddress.Parse).OfType<string>();
 
     internal bool IsSoldOut => Content.Display.SoldOut;
+
+    /// <summary>Returns the attributes in the shop's order.</summary>
+    internal List<ProductAttribute> ArrangeAttributes(ShopIdentity shop) =>
+        Details.Attributes.IsEmpty ? [] : shop.ArrangeAttributes(Details.Attributes, attribute => attribute.Name);
 
     private static Item From(Product product) => new(product.Id, product.Content, product.Likes);
 

@@ -12,6 +12,9 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
     /// <summary>The products of the shared list that contains the button.</summary>
     internal string? Products { get; private init; }
 
+    /// <summary>The <see cref="ProductFilter.Text"/> of the list that contains the button.</summary>
+    internal string? Filter { get; private init; }
+
     /// <summary>The other product on whose page the button is.</summary>
     internal int? Beside { get; private init; }
 
@@ -42,6 +45,7 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         )
         {
             Products = Read("products"),
+            Filter = Read("filter"),
             Beside = int.TryParse(Read("beside"), NumberStyles.None, CultureInfo.InvariantCulture, out var beside) ? beside : null,
             ChecksCookie = IsTrue("check"),
         };
@@ -56,6 +60,9 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         if (Alone)
             return Beside is { } other ? $"/products/{other}#p{product}" : $"/products/{product}";
 
-        return (Mine ? CatalogueQuery.MyLikes(Products, Sort, Page) : CatalogueQuery.From(Q, Category, Sort, Page)).GetUrl(product);
+        var list = Mine
+            ? CatalogueQuery.MyLikes(Products, Sort, Page)
+            : CatalogueQuery.From(Q, Category, Sort, Page, ProductFilter.Parse(Filter));
+        return list.GetUrl(product);
     }
 }

@@ -1,6 +1,7 @@
 using Main.Api.Catalogue;
 using Main.Api.Catalogue.Memory;
 using Main.Api.Likes;
+using Main.Api.Storefront.Branding;
 
 namespace Main.Api.Storefront;
 
@@ -19,6 +20,9 @@ internal abstract class ListPage : PageModel
 
     /// <summary>The outcome of the like that redirected to this page. It is used when scripts are disabled.</summary>
     internal LikeMessage? Message { get; private protected set; }
+
+    /// <summary>What the visitor has chosen in the filter.</summary>
+    internal List<FilterChoice> Choices => field ??= FilterChoice.List(Catalogue.Query.Filter, Snapshot.Attributes, ViewData.Shop());
 
     internal List<OrderLink> ListOrders()
     {

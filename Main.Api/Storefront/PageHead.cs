@@ -24,12 +24,12 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
             Description = Summarize(item.Details.Description ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
         };
 
-    internal static PageHead From(CataloguePage list, ShopIdentity shop)
+    internal static PageHead From(CataloguePage list, List<FilterChoice> choices, ShopIdentity shop)
     {
         // All orders have the same products, so search engines need only one.
         var query = list.Query with { Sort = CatalogueQuery.DefaultSort };
-        if (query.Search.Length > 0)
-            return new PageHead(query.Search, Picture: FindPreview(list.Items)) { SharedAddress = query.GetUrl() };
+        if (query.Search.Length > 0 || !query.Filter.IsEmpty)
+            return new PageHead(FilterChoice.Describe(query, choices), Picture: FindPreview(list.Items)) { SharedAddress = query.GetUrl() };
 
         var page = query.Page > 1 ? T("Page {0}", query.Page) : null;
         if (query.Category is not { } category)

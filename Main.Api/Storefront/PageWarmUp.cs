@@ -59,6 +59,7 @@ internal sealed partial class PageWarmUp(
             // The first search finds many products, and the second looks for similar ones.
             "/?q=e",
             "/?q=warming",
+            .. newest.Attributes.Take(1).Select(value => CatalogueQuery.FromValue(value.Name, value.Text).GetUrl()),
             "/categories",
             "/likes",
             .. (await shop.GetPagesAsync()).Take(1).Select(page => TextPage.GetPath(page.Slug)),

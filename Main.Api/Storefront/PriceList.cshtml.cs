@@ -8,8 +8,8 @@ namespace Main.Api.Storefront;
 [SharedList]
 internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager pager) : ListPage
 {
-    /// <summary>The search or the category; null for the whole shop.</summary>
-    internal string? Selection => Catalogue.Query is { Search.Length: > 0 } query ? query.Search : Catalogue.Query.Category;
+    /// <summary>The search, the category and the filter; null for the whole shop.</summary>
+    internal string? Selection => FilterChoice.Describe(Catalogue.Query, Choices) is { Length: > 0 } text ? text : null;
 
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
     public async Task<IActionResult> OnGetAsync(
@@ -27,7 +27,7 @@ internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager p
         Snapshot = state.Snapshot;
         Catalogue = await pager.FindAsync(
             state,
-            CatalogueQuery.From(q, category, sort, page) with
+            CatalogueQuery.From(q, category, sort, page, ProductFilter.Parse(Request.Query)) with
             {
                 IsPriceList = true,
             },

@@ -39,6 +39,7 @@ internal static class ProductSchema
             ["description"] = item.Details.Description,
             ["sku"] = item.Details.Sku is { } sku ? RemoveWhiteSpace(sku) : null,
             ["category"] = item.Details.Category,
+            ["additionalProperty"] = DescribeAttributes(item, shop),
             ["offers"] = offer,
         };
 
@@ -53,6 +54,22 @@ internal static class ProductSchema
             ["price"] = price.ToString(CultureInfo.InvariantCulture),
             ["priceCurrency"] = shop.Currency,
         };
+
+    private static JsonArray? DescribeAttributes(Item item, ShopIdentity shop)
+    {
+        JsonNode?[] properties =
+        [
+            .. from attribute in item.ArrangeAttributes(shop)
+            from value in attribute.Values
+            select new JsonObject
+            {
+                ["@type"] = "PropertyValue",
+                ["name"] = attribute.Name,
+                ["value"] = value,
+            },
+        ];
+        return properties.Length > 0 ? new JsonArray(properties) : null;
+    }
 
     private static JsonNode? DescribePictures(Item item, HttpRequest request)
     {

@@ -31,18 +31,31 @@ internal sealed record ShopResponse(
 internal static class CatalogueEndpoints
 {
     private const string SortRule = "Use newest, featured, likes, price or -price.";
+    private const string AttributeRule =
+        "A name and a value, such as Material:Teak. Repeat it: a product needs one of the values for each name.";
+    private const string PriceRule = "A price such as 19.90, which is included. A product without a price that visitors see doesn't match.";
+    private const string AvailableRule = "With true, only products that are neither sold out nor reserved match.";
 
     internal static void Map(RouteGroupBuilder api)
     {
         var catalogue = api.MapGroup("")
             .WithTags("Storefront")
-            .WithMetadata(new SharedResponseAttribute("search", "category", "sort", "limit", "after") { IsPage = false });
+            .WithMetadata(
+                new SharedResponseAttribute("search", "category", "sort", "limit", "after") { IsPage = false, TakesFilter = true }
+            );
         catalogue.MapGetAndHead("/shop", GetShopAsync).WithName("getShop").WithSummary("Get the shop's name, currency and categories");
         catalogue
             .MapGetAndHead("/products", ListAsync)
             .WithName("browseProducts")
-            .WithSummary("Search and sort products")
-            .WithDescription("The search covers titles, SKUs and categories. In both orders by price, products without one come last.")
+            .WithSummary("Search, filter and sort products")
+            .WithDescription(
+                "The search covers titles, SKUs, categories and the values of attributes. In both orders by price, products without one come last."
+            )
+            .ProducesValidationProblem();
+        catalogue
+            .MapGetAndHead("/filters", CountAsync)
+            .WithName("getFilters")
+            .WithSummary("Count the products of a list by the values of their attributes")
             .ProducesValidationProblem();
         catalogue.MapGetAndHead("/products/{id:int}", GetAsync).WithName("getProduct").WithSummary("Get a product").ProducesProblem(404);
     }
@@ -68,13 +81,17 @@ internal static class CatalogueEndpoints
         );
     }
 
-    private static async Task<Ok<Page<ProductResponse>>> ListAsync(
+    private static async Task<Results<Ok<Page<ProductResponse>>, ValidationProblem>> ListAsync(
         HttpContext context,
         CatalogueReader catalogue,
         CurrentShop shop,
         RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductMembers.Category))] string? category,
+        [Description(AttributeRule)] string[]? attribute,
+        [Description(PriceRule)] string? minPrice,
+        [Description(PriceRule)] string? maxPrice,
+        [Description(AvailableRule)] bool? available,
         Cursor<ProductPosition>? after,
         [AllowedValues("newest", "featured", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)]
             string sort = "newest",
@@ -82,13 +99,16 @@ internal static class CatalogueEndpoints
         CancellationToken cancellationToken = default
     )
     {
+        var filter = ProductFilter.Parse(attribute ?? [], minPrice, maxPrice, available?.ToString());
+        if (filter.Errors.Count > 0)
+            return TypedResults.ValidationProblem(filter.Errors);
+
         var state = await catalogue.GetWithIndexesAsync(context);
         var snapshot = state.Snapshot;
-        var matches = string.IsNullOrWhiteSpace(search) ? null : state.Titles.Find(new TitleQuery(search));
-        var name = await renamed.FindNewNameAsync(snapshot.Categories, category) ?? category;
         var identity = await shop.GetIdentityAsync();
         var order = ProductOrder.Parse(sort)!.Value.ForApi(identity);
-        var selection = snapshot.Select(order, string.IsNullOrEmpty(name) ? null : snapshot.Categories.Find(name).Name, matches);
+        var (list, matches) = await FindAsync(state, identity, renamed, search, category, filter);
+        var selection = list.Select(order, matches);
         var ids = after is { } cursor ? selection.After(Rank.From(cursor.Position, order)) : selection.From(0);
 
         // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
@@ -96,6 +116,46 @@ internal static class CatalogueEndpoints
         var (products, next) = listed.ToPage(limit, product => product, product => product.GetPosition(order, identity));
         var items = await catalogue.ReadAsync(products, cancellationToken);
         return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(item => ProductResponse.From(item, identity))], next));
+    }
+
+    private static async Task<Results<Ok<FiltersResponse>, ValidationProblem>> CountAsync(
+        HttpContext context,
+        CatalogueReader catalogue,
+        CurrentShop shop,
+        RenamedCategories renamed,
+        [MaxLength(SearchText.MaxLength)] string? search,
+        [Text(nameof(ProductMembers.Category))] string? category,
+        [Description(AttributeRule)] string[]? attribute,
+        [Description(PriceRule)] string? minPrice,
+        [Description(PriceRule)] string? maxPrice,
+        [Description(AvailableRule)] bool? available
+    )
+    {
+        var filter = ProductFilter.Parse(attribute ?? [], minPrice, maxPrice, available?.ToString());
+        if (filter.Errors.Count > 0)
+            return TypedResults.ValidationProblem(filter.Errors);
+
+        var state = await catalogue.GetWithIndexesAsync(context);
+        var (list, matches) = await FindAsync(state, await shop.GetIdentityAsync(), renamed, search, category, filter);
+        return TypedResults.Ok(
+            new FiltersResponse(list.Select(Sorting.Newest, matches).Count, list.CountValues().ConvertAll(FilterResponse.From))
+        );
+    }
+
+    private static async ValueTask<(FilteredList List, TitleMatches? Matches)> FindAsync(
+        CatalogueState state,
+        ShopIdentity shop,
+        RenamedCategories renamed,
+        string? search,
+        string? category,
+        ProductFilter filter
+    )
+    {
+        var categories = state.Snapshot.Categories;
+        var matches = string.IsNullOrWhiteSpace(search) ? null : state.Titles.Find(new TitleQuery(search));
+        var name = await renamed.FindNewNameAsync(categories, category) ?? category;
+        var current = string.IsNullOrEmpty(name) ? null : categories.Find(name).Name;
+        return (new FilteredList(state.Snapshot, shop, filter, current, matches is null ? null : [matches]), matches);
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> GetAsync(

@@ -14,6 +14,7 @@ namespace Main.Api.StorefrontApi;
 /// <param name="FormerPrice">The price before a reduction. Show it only while it is higher than `price`.</param>
 /// <param name="Reserved">Whether a buyer has asked for the product. `soldOut` takes precedence.</param>
 /// <param name="PublishedAt">The time at which the shop first showed the product; null if that isn't recorded.</param>
+/// <param name="Attributes">The owner's own facts in the shop's order, such as {"Material":["Teak","Brass"]}.</param>
 internal sealed record ProductResponse(
     int Id,
     string Title,
@@ -29,7 +30,8 @@ internal sealed record ProductResponse(
     int? Featured,
     string? FormerPrice,
     bool Reserved,
-    DateTime? PublishedAt
+    DateTime? PublishedAt,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> Attributes
 )
 {
     internal static ProductResponse From(Item item, ShopIdentity shop) =>
@@ -48,7 +50,10 @@ internal sealed record ProductResponse(
             item.Content.Display.Featured,
             Format(item.Details.FormerPrice, item, shop),
             item.Content.Display.Reserved,
-            item.PublishedAt is { } time ? DateTime.SpecifyKind(time, DateTimeKind.Utc) : null
+            item.PublishedAt is { } time ? DateTime.SpecifyKind(time, DateTimeKind.Utc) : null,
+            new OrderedDictionary<string, IReadOnlyList<string>>(
+                item.ArrangeAttributes(shop).Select(attribute => KeyValuePair.Create(attribute.Name, attribute.Values))
+            )
         );
 
     private static string? Format(decimal? price, Item item, ShopIdentity shop) =>

@@ -21,7 +21,7 @@ public static class ProductPages
             .Where(product => product.DeletedAt == null && product.Id <= id)
             .OrderByDescending(product => product.Id);
 
-    /// <summary>Reads only the columns by which products are searched and sorted, apart from the description.</summary>
+    /// <summary>Reads only the columns by which products are searched, filtered and sorted, apart from the description.</summary>
     public static IQueryable<Product> WithoutTexts(this IQueryable<Product> products) =>
         products.Select(product => new Product
         {
@@ -32,7 +32,9 @@ public static class ProductPages
             Price = product.Price,
             Featured = product.Featured,
             SoldOut = product.SoldOut,
+            Reserved = product.Reserved,
             Category = product.Category,
+            AttributesJson = product.AttributesJson,
             ChangedAt = product.ChangedAt,
             PublishedAt = product.PublishedAt,
         });

@@ -156,6 +156,7 @@ public sealed class ProtocolTests(MainApiFixture main) : IClassFixture<MainApiFi
                 "GET /flask/api/health",
                 "GET /flask/api/products",
                 "GET /ready",
+                "GET /storefront/v1/filters",
                 "GET /storefront/v1/pages",
                 "GET /storefront/v1/pages/{slug}",
                 "GET /storefront/v1/products",

@@ -9,6 +9,7 @@ public sealed class OddInputTests(MainApiFixture main) : IClassFixture<MainApiFi
         foreach (var value in OddInput.Texts.Select(Uri.EscapeDataString).Concat(OddInput.Encoded))
         {
             await AssertNoErrorAsync(await main.Http.GetAsync($"/?q={value}&page={value}"), value);
+            await AssertNoErrorAsync(await main.Http.GetAsync($"/?attribute={value}:{value}&minPrice={value}&expand={value}"), value);
             await AssertNoErrorAsync(await main.Http.GetAsync($"/likes?products={value}&sort=price"), value);
         }
     }
@@ -24,7 +25,7 @@ public sealed class OddInputTests(MainApiFixture main) : IClassFixture<MainApiFi
         };
         foreach (var value in OddInput.Texts.Append(new string('\u00fc', 100_000)))
         {
-            using var form = new FormUrlEncodedContent([new("q", value), new("page", value)]);
+            using var form = new FormUrlEncodedContent([new("q", value), new("page", value), new("filter", $"attribute=a:{value}")]);
             await AssertNoErrorAsync(await browser.PostAsync($"/products/{product}/like", form), value);
         }
 

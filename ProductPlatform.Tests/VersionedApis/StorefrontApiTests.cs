@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ProductPlatform.Catalogue;
 using ProductPlatform.TestEnvironment;
 
@@ -19,16 +20,17 @@ public sealed class StorefrontApiTests(VersionedApiFixture apis) : IClassFixture
             .Where(field => field.Name != nameof(ProductDetails.PriceBeforeSale))
             .ToDictionary(
                 field => JsonNamingPolicy.CamelCase.ConvertName(field.Name),
-                field => field.PropertyType == typeof(string) ? $"https://shop.example/{field.Name}" : "1.50"
+                JsonNode (field) => field.PropertyType == typeof(string) ? $"https://shop.example/{field.Name}" : "1.50"
             );
         fields["title"] = "Complete";
+        fields["attributes"] = new JsonObject { ["Material"] = new JsonArray("Teak", "Brass") };
         var id = await apis.CreateAsync(fields);
         await apis.WaitForShopAsync();
 
         var inAdmin = await apis.Admin.ExpectAsync(200, "GET", $"/api/v2/products/{id}");
         var inShop = await Http.ExpectAsync(200, "GET", $"{Products}/{id}");
 
-        Assert.All(fields, field => Assert.Equal((field.Value, field.Value), ($"{inAdmin[field.Key]}", $"{inShop[field.Key]}")));
+        Assert.All(fields, field => Assert.Equal(($"{field.Value}", $"{field.Value}"), ($"{inAdmin[field.Key]}", $"{inShop[field.Key]}")));
     }
 
     [Fact]

@@ -45,6 +45,9 @@ public sealed class TitleQuery
     /// <summary>Whether each of the words begins a word of a title.</summary>
     public bool MatchesTitle(string title) => MatchesWordStarts(SearchKey.FromTitle(title));
 
+    /// <summary>Counts the words that begin a word of a title.</summary>
+    public int CountInTitle(string title) => CountIn(SearchKey.FromTitle(title)).AtWordStarts;
+
     internal bool Matches(int id, string titleKey) => Terms.TrueForAll(term => term.Matches(id, titleKey));
 
     /// <summary>Counts the terms that a title has, and those of them that begin one of its words.</summary>

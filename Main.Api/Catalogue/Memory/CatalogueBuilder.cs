@@ -12,6 +12,7 @@ internal sealed class CatalogueBuilder(long maxContentBytes, CatalogueSnapshot p
 
     /// <summary>The products of a category share one string.</summary>
     private readonly Dictionary<string, string> _categories = [];
+    private readonly AttributeValuePool _values = new();
     private long _freeBytes;
 
     internal CatalogueSnapshot Snapshot { get; set; } = CatalogueSnapshot.Empty;
@@ -52,11 +53,18 @@ internal sealed class CatalogueBuilder(long maxContentBytes, CatalogueSnapshot p
 
     private IEnumerable<TitleRow> Apply(List<Product> products, List<int> gone)
     {
-        var texts = products.ConvertAll(row => new DescriptionRow(row.Id, $"{row.Title} {row.Sku} {row.Category}", row.Description));
+        var texts = products.ConvertAll(row => new DescriptionRow(row.Id, ListWords(row), row.Description));
         Snapshot = Snapshot.With(products.ConvertAll(CreateListing), gone);
         Descriptions = Descriptions.With(texts, gone);
         return texts.Select(row => new TitleRow(row.Id, row.Title)).Concat(gone.Select(id => new TitleRow(id, Title: null)));
     }
+
+    /// <summary>Returns the text in which a search finds any part of a word.</summary>
+    private static string ListWords(Product product) =>
+        string.Join(
+            ' ',
+            [product.Title, product.Sku, product.Category, .. product.Content.Details.Attributes.SelectMany(attribute => attribute.Values)]
+        );
 
     private Listing CreateListing(Product product) =>
         new()
@@ -66,7 +74,9 @@ internal sealed class CatalogueBuilder(long maxContentBytes, CatalogueSnapshot p
             Price = product.Price,
             Featured = product.Featured,
             IsSoldOut = product.SoldOut,
+            IsAvailable = !product.SoldOut && !product.Reserved,
             Category = Share(product.Category),
+            Attributes = _values.Share(product.Content.Details.Attributes),
             ChangedAt = product.ChangedAt,
             PublishedAt = product.PublishedAt,
             Content = _freeBytes > 0 ? Pack(product) : null,

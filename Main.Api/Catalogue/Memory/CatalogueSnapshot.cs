@@ -22,10 +22,16 @@ internal sealed class CatalogueSnapshot
 
     internal bool HasFeatured => FeaturedCount > 0;
 
+    internal bool HasUnavailable => AvailableCount < Count;
+
     /// <summary>The memory for <see cref="Listing.Content"/>.</summary>
     internal long ContentBytes { get; private init; }
 
     internal CategoryDirectory Categories { get; private init; } = CategoryDirectory.Empty;
+
+    internal ShopAttributes Attributes { get; private init; } = ShopAttributes.Empty;
+
+    private FilterIndex Filters { get; init; } = new([]);
 
     private SortedBlocks<Listing> Products { get; init; } = SortedBlocks<Listing>.Empty;
 
@@ -37,6 +43,8 @@ internal sealed class CatalogueSnapshot
     private int PricedCount { get; init; }
 
     private int FeaturedCount { get; init; }
+
+    private int AvailableCount { get; init; }
 
     /// <returns>Null if the product isn't in the shop.</returns>
     internal Listing? Find(int id) => Products.Find(new Listing { Id = id });
@@ -55,12 +63,25 @@ internal sealed class CatalogueSnapshot
     /// <param name="matches">The result of a search; null for all products.</param>
     internal Selection Select(Sorting sort, string? category = null, TitleMatches? matches = null)
     {
-        var list = category is null ? All : ByCategory.GetValueOrDefault(Category.GetKey(category), NoProducts);
+        var list = FindList(category);
         if (matches is not null && (long)matches.Count * CostOfSortedMatch < list.Count)
             return Sort(Find(matches.Ascending()).Where(product => list == All || list.Contains(product)), sort);
 
-        return new Selection(list.Sort(sort, id => Find(id)!.Value), matches, category is null ? matches?.Count : null);
+        var ranks = list.Sort(sort, id => Find(id)!.Value);
+        return matches is null ? new Selection(ranks) : new Selection(ranks, matches.Contains, category is null ? matches.Count : null);
     }
+
+    /// <param name="products">Products of the category.</param>
+    internal Selection Select(Sorting sort, string? category, ProductSet products)
+    {
+        // The fewer products match, the more of the sorted list a page must skip.
+        var list = FindList(category);
+        return (long)products.Count * products.Count < list.Count
+            ? Sort(Find(products.ListIds()), sort)
+            : new Selection(list.Sort(sort, id => Find(id)!.Value), products.Contains, products.Count);
+    }
+
+    internal FilterBlocks GetFilterBlocks() => Filters.GetBlocks(number => new FilterBlock(FindInBlock(number), Attributes));
 
     internal static Selection Sort(IEnumerable<Listing> products, Sorting sort) =>
         new(SortedBlocks<Rank>.Create(products.Select(product => Rank.From(product, sort))));
@@ -73,12 +94,22 @@ internal sealed class CatalogueSnapshot
         if (old.Count + stored.Count == 0)
             return this;
 
+        // A like changes no filter.
+        var unchanged = stored
+            .Where(product => Find(product.Id)?.IsFilteredLike(product) == true)
+            .Select(product => product.Id)
+            .ToHashSet();
+        List<Listing> leaving = [.. old.Where(product => !unchanged.Contains(product.Id))];
+        List<Listing> entering = [.. stored.Where(product => !unchanged.Contains(product.Id))];
         return new CatalogueSnapshot
         {
             Products = Products.With(old, stored),
             All = All.With(old, stored),
             ByCategory = ChangeCategoryLists(old, stored),
             Categories = Categories.With(old, stored),
+            Attributes = Attributes.With(leaving, entering),
+            Filters = Filters.With(leaving.Concat(entering).Select(product => product.Id)),
+            AvailableCount = AvailableCount + (int)SumChange(product => product.IsAvailable ? 1 : 0),
             PricedCount = PricedCount + (int)SumChange(product => product.Price is null ? 0 : 1),
             FeaturedCount = FeaturedCount + (int)SumChange(product => product.Featured is null ? 0 : 1),
             ContentBytes = ContentBytes + SumChange(product => PackedContent.GetSize(product.Content)),
@@ -86,6 +117,14 @@ internal sealed class CatalogueSnapshot
 
         long SumChange(Func<Listing, long> value) => stored.Sum(value) - old.Sum(value);
     }
+
+    private SortedProducts FindList(string? category) =>
+        category is null ? All : ByCategory.GetValueOrDefault(Category.GetKey(category), NoProducts);
+
+    private IEnumerable<Listing> FindInBlock(int number) =>
+        Products
+            .From(Products.CountUpTo(new Listing { Id = number * Slots.PerBlock - 1 }))
+            .TakeWhile(product => Slots.GetBlock(product.Id) == number);
 
     private ImmutableDictionary<string, SortedProducts> ChangeCategoryLists(IEnumerable<Listing> removed, IEnumerable<Listing> added)
     {

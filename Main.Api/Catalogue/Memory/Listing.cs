@@ -15,7 +15,16 @@ internal readonly record struct Listing : IComparable<Listing>
 
     internal bool IsSoldOut { get; init; }
 
+    /// <summary>Whether the product is neither sold out nor reserved.</summary>
+    internal bool IsAvailable { get; init; }
+
     internal string? Category { get; init; }
+
+    internal AttributeValue[] Attributes
+    {
+        get => field ?? [];
+        init;
+    }
 
     /// <inheritdoc cref="Product.ChangedAt"/>
     internal DateTime ChangedAt { get; init; }
@@ -27,6 +36,11 @@ internal readonly record struct Listing : IComparable<Listing>
     internal byte[]? Content { get; init; }
 
     public int CompareTo(Listing other) => Id.CompareTo(other.Id);
+
+    /// <summary>Whether every filter treats both alike.</summary>
+    internal bool IsFilteredLike(Listing other) =>
+        (Price, IsSoldOut, IsAvailable, Category) == (other.Price, other.IsSoldOut, other.IsAvailable, other.Category)
+        && Attributes.SequenceEqual(other.Attributes);
 
     internal ProductPosition GetPosition(Sorting sort, ShopIdentity shop) =>
         new(Id, Likes, Price is { } price && !shop.HidesPrice(IsSoldOut) ? Prices.Normalize(price) : null)

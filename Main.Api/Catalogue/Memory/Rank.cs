@@ -54,8 +54,8 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
             sort
         );
 
+    internal static long ToWhole(decimal price) => (long)(price * PriceFactor);
+
     /// <summary>Returns a negative number that is lower for a later publication; 0 if that isn't recorded.</summary>
     private static long GetAge(Listing product) => -product.PublishedAt.GetValueOrDefault().Ticks / TimeSpan.TicksPerMicrosecond;
-
-    private static long ToWhole(decimal price) => (long)(price * PriceFactor);
 }

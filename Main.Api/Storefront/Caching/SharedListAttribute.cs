@@ -6,8 +6,11 @@ using ProductPlatform.Search;
 namespace Main.Api.Storefront.Caching;
 
 /// <summary>Marks the list of products. Addresses that select the same page share an entry of the cache.</summary>
-internal sealed class SharedListAttribute() : SharedResponseAttribute("q", "category", "sort", "page")
+internal sealed class SharedListAttribute : SharedResponseAttribute
 {
+    public SharedListAttribute()
+        : base("q", "category", "sort", "page", "expand") => TakesFilter = true;
+
     /// <summary>The page reads only the first value. A value that it refuses stays as it is, so it never finds a stored response.</summary>
     private protected override StringValues Parse(string name, StringValues values) =>
         (name, values.FirstOrDefault()) switch

@@ -1,3 +1,4 @@
+using Main.Api.Catalogue;
 using Main.Api.Languages;
 using Main.Api.Likes;
 using Microsoft.AspNetCore.OutputCaching;
@@ -20,6 +21,12 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
     /// <summary>Whether a page has no hearts, so that visitors with likes get the shared response too.</summary>
     public bool IgnoresVisitor { get; init; }
 
+    /// <summary>
+    /// Whether the endpoint reads a <see cref="ProductFilter"/>. Filtered responses are never stored, because anybody can invent more
+    /// combinations than the cache has room for.
+    /// </summary>
+    public bool TakesFilter { get; init; }
+
     /// <summary>Whether this request gets the shared response.</summary>
     internal bool AppliesTo(HttpRequest request) =>
         (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
@@ -39,7 +46,7 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
             : "";
         var length = request.Host.Value?.Length + request.Path.Value?.Length + query.Length;
         context.EnableOutputCaching = AppliesTo(request) && length <= MaxAddressLength;
-        context.AllowCacheLookup = true;
+        context.AllowCacheLookup = !(TakesFilter && ProductFilter.OccursIn(request.Query));
         context.AllowLocking = true;
 
         // The key has the results of the negotiation, because browsers write the same preferences in many ways.
@@ -53,6 +60,7 @@ internal class SharedResponseAttribute(params string[] arguments) : Attribute, I
         context.CacheVaryByRules.CacheKeyPrefix = variant;
         context.AllowCacheStorage =
             context.EnableOutputCaching
+            && context.AllowCacheLookup
             && services.GetRequiredService<RecentPages>().IsRepeated(HashCode.Combine(request.Host, request.Path, variant));
         return ValueTask.CompletedTask;
     }

@@ -36,7 +36,7 @@ addEventListener('pageshow', event => {
 });
 
 // These menus close like those of the browser.
-for (const menu of document.querySelectorAll('.sort, .page-menu')) {
+for (const menu of document.querySelectorAll('.filter, .sort, .page-menu')) {
   document.addEventListener('click', event => {
     if (!menu.contains(event.target)) menu.open = false;
   });

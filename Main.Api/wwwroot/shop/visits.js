@@ -59,11 +59,17 @@ function reportArrival() {
   else if (referrer.pathname === '/embed') report({ arrival: '', campaign: 'embed' });
 }
 
+/** Whether the visitor has only chosen a category or a filter for results that were counted already. */
+function isNarrowedSearch() {
+  const before = document.referrer ? new URL(document.referrer).searchParams.get('q') : null;
+  return findData('narrowed') === 'true' && before?.trim() === findData('search');
+}
+
 function reportPage() {
   reportArrival();
   const [view, search] = [findData('view'), findData('search')];
   if (view) report({ view: Number(view) });
-  if (!search) return;
+  if (!search || isNarrowedSearch()) return;
   if (findData('similar') === 'true') report({ search, found: false, similar: true });
   else report({ search, found: findData('found') === 'true' });
 }

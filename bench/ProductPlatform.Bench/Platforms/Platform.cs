@@ -43,7 +43,7 @@ internal sealed class Platform : IAsyncDisposable
         await BulkRows.AddAdminProductsAsync(scenario.AdminDatabase, products);
         await (
             kind.HasCategories
-                ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products, sentences: kind.IsQuiet ? 18 : 5)
+                ? BulkRows.AddDescribedProductsAsync(scenario.MainDatabase, products, sentences: kind.IsQuiet ? 18 : 5, kind.HasAttributes)
                 : BulkRows.AddMainProductsAsync(scenario.MainDatabase, products)
         );
         await BulkRows.AddUsersAsync(scenario.AdminDatabase, kind.IsQuiet ? 10 : users);

@@ -13,6 +13,9 @@ internal sealed record PlatformKind(int Products)
     /// <summary>Whether the shop has descriptions and many categories. It then keeps its page cache at every size.</summary>
     public bool HasCategories { get; init; }
 
+    /// <summary>Whether the products of those categories have eight attributes.</summary>
+    public bool HasAttributes { get; init; }
+
     /// <summary>Whether it has few users, and descriptions of 1,000 characters.</summary>
     public bool IsQuiet { get; init; }
 }

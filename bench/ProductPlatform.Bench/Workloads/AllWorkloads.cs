@@ -18,6 +18,7 @@ internal static class AllWorkloads
             HomePageWorkload.Rate,
             NewProductWorkload.Rate,
             .. RandomPageWorkloads.For(options),
+            .. FilterWorkloads.For(options),
             SearchWorkload.For(options),
             .. ImportWorkloads.For(options),
             SaleWorkload.For(options),

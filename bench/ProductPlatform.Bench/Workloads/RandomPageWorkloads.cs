@@ -20,7 +20,13 @@ internal static class RandomPageWorkloads
     /// <summary>Gives .NET the time to optimize the code of the limit.</summary>
     private const int WarmUpsAfterStart = 5;
 
-    private static readonly string[] Languages = ["en-US,en;q=0.9", "de-DE,de;q=0.9,en;q=0.8", "es-ES,es;q=0.9", "fr-FR,fr;q=0.9,en;q=0.8"];
+    internal static readonly string[] Languages =
+    [
+        "en-US,en;q=0.9",
+        "de-DE,de;q=0.9,en;q=0.8",
+        "es-ES,es;q=0.9",
+        "fr-FR,fr;q=0.9,en;q=0.8",
+    ];
 
     internal static IEnumerable<Workload> For(BenchOptions options)
     {

@@ -16,6 +16,18 @@ internal static class BulkRows
     /// <summary>Only Main's products have details. The comparison accepts other content if Main's change is the later one.</summary>
     private const string CopiedAt = "UTC_TIMESTAMP(6) - INTERVAL 1 HOUR";
 
+    /// <summary>Names of attributes in their stored order. The numbers of their values are primes, so that all combinations occur.</summary>
+    internal static readonly (string Name, int Values)[] Filters =
+    [
+        ("Colour", 13),
+        ("Condition", 3),
+        ("Country", 19),
+        ("Designer", 307),
+        ("Finish", 11),
+        ("Material", 41),
+        ("Period", 7),
+    ];
+
     private const string Digit =
         "(SELECT 0 AS n UNION ALL SELECT 1 UNION ALL SELECT 2 UNION ALL SELECT 3 UNION ALL SELECT 4 "
         + "UNION ALL SELECT 5 UNION ALL SELECT 6 UNION ALL SELECT 7 UNION ALL SELECT 8 UNION ALL SELECT 9)";
@@ -37,12 +49,14 @@ internal static class BulkRows
         );
 
     /// <summary>Adds products to Main that have all usual fields, with up to 500 in each category.</summary>
-    internal static Task AddDescribedProductsAsync(string database, int count, int sentences) =>
+    /// <param name="hasAttributes">Whether each product has a value of all <see cref="Filters"/>, and dimensions that no other has.</param>
+    internal static Task AddDescribedProductsAsync(string database, int count, int sentences, bool hasAttributes = false) =>
         AddAsync(
             database,
-            "product (id, title, image, version, changed_at, price, category, sku, link, description)",
+            "product (id, title, image, version, changed_at, price, category, sku, link, description, attributes)",
             $"number, CONCAT('{Title("', number, '")}'), '{Image}', 1, {CopiedAt}, number % 499 + 0.9, CONCAT('Category ', number % {CountCategories(count)}), "
-                + $"CONCAT('SKU-', number), CONCAT('https://example.com/', number), REPEAT('Made by hand from stoneware, and safe in the dishwasher. ', {sentences})",
+                + $"CONCAT('SKU-', number), CONCAT('https://example.com/', number), REPEAT('Made by hand from stoneware, and safe in the dishwasher. ', {sentences}), "
+                + (hasAttributes ? CreateAttributes() : "NULL"),
             count
         );
 
@@ -52,6 +66,13 @@ internal static class BulkRows
         AddAsync(database, "users (name, email)", "CONCAT('User ', number), CONCAT('user', number, '@example.com')", count);
 
     internal static string Title(object number) => $"Product {number} of the catalogue";
+
+    private static string CreateAttributes()
+    {
+        var members = Filters.Select(filter => $"""'"{filter.Name}":["{filter.Name} ', number % {filter.Values}, '"],'""");
+        const string size = """'"Size":["', number % 100, ' × ', number DIV 100, ' cm"]'""";
+        return $"CONCAT('{{', {string.Join(", ", members)}, {size}, '}}')";
+    }
 
     private static async Task AddAsync(string database, string table, string values, int count)
     {
