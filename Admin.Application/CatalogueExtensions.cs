@@ -20,6 +20,7 @@ public static class CatalogueExtensions
         builder.Services.AddScoped<ImportOperations>();
         builder.Services.AddSingleton<CategoryChoices>();
         builder.Services.AddScoped<CategoryOperations>();
+        builder.Services.AddScoped<AttributeOperations>();
         builder.Services.AddScoped<SettingOperations>();
         builder.Services.AddScoped<PageOperations>();
         builder.Services.AddScoped<SampleOperations>();

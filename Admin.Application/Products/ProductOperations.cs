@@ -53,7 +53,8 @@ public sealed class ProductOperations(AdminDbContext db, ProductStore store, Pro
         var editing = new ProductEditing(ProductValue.CreatePatch(plan.Fields, plan.Target), IsHidden: null, IsAsShown);
         return UpdateAsync(actor, plan.Product.Id, editing, cancellationToken);
 
-        bool IsAsShown(Product current) => !plan.Fields.Any(value => value.Differs(shown, current.Content));
+        bool IsAsShown(Product current) =>
+            !plan.Fields.Any(value => value.Differs(shown, current.Content)) && plan.FindExcess(current) is null;
     }
 
     /// <summary>Undoes the actor's change of that time. Products that it has added are deleted only if the actor may delete products.</summary>

@@ -11,6 +11,10 @@ public sealed record RevertPlan(Product Product, ProductRevision Entry, ProductC
 
     public bool SellsAgain => Fields.Contains(ProductValue.State) && Product.SoldOut && !Target.Display.SoldOut;
 
+    /// <summary>Null unless the chosen attributes don't fit beside the others that a product has.</summary>
+    public AttributeFault? FindExcess(Product current) =>
+        AttributeRules.Check(ProductValue.CreatePatch(Fields, Target)(current.Content).Details.Attributes);
+
     /// <summary>Whether the revert does more than the user can expect from the entry in the history.</summary>
     public bool NeedsReview =>
         Fields.Count > 1

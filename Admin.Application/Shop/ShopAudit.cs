@@ -9,8 +9,18 @@ internal static class ShopAudit
         audit.Add(actor, AuditKind.SettingsChanged, AuditPhrase.Shop, details);
 
     /// <summary>The positions count from 0, and from 1 in the entry.</summary>
-    internal static AuditText DescribeMove(string title, int from, int to) =>
+    internal static AuditText DescribeMove(AuditText title, int from, int to) =>
         AuditPhrase.Labeled.With(AuditPhrase.Moved.With(title), AuditPhrase.Replaced.With(from + 1, to + 1));
+
+    internal static AuditText DescribeFilter(string attribute, bool? before, bool? after)
+    {
+        return AuditPhrase.Labeled.With(
+            AuditPhrase.AttributeFilter.With(attribute),
+            AuditPhrase.Replaced.With(DescribeChoice(before), DescribeChoice(after))
+        );
+
+        static AuditText DescribeChoice(bool? isFilter) => isFilter is { } isOn ? DescribeSwitch(isOn) : AuditPhrase.Automatic;
+    }
 
     /// <summary>Returns the old and the new value of each changed setting, or those of each changed item of a list.</summary>
     internal static IEnumerable<AuditText> DescribeChanges(ShopIdentity before, ShopIdentity after) =>

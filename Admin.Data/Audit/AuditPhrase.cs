@@ -90,6 +90,11 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase Moved = Define("moved", "{0} moved");
     public static readonly AuditPhrase CategoriesSorted = Define("categories-sorted", "categories sorted by name");
 
+    // Attributes
+    public static readonly AuditPhrase Attribute = Define("attribute", "attribute {0}");
+    public static readonly AuditPhrase AttributeFilter = Define("attribute-filter", "filter by {0}");
+    public static readonly AuditPhrase Automatic = Define("automatic", "Automatic");
+
     // Webhooks
     public static readonly AuditPhrase WebhookAdded = Define("webhook-added", "webhook {0} added");
     public static readonly AuditPhrase WebhookChanged = Define("webhook-changed", "webhook {0} changed");

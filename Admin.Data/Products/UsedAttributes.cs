@@ -8,7 +8,7 @@ namespace Admin.Data.Products;
 /// </summary>
 public sealed class UsedAttributes(CacheSource<AdminDbContext> source) : LiveCache<AdminDbContext, AttributeDirectory>(source)
 {
-    /// <summary>With up to this many products that have attributes, each change causes a complete read.</summary>
+    /// <summary>With up to this many products, each change causes a complete read. It also scans the products without attributes.</summary>
     private const int SmallShop = 5000;
 
     protected override async Task<AttributeDirectory> LoadAsync(AdminDbContext db) =>
@@ -18,7 +18,7 @@ public sealed class UsedAttributes(CacheSource<AdminDbContext> source) : LiveCac
     {
         if (since - ChangeCounter.MaxDelay is not { } start)
             return old;
-        if (old.Products <= SmallShop)
+        if (!await db.Products.OrderBy(product => product.Id).Skip(SmallShop).AnyAsync())
             return await LoadAsync(db);
 
         var changed = db.ProductHistory.Where(entry => entry.ChangedAt >= start).Select(entry => entry.ProductId);

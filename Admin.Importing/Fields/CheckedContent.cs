@@ -9,8 +9,14 @@ public sealed record CheckedContent(ProductContent Content, Dictionary<string, s
     public IEnumerable<string> AllErrors => Errors.SelectMany(errors => errors.Value);
 
     /// <summary>Checks a content that a page has put together.</summary>
-    public static CheckedContent From(ProductContent content, ProductContent? stored) =>
-        Parse(ProductField.Content.ToDictionary(field => field, field => field.Format(content)), stored);
+    public static CheckedContent From(ProductContent content, ProductContent? stored)
+    {
+        var (parsed, errors) = Parse(ProductField.Content.ToDictionary(field => field, field => field.Format(content)), stored);
+        var attributes = content.Details.Attributes;
+        if (!attributes.Equals(parsed.Details.Attributes) && AttributeRules.Check(attributes) is { } fault)
+            errors[ProductMembers.Attributes.Name] = [AttributeField.Describe(fault)];
+        return new CheckedContent(ProductMembers.Attributes.Copy(content, parsed), errors);
+    }
 
     /// <param name="texts">The typed values. Other fields keep their stored values.</param>
     /// <param name="stored">Null for a new product. Unchanged values are accepted: an imported product can lack a picture.</param>

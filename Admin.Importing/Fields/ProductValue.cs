@@ -19,6 +19,9 @@ public class ProductValue(ProductPart part, params ContentField[] members)
 
     public virtual string Label => Field.Label;
 
+    /// <summary>False for the title and the first picture, which lists show in columns of their own.</summary>
+    public bool IsOptional => Field is DetailField or AttributeField;
+
     /// <summary>Returns the values that differ. Without an earlier content, these are the filled ones.</summary>
     public static IEnumerable<ProductValue> FindChanged(ProductContent? before, ProductContent after) =>
         All.Where(value => value.Differs(before ?? ProductContent.Empty, after))
@@ -49,7 +52,7 @@ public class ProductValue(ProductPart part, params ContentField[] members)
 
     private sealed class AttributeValue(string name) : ProductValue(ProductMembers.Attributes.GetPart(name), new AttributeField(name))
     {
-        public override string Format(ProductContent content) => string.Join(", ", content.Details.Attributes.GetValues(Field.Label));
+        public override string Format(ProductContent content) => AttributeTexts.Join(content.Details.Attributes.GetValues(Field.Label));
 
         public override bool Equals(object? obj) => obj is AttributeValue other && Field.Equals(other.Field);
 

@@ -25,10 +25,13 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         ("sell or reserve", 2, (owner, action) => owner.SellAsync(action)),
         ("hide", 1, (owner, action) => owner.HideAsync(action)),
         ("rename", 2, (owner, action) => owner.RenameAsync(action)),
+        ("type an attribute", 2, (owner, action) => owner.Attributes.TypeAsync(action)),
+        ("change an attribute of several", 2, (owner, action) => owner.Attributes.ChangeSelectedAsync(action)),
+        ("rename an attribute", 2, (owner, action) => owner.Attributes.RenameAsync(action)),
         ("import", 1, (owner, action) => owner.ImportAsync(action)),
         ("delete", 1, (owner, action) => owner.DeleteAsync(action)),
         ("restore", 2, (owner, action) => owner.RestoreAsync(action)),
-        ("undo", 5, (owner, action) => owner.UndoAsync(action)),
+        ("undo", 7, (owner, action) => owner.UndoAsync(action)),
         ("revert", 2, (owner, action) => owner.RevertAsync(action)),
         ("send an earlier form", 1, (owner, action) => owner.SendEarlierFormAsync(action)),
     ];
@@ -44,6 +47,8 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
             Gen.OneOf([Delivery.Once, Delivery.Once, Delivery.Once, .. Enum.GetValues<Delivery>()]),
             (name, which, what, delivery) => new OwnerAction(name, which, what, delivery)
         );
+
+    private AttributeActions Attributes => new(browser, model, _word);
 
     /// <summary>Runs the action. A shop without products gets an import instead.</summary>
     internal async Task RunAsync(OwnerAction action)

@@ -44,7 +44,10 @@ public sealed class SequenceFixture : IAsyncLifetime
         );
         return products.ConvertAll(product =>
         {
-            var piece = ToPiece(JsonSerializer.SerializeToElement(product, JsonSerializerOptions.Web));
+            var piece = ToPiece(
+                JsonSerializer.SerializeToElement(product, JsonSerializerOptions.Web),
+                JsonElement.Parse(product.AttributesJson ?? "{}")
+            );
             return $"#{product.Id} version {product.Version}: {piece.With("visible", product.IsHidden ? "false" : "true")}";
         });
     }
@@ -60,9 +63,14 @@ public sealed class SequenceFixture : IAsyncLifetime
             let id = product.GetProperty("id").GetInt32()
             where id >= first
             orderby id
-            select $"#{id}: {ToPiece(product)}",
+            select $"#{id}: {ToPiece(product, product.GetProperty("attributes"))}",
         ];
     }
+
+    private static Piece ToPiece(JsonElement product, JsonElement attributes) =>
+        attributes
+            .EnumerateObject()
+            .Aggregate(ToPiece(product), (piece, member) => piece.WithValues(member.Name, member.Value.EnumerateArray().Select(Format)));
 
     private static Piece ToPiece(JsonElement product) =>
         product

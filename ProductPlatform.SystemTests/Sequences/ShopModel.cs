@@ -6,6 +6,8 @@ namespace ProductPlatform.SystemTests.Sequences;
 /// <summary>The fields of a product as texts, by the names in its form. A missing value is empty.</summary>
 internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
 {
+    internal const string AttributePrefix = "attribute:";
+
     internal static readonly Piece Empty = new(
         new Dictionary<string, string>
         {
@@ -18,13 +20,24 @@ internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
         }.ToImmutableSortedDictionary(StringComparer.Ordinal)
     );
 
-    internal string this[string field] => Fields[field];
+    /// <summary>The names of its attributes.</summary>
+    internal IEnumerable<string> Attributes =>
+        Fields.Keys.Where(key => key.StartsWith(AttributePrefix, StringComparison.Ordinal)).Select(key => key[AttributePrefix.Length..]);
+
+    internal string this[string field] => Fields.GetValueOrDefault(field, "");
 
     internal static decimal Parse(string price) => decimal.Parse(price, CultureInfo.InvariantCulture);
 
-    internal Piece With(string field, string value) => new(Fields.SetItem(field, value));
+    internal Piece With(string field, string value) =>
+        new(value == "" && !Empty.Fields.ContainsKey(field) ? Fields.Remove(field) : Fields.SetItem(field, value));
 
-    internal List<string> FindDifferences(Piece other) => [.. Fields.Keys.Where(field => this[field] != other[field])];
+    internal string[] GetValues(string attribute) => this[AttributePrefix + attribute].Split("; ", StringSplitOptions.RemoveEmptyEntries);
+
+    internal Piece WithValues(string attribute, IEnumerable<string> values) =>
+        With(AttributePrefix + attribute, string.Join("; ", values.Distinct()));
+
+    internal List<string> FindDifferences(Piece other) =>
+        [.. Fields.Keys.Union(other.Fields.Keys).Where(field => this[field] != other[field])];
 
     public override string ToString() => string.Join(", ", Fields.Select(field => $"{field.Key}={field.Value}"));
 }

@@ -43,6 +43,11 @@ public sealed class OperationTests(DashboardFixture dashboard) : IClassFixture<D
             (Permissions.ChangeProducts, actor => Get<ImportOperations>().KeepFileAsync(actor, [1], default)),
             (Permissions.AddProducts, actor => Get<ImportOperations>().AddFromPhotosAsync(actor, [Lamp], isHidden: false, default)),
             (Permissions.ChangeShop, actor => Get<CategoryOperations>().ResetOrderAsync(actor, default)),
+            (Permissions.ChangeShop, actor => Get<AttributeOperations>().MoveAsync(actor, "Material", 0, default)),
+            (Permissions.ChangeShop, actor => Get<AttributeOperations>().SetFilterAsync(actor, "Material", isFilter: true, default)),
+            (Permissions.ChangeProducts, actor =>
+                Get<AttributeOperations>().RenameAsync(actor, new("Material", null, []), AttributeDirectory.Empty, new(), default)
+            ),
             (Permissions.ChangeShop, actor =>
                 Get<SettingOperations>().ChangeAsync(actor, _ => Task.FromResult<ShopIdentity?>(null), default)
             ),

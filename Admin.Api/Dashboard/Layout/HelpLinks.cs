@@ -31,6 +31,8 @@ internal static class HelpLinks
             ["Products", _, "ChangeSelected"] => "products#raise-or-lower-many-prices",
             ["Products", _, "EndSale"] => "products#end-a-sale",
             ["Products", _, "RenameCategory"] => "products#sort-products-into-categories",
+            ["Products", _, "Attributes"] => "products#choose-the-filters-of-your-shop",
+            ["Products", _, "RenameAttribute"] => "products#rename-or-remove-an-attribute",
             ["Products", _, "Featured"] => "products#show-your-best-products-first",
             ["Products", _, "Delete" or "DeleteSelected"] => "products#hide-or-delete-a-product",
             ["Products", "Revisions", _] => "products#undo-a-mistake",

@@ -1,6 +1,7 @@
 using Admin.Data.Lists;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.WebUtilities;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Lists;
 
@@ -17,6 +18,9 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
             "likes",
             "updated",
             "state",
+            "minPrice",
+            "maxPrice",
+            "available",
             "kind",
             "group",
             Period.Name,
@@ -45,6 +49,10 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
         var filter = new QueryBuilder();
         foreach (var name in Names.Where(name => query.Raw(name).Length > 0))
             filter.Add(name, query.Raw(name));
+        foreach (
+            var argument in query[AttributeFilter.Argument].Where(text => !string.IsNullOrWhiteSpace(text)).Order(StringComparer.Ordinal)
+        )
+            filter.Add(AttributeFilter.Argument, argument!);
         return filter.ToQueryString().Value ?? "";
     }
 }

@@ -1,6 +1,5 @@
 using Admin.Api.Dashboard.Lists;
 using Admin.Data.Lists;
-using Admin.Data.Shop;
 using Admin.Languages;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Caching.Memory;
@@ -9,14 +8,8 @@ using ProductPlatform.Catalogue;
 namespace Admin.Api.Dashboard.Products;
 
 [Authorize(Policy = Permissions.ViewProducts)]
-internal sealed class IndexModel(
-    AdminDbContext db,
-    ProductCounter products,
-    ProductTitles titles,
-    IMemoryCache cache,
-    SavedFilters saved,
-    ShopStore shop
-) : PageModel
+internal sealed class IndexModel(AdminDbContext db, ProductCounter products, ProductTitles titles, IMemoryCache cache, SavedFilters saved)
+    : PageModel
 {
     private const int MaxSmallShop = 50;
 
@@ -35,6 +28,8 @@ internal sealed class IndexModel(
     /// <summary>Null if there are too many products to count them for each choice.</summary>
     internal ProductFacets? Facets { get; private set; }
 
+    internal IReadOnlyList<AttributeFacet> Attributes { get; private set; } = [];
+
     /// <summary>The number of deleted products; counted only if there are no others.</summary>
     internal int DeletedCount { get; private set; }
 
@@ -52,9 +47,10 @@ internal sealed class IndexModel(
         var matches = await Filter.FindMatchesAsync(cancellationToken);
         var all = await CountAllAsync(cancellationToken);
         IsSmall = all <= MaxSmallShop;
-        Shop = await shop.ReadAsync(cancellationToken);
+        Shop = await HttpContext.ReadShopAsync();
         if (all <= ProductFacets.MaxRows || matches is { AreFew: true })
             Facets = await ProductFacets.CountAsync(db, Filter, cancellationToken);
+        Attributes = await AttributeFacet.ListAsync(db, Filter, all, Shop, cancellationToken);
         var total = Facets?.Total ?? (Filter.IsActive ? await CountManyAsync(cancellationToken) : all);
         Links = Filter.CreateLinks(total, DescribeTotal(total, Filter.IsActive ? all : null));
         Rows = await Filter.ReadAsync(db, Links.RowsBefore, Links.Size, cancellationToken);
@@ -75,7 +71,16 @@ internal sealed class IndexModel(
         if (Filter.Search.Length > 0)
             return await Filter.CountAsync(db, cancellationToken);
 
-        var key = (nameof(CountManyAsync), Filter.Category, Filter.Likes, Filter.Updated, Filter.State, Filter.On, HttpContext.Zone().Id);
+        var key = (
+            nameof(CountManyAsync),
+            Filter.Category,
+            Filter.Likes,
+            Filter.Updated,
+            Filter.State,
+            Filter.On,
+            Filter.Facts.Key,
+            HttpContext.Zone().Id
+        );
         return await cache.GetOrCreateAsync(key, entry =>
         {
             entry.AbsoluteExpirationRelativeToNow = MaxCountAge;

@@ -56,6 +56,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     private TitleMatches? _matches;
     private Category? _category;
+    private AttributeDirectory? _attributes;
 
     /// <summary>
     /// Whether the category must have the name. Otherwise, a bulk action that is sent again after it has emptied its category would
@@ -65,6 +66,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>The name in the address; after <see cref="FindCategoryAsync"/>, that of the category to which it leads.</summary>
     internal string Category { get; private set; } = query.Text("category");
+
+    internal FactFilter Facts { get; } = new(query);
 
     internal string Likes { get; } = query.Choice("likes", LikeRanges.Select(range => range.Value));
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
@@ -83,7 +86,12 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>Whether the list is limited by more than a search.</summary>
     internal bool HasChoices =>
-        Category.Length > 0 || Likes.Length > 0 || Updated.Length > 0 || On is not null || State is not ("" or DeletedState);
+        !Facts.IsEmpty
+        || Category.Length > 0
+        || Likes.Length > 0
+        || Updated.Length > 0
+        || On is not null
+        || State is not ("" or DeletedState);
 
     internal (ulong From, ulong To) LikeRange =>
         Array.Find(LikeRanges, range => range.Value == Likes) is { Value: not null } range ? (range.From, range.To) : (0, ulong.MaxValue);
@@ -117,6 +125,25 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
             : await Rows(db).FindCategoryAsync(Category, cancellationToken);
         Category = _category.Name;
         return _category;
+    }
+
+    /// <summary>Returns the attributes of the existing or of the deleted products, regardless of the other filters.</summary>
+    internal async Task<AttributeDirectory> FindUsedAttributesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        _attributes ??= Deleted
+            ? await DeletedRows(db).ReadAttributesAsync(cancellationToken)
+            : await context.RequestServices.GetRequiredService<UsedAttributes>().GetAsync(cancellationToken);
+
+    /// <summary>Returns the attributes of each product that the list would have without the chosen attributes.</summary>
+    internal async Task<List<ProductAttributes>> ReadAttributesAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var rows = ApplyCountedChoices(await ApplyBasicChoicesAsync(db, cancellationToken));
+        if (await FindMatchesAsync(cancellationToken) is { } matches)
+        {
+            var ids = matches.Ascending().ToList();
+            rows = rows.Where(row => ids.Contains(row.Id));
+        }
+
+        return (await rows.Select(row => row.AttributesJson).ToListAsync(cancellationToken)).ConvertAll(ProductAttributes.FromStored);
     }
 
     internal async Task<int> CountAsync(AdminDbContext db, CancellationToken cancellationToken)
@@ -172,9 +199,11 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         deleted ? context.RequestServices.GetRequiredService<DeletedTitles>() : context.RequestServices.GetRequiredService<ProductTitles>();
 
     /// <summary>Applies everything except the search, which the database can't.</summary>
-    private async Task<IQueryable<Product>> ApplyChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
+    private async Task<IQueryable<Product>> ApplyChoicesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        ApplyCountedChoices(await ApplyUncountedChoicesAsync(db, cancellationToken));
+
+    private IQueryable<Product> ApplyCountedChoices(IQueryable<Product> rows)
     {
-        var rows = await ApplyUncountedChoicesAsync(db, cancellationToken);
         if (Likes.Length > 0)
         {
             var (from, to) = LikeRange;
@@ -190,10 +219,17 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         return rows;
     }
 
-    /// <summary>Applies the choices whose options show no counts: state, period and category.</summary>
+    /// <summary>Applies the choices that <see cref="ProductFacets"/> doesn't count.</summary>
     internal async Task<IQueryable<Product>> ApplyUncountedChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
-        var rows = ApplyPeriod(RowsInState(db));
+        var rows = await ApplyBasicChoicesAsync(db, cancellationToken);
+        return Facts.Attributes.IsEmpty ? rows : rows.Matching(Facts.Attributes, await FindUsedAttributesAsync(db, cancellationToken));
+    }
+
+    /// <summary>Applies the choices whose options show no counts: state, period, price, availability and category.</summary>
+    private async Task<IQueryable<Product>> ApplyBasicChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
+    {
+        var rows = Facts.ApplyPriceAndAvailability(ApplyPeriod(RowsInState(db)));
         return await FindCategoryAsync(db, cancellationToken) is { } category ? rows.InCategory(category) : rows;
     }
 
@@ -235,6 +271,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
                 Category = entry.Category,
                 AttributesJson = entry.AttributesJson,
                 SoldOut = entry.SoldOut,
+                Reserved = entry.Reserved,
                 Featured = entry.Featured,
                 HadDetails = entry.HadDetails,
                 Likes = entry.Likes,

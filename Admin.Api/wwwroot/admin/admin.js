@@ -1,5 +1,6 @@
 // Improves the pages. All of them work without JavaScript.
 import './archive.js';
+import './attributes.js';
 import './back.js';
 import './copies.js';
 import './featured.js';

@@ -5,6 +5,7 @@
 // data-draft-kind  "add" for a form that adds an object, and "rows" for a table with one object in each row.
 //
 // A link with data-discard-draft, such as Cancel, discards the drafts.
+import { rehomeAttributes } from './attributes.js';
 import { findAddition, showAddition } from './draft-additions.js';
 import { DraftFields } from './draft-fields.js';
 import { discardOnCancel } from './draft-leaving.js';
@@ -115,7 +116,8 @@ class FormDraft {
     for (const { fields, draft } of this.parts) {
       const record = draft.open();
       if (!record) continue;
-      if (this.fill(() => fields.restore(record.work))) hasConflict = true;
+      const work = { ...record.work, changes: rehomeAttributes(this.form, record.work.changes) };
+      if (this.fill(() => fields.restore(work))) hasConflict = true;
       restored.push(...fields.changed);
       if (fields.isChanged) this.attempt = record;
       else draft.remove();

@@ -1,4 +1,4 @@
-// Saves the order of featured products or categories after a drag, through the button that moves the dragged item.
+// Saves the order of featured products, categories or attributes after a drag, through the button that moves the dragged item.
 import { makeSortable } from './sortable.js';
 
 const list = document.querySelector('[data-featured]');

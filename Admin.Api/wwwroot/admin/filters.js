@@ -2,7 +2,8 @@
 import { prepareParts } from './elements.js';
 
 const pause = 250;
-const names = form => [...form.elements].map(field => field.name).join();
+// The fields in a part depend on the list, and are replaced with it.
+const names = form => [...form.elements].filter(field => !field.closest('[data-part]')).map(field => field.name).join();
 const partsOf = page => [...page.querySelectorAll('[data-part]')];
 
 // Omits empty filters from the URL.
@@ -35,15 +36,17 @@ if (form) {
       select.value = value;
     }
     prepareParts([...found.values()]);
-    // The user may have selected a row of the previous list.
-    if (!focused.isConnected) ([...document.querySelectorAll('.list .main')].find(link => link.href === focused.href) ?? form.elements.q).focus();
+    // The user may have ticked an attribute, or selected a row of the previous list.
+    const box = [...form.querySelectorAll('.facets input')].find(input => input.value === focused.value);
+    const link = [...document.querySelectorAll('.list .main')].find(other => other.href === focused.href);
+    if (!focused.isConnected) (box ?? link ?? form.elements.q).focus();
     status.textContent = document.querySelector('.total, .empty strong')?.textContent ?? '';
   };
 
   const apply = async () => {
     clearTimeout(later);
     const query = String(new URLSearchParams(new FormData(form)));
-    if (query === applied) return;
+    if (query === applied || !form.checkValidity()) return;
     applied = query;
     request.abort();
     request = new AbortController();

@@ -1,4 +1,5 @@
 // Uploads photos one after the other while the user groups and names them, and then adds all their products together.
+import { PhotoAttributes } from './photo-attributes.js';
 import { find, PhotoCard } from './photo-card.js';
 import { PhotoDraft } from './photo-draft.js';
 import { PhotoGrid } from './photo-grid.js';
@@ -33,6 +34,10 @@ class PhotoBatch {
       () => this.update(),
       cards => this.resume(cards),
     );
+    this.attributes = new PhotoAttributes(form, key => {
+      this.update();
+      this.products[0]?.fields[key].focus();
+    });
     this.draft = new PhotoDraft(form, () => this.clear());
     this.category = find(form, '[data-all-categories]', HTMLInputElement);
     this.suggestions = find(form, 'datalist', HTMLDataListElement);
@@ -102,6 +107,7 @@ class PhotoBatch {
     const work = this.draft.open();
     if (!work) return;
     this.category.value = work.category;
+    this.attributes.restore(work.products.flatMap(product => [product.texts, ...product.cards.map(card => card.texts)]));
     for (const product of work.products) {
       const cards = product.cards.map(stored => {
         const card = this.createCard(stored.name, null);
@@ -202,6 +208,7 @@ class PhotoBatch {
 
   update() {
     const { accepted, products } = this;
+    for (const product of this.grid.products) product.addAttributes(this.attributes.fields);
     this.grid.show();
     for (const product of products) product.fields.category.placeholder = this.category.value;
     const stored = accepted.filter(card => card.state === 'stored');
@@ -243,12 +250,11 @@ class PhotoBatch {
     const isComplete = this.grid.products.every(product => !product.hasWork || products.includes(product));
     if (isComplete) body.append('draft-revision', this.draft.draft.record?.revision ?? '');
     const sent = products.flatMap(product => product.cards);
-    for (const { accepted, fields } of products) {
-      const [first, ...others] = accepted.map(card => card.picture);
+    for (const product of products) {
+      const [first, ...others] = product.accepted.map(card => card.picture);
       body.append('picture', first);
       body.append('others', others.join(' '));
-      // The placeholders are the proposed title and the category for all.
-      for (const [name, field] of Object.entries(fields)) body.append(name, field.value || field.placeholder);
+      product.appendTexts(body);
     }
     /** @type {Answer} */
     const answer = await fetch(this.form.dataset.addPhotos ?? '', { method: 'POST', body, redirect: 'manual' })

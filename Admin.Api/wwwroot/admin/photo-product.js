@@ -1,4 +1,5 @@
 // The photos and the fields of one product that is made from photos.
+import { prefix } from './attributes.js';
 import { find } from './photo-card.js';
 import { isAutomaticName } from './photo-groups.js';
 
@@ -46,12 +47,37 @@ export class PhotoProduct {
       category: find(this.element, '[data-category]', HTMLInputElement),
       description: find(this.element, '[data-description]', HTMLTextAreaElement),
     };
+    this.addAttributes(find(template.content, '.attribute-fields', HTMLElement));
     // Typing replaces a proposal such as "IMG 4101".
     if (isAutomaticName(proposal, cards[0].name)) this.fields.title.placeholder = proposal;
     else this.fields.title.defaultValue = proposal;
     this.element.addEventListener('input', ({ target }) => {
       this.showErrors(this.errors.filter(({ field }) => field in this.fields && this.fields[field] !== target));
     });
+  }
+
+  /**
+   * Adds the fields of the attributes that the product lacks.
+   * @param {HTMLElement} wanted The fields in the template.
+   */
+  addAttributes(wanted) {
+    const own = find(this.element, '.attribute-fields', HTMLElement);
+    own.append(...[...wanted.children].slice(own.children.length).map(label => document.importNode(label, true)));
+    for (const label of own.children) this.fields[prefix + label.getAttribute('data-attribute')] = find(label, 'input', HTMLInputElement);
+  }
+
+  /**
+   * Adds the texts to a request. All attributes are one value, because a form can have only so many.
+   * @param {FormData} body
+   */
+  appendTexts(body) {
+    const attributes = new URLSearchParams();
+    for (const [name, field] of Object.entries(this.fields)) {
+      // The placeholders are the proposed title and the category for all.
+      if (!name.startsWith(prefix)) body.append(name, field.value || field.placeholder);
+      else if (field.value) attributes.append(name.slice(prefix.length), field.value);
+    }
+    body.append('attributes', String(attributes));
   }
 
   /** @param {FieldError[]} errors */

@@ -3,7 +3,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products.Bulk;
 
-/// <summary>Changes to the prices, titles, pictures and categories of many products. Spaces are significant, because users can replace or add them.</summary>
+/// <summary>Changes to the prices, titles, pictures, categories and attributes of many products. Spaces are significant, because users can replace or add them.</summary>
 /// <param name="Image">The picture for all products; empty to keep the pictures.</param>
 public sealed record BulkChange(string Find = "", string Replacement = "", string Prefix = "", string Suffix = "", string Image = "")
 {
@@ -14,6 +14,8 @@ public sealed record BulkChange(string Find = "", string Replacement = "", strin
     public string Category { get; init; } = "";
 
     public bool RemovesCategory { get; init; }
+
+    public AttributeChange? Attribute { get; init; }
 
     public PriceChange? Price { get; init; }
 
@@ -30,6 +32,7 @@ public sealed record BulkChange(string Find = "", string Replacement = "", strin
 
     public bool IsEmpty =>
         Price is null
+        && Attribute is null
         && !RemovesCategory
         && Category.Length == 0
         && Find.Length == 0
@@ -40,6 +43,7 @@ public sealed record BulkChange(string Find = "", string Replacement = "", strin
     public InputErrors Check()
     {
         InputErrors errors = new();
+        Attribute?.Check(errors);
         if (RemovesCategory && Category.Length > 0)
             errors.Add("category", T("Enter a category or remove the categories, not both."));
         if (IsSale && Price is not { Difference: < 0 })
@@ -83,6 +87,8 @@ public sealed record BulkChange(string Find = "", string Replacement = "", strin
     {
         if (Reprice(details.GetPricing()) is var pricing && pricing != details.GetPricing())
             details = details.With(pricing);
+        if (Attribute is not null)
+            details = details with { Attributes = Attribute.ApplyTo(details.Attributes) };
         if (RemovesCategory)
             return details with { Category = null };
 
@@ -96,7 +102,21 @@ public sealed record BulkChange(string Find = "", string Replacement = "", strin
 
     /// <summary>Returns everything that the user has chosen, for a fingerprint.</summary>
     public object?[] ListChoices() =>
-        [Find, Replacement, Prefix, Suffix, Image, Category, RemovesCategory, Price, IsSale, IncludesReduced, EndsSale, AllowsFree];
+        [
+            Find,
+            Replacement,
+            Prefix,
+            Suffix,
+            Image,
+            Category,
+            RemovesCategory,
+            Price,
+            IsSale,
+            IncludesReduced,
+            EndsSale,
+            AllowsFree,
+            Attribute,
+        ];
 
     private Pricing Reprice(Pricing pricing)
     {

@@ -27,7 +27,7 @@ public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
         return [.. products.Values.Where(product => !seen.Contains(BulkPlan.Plan(product, change))).OrderBy(product => product.Id)];
     }
 
-    /// <summary>Changes prices, titles, pictures and categories exactly as the preview has shown.</summary>
+    /// <summary>Changes prices, titles, pictures, categories and attributes exactly as the preview has shown.</summary>
     public Task<BulkResult> ApplyAsync(Actor actor, BulkChange change, SeenPlan seen, CancellationToken cancellationToken) =>
         EditOrLeaveAsync(
             actor,

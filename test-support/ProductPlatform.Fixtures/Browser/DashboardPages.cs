@@ -1,4 +1,7 @@
+using Admin.Data.Products;
 using Admin.Data.Webhooks;
+using ProductPlatform.Catalogue;
+using ProductPlatform.Fixtures.Products;
 
 namespace ProductPlatform.Fixtures.Browser;
 
@@ -47,6 +50,9 @@ internal static class DashboardPages
         "/admin/pages",
         "/admin/pages/edit?privacy=true",
         "/admin/products/featured",
+        "/admin/products/attributes",
+        "/admin/products/attribute?name=Glaze",
+        "/admin/products?attribute=Glaze:Celadon&maxPrice=800",
         "/admin/users",
         "/admin/users?q=nothing-has-this",
         "/admin/users/add",
@@ -86,6 +92,12 @@ internal static class DashboardPages
         await dashboard.AddOwnAccountAsync();
         var product = await dashboard.AddAsync("A mug");
         await dashboard.LikeAsync(product, 3);
+        if (path.Contains("attribute", StringComparison.Ordinal))
+        {
+            var glazed = ProductMembers.Attributes.Write(product.Content, ProductAttributes.Empty.With("Glaze", "Celadon"));
+            await dashboard.WithAsync((ProductStore store) => store.CreateAsync(glazed, 0, "seed", default));
+        }
+
         if (path.Contains("{letter}", StringComparison.Ordinal))
             path = path.Replace("{letter}", await dashboard.AddDeadLetterAsync("\u0000 no json", "malformed"), StringComparison.Ordinal);
         if (path.Contains("{user}", StringComparison.Ordinal) || path.Contains("{group}", StringComparison.Ordinal))

@@ -1,11 +1,13 @@
 using Admin.Application.Products.Bulk;
 using Admin.Data.Shop;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Bulk;
 
-/// <summary>Changes prices, titles, pictures and categories of the selected products, or of all that match the filter, after a preview.</summary>
+/// <summary>Changes prices, titles, pictures, categories and attributes of the selected products, or of all that match the filter, after a preview.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
-internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk, ShopStore shop) : BulkPage(db, bulk)
+internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk, ShopStore shop, UsedAttributes attributes)
+    : BulkPage(db, bulk)
 {
     internal string Currency { get; private set; } = "";
     internal int Total { get; private set; }
@@ -23,7 +25,7 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk
     {
         Selection = selection;
         Currency = (await shop.ReadAsync(cancellationToken)).Currency;
-        Change = ReadChange(Request.Form);
+        Change = ReadChange(Request.Form, await attributes.GetAsync(cancellationToken));
         if (step is not null && Change.IsEmpty && ModelState.IsValid)
             ModelState.AddModelError("", T("Fill in what you want to change."));
         ModelState.Accept(Change.Check());
@@ -45,7 +47,7 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk
 
     protected override string DescribeResult(int count) => Counted(count, "{0} product was changed.", "{0} products were changed.");
 
-    private BulkChange ReadChange(IFormCollection form)
+    private BulkChange ReadChange(IFormCollection form, AttributeDirectory used)
     {
         InputErrors errors = new();
         var typed = new TypedPriceChange(
@@ -56,9 +58,16 @@ internal sealed class ChangeSelectedModel(AdminDbContext db, BulkOperations bulk
         );
         var price = PriceChange.Parse(typed, Currency, errors);
         ModelState.Accept(errors);
+        var action = Text("attributeAction") switch
+        {
+            "add" => AttributeAction.Add,
+            "remove" => AttributeAction.Remove,
+            _ => AttributeAction.Set,
+        };
         return new(Text("find"), Text("replace"), Text("prefix"), Text("suffix"), Text("image"))
         {
             Price = price,
+            Attribute = AttributeChange.Parse(action, Text(AttributeChange.NameField), Text(AttributeChange.ValuesField), used),
             Category = Text("category").Trim(),
             RemovesCategory = form["uncategorize"].Contains("true"),
             IsSale = form["sale"].Contains("true"),

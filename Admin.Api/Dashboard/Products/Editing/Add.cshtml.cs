@@ -6,7 +6,13 @@ namespace Admin.Api.Dashboard.Products.Editing;
 
 [Authorize(Policy = Permissions.AddProducts)]
 [RequestSizeLimit(PictureInput.MaxFormBytes)]
-internal sealed class AddModel(AdminDbContext db, ProductOperations products, PictureUploads pictures, ShopStore identity) : PageModel
+internal sealed class AddModel(
+    AdminDbContext db,
+    ProductOperations products,
+    PictureUploads pictures,
+    ShopStore identity,
+    UsedAttributes attributes
+) : PageModel
 {
     [BindProperty(Name = "")]
     public ProductForm Form { get; set; } = new();
@@ -37,7 +43,12 @@ internal sealed class AddModel(AdminDbContext db, ProductOperations products, Pi
     {
         Form.ReadTexts(Request.Form, ProductContent.Empty);
         await pictures.TakePictureAsync(this, Form);
-        var patch = Form.Check(ModelState, stored: null, await identity.ReadAsync(cancellationToken));
+        var patch = Form.Check(
+            ModelState,
+            stored: null,
+            await identity.ReadAsync(cancellationToken),
+            await attributes.GetAsync(cancellationToken)
+        );
         var likes = Form.CheckLikes(ModelState);
         if (!ModelState.IsValid)
             return Page();

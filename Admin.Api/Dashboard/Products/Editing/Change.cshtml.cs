@@ -18,6 +18,7 @@ internal sealed class ChangeModel(
     LikesOverTime likes,
     ShopLookup shop,
     ShopStore identity,
+    UsedAttributes attributes,
     IOptions<StorefrontOptions> storefront,
     TimeProvider time
 ) : PageModel
@@ -67,14 +68,21 @@ internal sealed class ChangeModel(
         if (await LoadAsync(id, cancellationToken) is { } elsewhere)
             return elsewhere;
         await ReadFormAsync();
-        var patch = Form.Check(ModelState, Product.Content, await identity.ReadAsync(cancellationToken));
+        var patch = Form.Check(
+            ModelState,
+            Product.Content,
+            await identity.ReadAsync(cancellationToken),
+            await attributes.GetAsync(cancellationToken)
+        );
         if (!ModelState.IsValid)
             return Page();
 
         // A form without the values that it showed would overwrite later changes unnoticed.
         var knowsShown = Request.Form.ContainsKey("title-was") || Form.Version == Product.Version;
         var editing = new ProductEditing(patch, Form.BecomesHidden, current =>
-            knowsShown && Form.Edit.FindConflicts(current.Content).Count == 0
+            knowsShown
+            && Form.Edit.FindConflicts(current.Content).Count == 0
+            && AttributeRules.Check(patch(current.Content).Details.Attributes) is null
         );
         var change = await Form.TrySaveAsync(this, db, () => products.UpdateAsync(this.Actor, id, editing, cancellationToken));
         if (change is null)
@@ -147,9 +155,11 @@ internal sealed class ChangeModel(
         Form.Visible ??= Form.WasVisible;
         Form.ReadShown(Request.Form, Product.Content);
         Form.ReadTexts(Request.Form, Product.Content);
-        var withdrawn = Request.Form["without"].ToString().Split(',');
+        var withdrawn = Array.ConvertAll(Request.Form["without"].ToString().Split(','), Uri.UnescapeDataString);
         foreach (var field in ProductField.Content.Where(field => withdrawn.Contains(field.Name)))
             Form.Texts[field] = Form.Shown[field];
+        foreach (var field in withdrawn.Select(AttributeField.FromName).OfType<AttributeField>())
+            Form.Attributes.Withdraw(field.Attribute);
         await pictures.TakePictureAsync(this, Form);
     }
 
@@ -162,7 +172,7 @@ internal sealed class ChangeModel(
         ConflictingChanges = await LastChanges.FindAsync(db, current.Id, conflicts, cancellationToken);
         var disputed = FormEdit.AddRelated([.. conflicts]);
         if (disputed.Length > 0 && ProductValue.FindChanged(current.Content, OwnContent).Except(disputed).Any())
-            Disputed = string.Join(',', disputed.SelectMany(value => value.Members).Select(field => field.Name));
+            Disputed = string.Join(',', disputed.SelectMany(value => value.Members).Select(field => Uri.EscapeDataString(field.Name)));
 
         // Saving again overwrites only the values that the page shows, not later ones.
         Form.Fill(current);

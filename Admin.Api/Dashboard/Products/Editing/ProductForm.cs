@@ -19,6 +19,8 @@ internal sealed class ProductForm
     /// <summary>The saved texts with which the user began.</summary>
     internal Dictionary<ContentField, string> Shown => _texts.Shown;
 
+    internal AttributeInputs Attributes { get; } = new();
+
     /// <summary>What the user has changed. <see cref="Check"/> sets it.</summary>
     internal FormEdit Edit { get; private set; } = new(ProductContent.Empty, ProductContent.Empty);
 
@@ -69,12 +71,18 @@ internal sealed class ProductForm
     }
 
     /// <summary>Fills the form of a new product.</summary>
-    internal void Fill(ProductContent content) => _texts.Fill(saved: null, content);
+    internal void Fill(ProductContent content)
+    {
+        _texts.Fill(saved: null, content);
+        Attributes.Fill(ProductAttributes.Empty, content.Details.Attributes);
+    }
 
     /// <summary>Fills the form with a saved product and the user's unsaved changes.</summary>
     internal void Fill(Product product)
     {
-        _texts.Fill(product.Content, Edit.ApplyTo(product.Content));
+        var typed = Edit.ApplyTo(product.Content);
+        _texts.Fill(product.Content, typed);
+        Attributes.Fill(product.Content.Details.Attributes, typed.Details.Attributes);
         Visible = !(BecomesHidden ?? product.IsHidden);
         WasVisible = !product.IsHidden;
         Version = product.Version;
@@ -92,6 +100,7 @@ internal sealed class ProductForm
     {
         foreach (var field in ProductField.Content)
             Texts[field] = Read(form, field, "", stored) ?? (field is DetailField ? Shown.GetValueOrDefault(field, "") : "");
+        Attributes.Read(form, stored.Details.Attributes);
     }
 
     /// <summary>The page sends one availability, and scripts can send its two flags.</summary>
@@ -107,10 +116,12 @@ internal sealed class ProductForm
 
     /// <summary>Adds the errors of the fields to <paramref name="state"/>, and returns the change, which is valid if there are none.</summary>
     /// <param name="stored">The content to change; null for a new product.</param>
-    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, ShopIdentity shop)
+    internal ProductPatch Check(ModelStateDictionary state, ProductContent? stored, ShopIdentity shop, AttributeDirectory used)
     {
         _currency = shop.Currency;
-        (Edit, var errors) = _texts.Parse(stored, shop);
+        var (edit, errors) = _texts.Parse(stored, shop);
+        Edit = edit.AddAttributes(Attributes.All, used, errors);
+        Attributes.CheckNew(state);
         _priceNotice = FindPriceNotice(stored);
         foreach (var (field, sentences) in errors)
         {

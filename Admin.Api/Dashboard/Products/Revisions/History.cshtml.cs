@@ -98,6 +98,9 @@ internal sealed class HistoryModel(AdminDbContext db, ProductOperations products
 
     private async Task<Flash> RevertAsync(RevertPlan plan, ProductContent shown, CancellationToken cancellationToken)
     {
+        if (plan.FindExcess(plan.Product) is { } fault)
+            return Flash.Warn(string.Join(' ', T("Nothing was changed."), AttributeField.Describe(fault)));
+
         var id = plan.Product.Id;
         var change = await products.RevertAsync(this.Actor, plan, shown, cancellationToken);
         if (change is not { Outcome: ProductChangeOutcome.Done, Product: { } product })

@@ -12,10 +12,12 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
     /// <param name="at">The time of the change, in ticks.</param>
     /// <param name="list">The query of the list to return to.</param>
     /// <param name="product">The ID of the product whose form replaces the list.</param>
+    /// <param name="attributes">Whether the page of attributes replaces the list.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromQuery] long at,
         [FromQuery] string? list,
         [FromQuery] int? product,
+        [FromQuery] bool? attributes,
         CancellationToken cancellationToken
     )
     {
@@ -26,6 +28,8 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
         foreach (var flash in UndoReport.CreateFlashes(this, result, time))
             TempData.Add(flash);
 
+        if (attributes == true)
+            return RedirectToPage("/Products/Arranging/Attributes");
         if (product is { } id)
             return RedirectToPage("/Products/Editing/Change", new { id, list });
         return list is null
@@ -44,7 +48,7 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
         );
 
     /// <summary>Returns the URL that undoes the changes that the user made at this time.</summary>
-    internal static string? GetAddress(IUrlHelper url, DateTime at, string? list = null, int? product = null) =>
+    internal static string? GetAddress(IUrlHelper url, DateTime at, string? list = null, int? product = null, bool? attributes = null) =>
         url.Page(
             "/Products/Revisions/UndoChange",
             new
@@ -52,6 +56,7 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
                 at = at.Ticks,
                 list,
                 product,
+                attributes,
             }
         );
 }

@@ -3,6 +3,7 @@ using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Spreadsheets;
 using Admin.Data.Shop;
 using Admin.Importing.Fields;
+using Microsoft.AspNetCore.WebUtilities;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Products.Uploading;
@@ -11,7 +12,13 @@ namespace Admin.Api.Dashboard.Products.Uploading;
 [Authorize(Policy = Permissions.ViewProducts)]
 [RequestSizeLimit(MaxFormBytes)]
 [RequestFormLimits(MultipartBodyLengthLimit = MaxFormBytes, ValueCountLimit = 10 * MaxPhotos)]
-internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, ImportOperations imports, ShopStore shop) : PageModel
+internal sealed class PhotosModel(
+    AdminDbContext db,
+    PictureUploads pictures,
+    ImportOperations imports,
+    ShopStore shop,
+    UsedAttributes usedAttributes
+) : PageModel
 {
     private const long MaxFormBytes = 256 * 1024 * 1024;
     internal const int MaxPhotos = 200;
@@ -76,6 +83,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Im
     /// <summary>Adds products with uploaded pictures and typed texts for a script, which keeps them on the page if this fails.</summary>
     /// <param name="picture">The name of the first picture of each product.</param>
     /// <param name="others">The names of its other pictures, separated by spaces. Like the lists after the titles, it can be missing.</param>
+    /// <param name="attributes">Its typed values by name, as a query string.</param>
     public async Task<IActionResult> OnPostAddAsync(
         List<string> picture,
         List<string?> others,
@@ -83,6 +91,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Im
         List<string?> price,
         List<string?> category,
         List<string?> description,
+        List<string?> attributes,
         bool hidden,
         CancellationToken cancellationToken
     )
@@ -109,6 +118,7 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Im
         }
 
         var currency = (await shop.ReadAsync(cancellationToken)).Currency;
+        var used = await usedAttributes.GetAsync(cancellationToken);
         List<ProductContent> products = [];
         List<FieldError> errors = [];
         foreach (var (index, names) in galleries.Index())
@@ -124,8 +134,13 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Im
                 [ProductField.Gallery] = string.Join('\n', addresses.Skip(1)),
             };
             var input = CheckedContent.Parse(texts, stored: null);
+            var edit = new FormEdit(ProductContent.Empty, input.Content).AddAttributes(
+                ReadAttributes(attributes.ElementAtOrDefault(index)),
+                used,
+                input.Errors
+            );
             errors.AddRange(input.Errors.Select(field => new FieldError(index, field.Key, string.Join(' ', field.Value))));
-            products.Add(input.Content);
+            products.Add(edit.Typed);
         }
 
         // A page that was opened before an upgrade reads only the members of the first error.
@@ -183,6 +198,11 @@ internal sealed class PhotosModel(AdminDbContext db, PictureUploads pictures, Im
     }
 
     private static bool IsPictureName(string name) => PictureName.FromFile(PictureName.LargeFile(name)) is not null;
+
+    private static IEnumerable<TypedAttribute> ReadAttributes(string? query) =>
+        from attribute in QueryHelpers.ParseQuery(query)
+        from text in attribute.Value
+        select new TypedAttribute(AttributeField.Prefix + attribute.Key, attribute.Key, text ?? "");
 
     /// <summary>A draft can name pictures that were deleted as unused meanwhile.</summary>
     private async Task<List<string>> FindMissingAsync(List<string> names, CancellationToken cancellationToken)
