@@ -4,7 +4,8 @@ using ProductPlatform.Catalogue;
 
 namespace Main.Api.Catalogue;
 
-internal sealed record Item(int Id, ProductContent Content, int Likes)
+/// <param name="Content">Can lack the attributes.</param>
+internal sealed record Item(int Id, ProductContent Content, int Likes, IEnumerable<ProductAttribute> Attributes)
 {
     /// <inheritdoc cref="Product.PublishedAt"/>
     internal DateTime? PublishedAt { get; init; }
@@ -23,10 +24,9 @@ internal sealed record Item(int Id, ProductContent Content, int Likes)
     internal bool IsSoldOut => Content.Display.SoldOut;
 
     /// <summary>Returns the attributes in the shop's order.</summary>
-    internal List<ProductAttribute> ArrangeAttributes(ShopIdentity shop) =>
-        Details.Attributes.IsEmpty ? [] : shop.ArrangeAttributes(Details.Attributes, attribute => attribute.Name);
+    internal List<ProductAttribute> ArrangeAttributes(ShopIdentity shop) => shop.ArrangeAttributes(Attributes, attribute => attribute.Name);
 
-    private static Item From(Product product) => new(product.Id, product.Content, product.Likes);
+    internal static Item From(Product product) => new(product.Id, product.Content, product.Likes, product.Content.Details.Attributes);
 
     /// <summary>Reads the products with these IDs from the database, in the order of the IDs. Deleted products are omitted.</summary>
     internal static async Task<IReadOnlyList<Item>> ReadAsync(

@@ -65,7 +65,7 @@ internal static class ProductFeed
 
     private static XElement CreateItem(Product product, ShopIdentity shop, HttpRequest request)
     {
-        var item = new Item(product.Id, product.Content, product.Likes);
+        var item = Item.From(product);
         var link = AbsoluteUrl.Create(request, item.Address);
         var picture = FindPicture(item, link);
         return new XElement(

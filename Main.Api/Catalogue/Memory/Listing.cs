@@ -37,6 +37,10 @@ internal readonly record struct Listing : IComparable<Listing>
 
     public int CompareTo(Listing other) => Id.CompareTo(other.Id);
 
+    /// <summary>Groups the values only when they are enumerated, because most pages don't show them.</summary>
+    internal IEnumerable<ProductAttribute> ListAttributes() =>
+        Attributes.GroupBy(value => value.Name, value => value.Text, (name, values) => new ProductAttribute(name, [.. values]));
+
     /// <summary>Whether every filter treats both alike.</summary>
     internal bool IsFilteredLike(Listing other) =>
         (Price, IsSoldOut, IsAvailable, Category) == (other.Price, other.IsSoldOut, other.IsAvailable, other.Category)

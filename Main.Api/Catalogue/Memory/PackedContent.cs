@@ -18,7 +18,15 @@ internal static class PackedContent
         Converters = { new GalleryConverter() },
     };
 
-    internal static byte[] Pack(ProductContent content) => JsonSerializer.SerializeToUtf8Bytes(content, Options);
+    /// <summary>Leaves out the attributes. <see cref="Listing.Attributes"/> has them in far less memory.</summary>
+    internal static byte[] Pack(ProductContent content) =>
+        JsonSerializer.SerializeToUtf8Bytes(
+            content with
+            {
+                Details = content.Details with { Attributes = ProductAttributes.Empty },
+            },
+            Options
+        );
 
     internal static ProductContent Unpack(byte[] packed) => JsonSerializer.Deserialize<ProductContent>(packed, Options)!;
 
