@@ -37,10 +37,12 @@ public sealed record AttributeRename(string Name, string? Value, IReadOnlyList<s
         if (attributes.Find(Name) is not { } old)
             return attributes;
         if (Value is not null)
+        {
             return attributes.With(
                 old.Name,
                 old.Values.SelectMany(value => Category.GetKey(value) == Category.GetKey(Value) ? Replacements : [value])
             );
+        }
 
         var others = attributes.With(Name);
         return NewName is { } name ? others.With(name, [.. others.GetValues(name), .. old.Values]) : others;

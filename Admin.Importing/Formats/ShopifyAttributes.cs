@@ -31,7 +31,9 @@ internal static partial class ShopifyAttributes
             Option.Match(heading) is { Success: true } option
             && table.FindColumn(new Vocabulary($"{option.Groups["option"]} name")) is { } names
         )
+        {
             return plain with { NameColumn = names, EmptyText = NoOption };
+        }
 
         return Metafield.Match(heading) is { Success: true } metafield ? DescribeMetafield(table, plain.Index, metafield) : plain;
     }

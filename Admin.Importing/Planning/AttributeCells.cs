@@ -83,7 +83,9 @@ internal sealed class AttributeCells(ColumnMap map, KnownProducts known)
             && string.Join('\n', current.Values) is var text
             && (Repeats(written, text) || hasLostLetters(written, text))
         )
+        {
             return null;
+        }
 
         if (written.Failure is { } failure)
             notes.Add(failure);

@@ -52,7 +52,10 @@ internal sealed record ListView(SiteModel List, IReadOnlyList<SavedFilter> Saved
         foreach (
             var argument in query[AttributeFilter.Argument].Where(text => !string.IsNullOrWhiteSpace(text)).Order(StringComparer.Ordinal)
         )
+        {
             filter.Add(AttributeFilter.Argument, argument!);
+        }
+
         return filter.ToQueryString().Value ?? "";
     }
 }

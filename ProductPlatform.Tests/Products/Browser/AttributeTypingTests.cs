@@ -51,7 +51,7 @@ public sealed class AttributeTypingTests(BrowserFixture dashboard) : IClassFixtu
         await Expect(tab.Page.Locator("[data-photo-progress]")).ToContainTextAsync("1 of 1");
         await tab.AssertAccessibleAsync();
 
-        await tab.Page.ReloadAsync();
+        await tab.Page.ReloadWhenLoadedAsync();
         await tab.Button("Publish").ClickAsync();
         await Expect(tab.Message).ToContainTextAsync("1 product was added.");
         Assert.Equal(ProductAttributes.Empty.With(_word, "Teak").With("Period", "1960s"), await ReadAsync($"{_word} bed"));

@@ -70,7 +70,9 @@ internal sealed class RenameAttributeModel(AdminDbContext db, AttributeOperation
             used.Find(name ?? "") is not { } attribute
             || (isAboutValue ? attribute.FindValue(value ?? "") : attribute.Name) is not { } subject
         )
+        {
             return null;
+        }
 
         Name = attribute.Name.Text;
         Value = isAboutValue ? subject.Text : null;
