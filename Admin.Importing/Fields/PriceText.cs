@@ -8,9 +8,6 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
 {
     private const int MaxLength = 50;
 
-    /// <summary>What keyboards make of the Swiss separator of thousands.</summary>
-    private const string Apostrophes = "'’‘`´′";
-
     private static readonly PriceText None = new(null, null);
 
     /// <summary>The symbol, code or name of the currency in the text; null if it has none.</summary>
@@ -49,7 +46,7 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
             return None;
 
         var number = CentsAfterCode.Match(text) is { Success: true } cents ? cents.Groups[1].Value : parts.Groups["number"].Value;
-        return new PriceText(Read(number, '.'), Read(number, ',')) { Currency = currency };
+        return new PriceText(WrittenNumber.Read(number, '.'), WrittenNumber.Read(number, ',')) { Currency = currency };
     }
 
     /// <summary>Writes a price so that it has the same value in every language: no groups, and never three decimal places.</summary>
@@ -69,32 +66,15 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
     internal static string ToAsciiDigits(string text) =>
         Ascii.IsValid(text) ? text : string.Concat(text.Select(sign => char.IsDigit(sign) ? ToAscii(sign) : sign));
 
-    /// <summary>Japanese and Arabic keyboards have digits and separators of their own. Shift JIS has a backslash for the yen.</summary>
-    private static char ToAscii(char sign) =>
-        sign switch
-        {
-            '\\' => '¥',
-            '．' or '٫' => '.',
-            '，' or '٬' or '،' or '⹁' => ',',
-            _ => char.IsDigit(sign) ? (char)('0' + CharUnicodeInfo.GetDecimalDigitValue(sign)) : sign,
-        };
-
-    private static decimal? Read(string number, char separator)
-    {
-        var parts = number.Split(separator, 2);
-        var fraction = parts.ElementAtOrDefault(1) ?? "";
-        if (!WholeNumber.IsMatch(parts[0]) || !fraction.All(char.IsAsciiDigit))
-            return null;
-
-        return NumberRule.Parse($"{string.Concat(parts[0].Where(char.IsAsciiDigit))}.{fraction}");
-    }
+    /// <summary>Shift JIS has a backslash for the yen.</summary>
+    private static char ToAscii(char sign) => sign == '\\' ? '¥' : WrittenNumber.ToAscii(sign);
 
     [GeneratedRegex(@"^[0-9]{1,12}([.,][0-9]{1,2})?\z", RegexOptions.ExplicitCapture, 5000)]
     private static partial Regex Plain { get; }
 
     /// <summary>A number with a currency before or after it. Any dash can replace the cents, as in "19,–", "1’250.—" and "120:-".</summary>
     [GeneratedRegex(
-        $$"""^(?<before>[^0-9]*(\p{Sc}|[\p{L}\p{M}\p{Cs}/]\.?))?\s*(?<number>[0-9.,{{Apostrophes}}\s]*[0-9][.,]?)(((?<=[.,])\s?|:)[\p{Pd}−=]{1,2})?\s*(?<after>[^0-9]*)$""",
+        $$"""^(?<before>[^0-9]*(\p{Sc}|[\p{L}\p{M}\p{Cs}/]\.?))?\s*(?<number>[0-9.,{{WrittenNumber.Apostrophes}}\s]*[0-9][.,]?)(((?<=[.,])\s?|:)[\p{Pd}−=]{1,2})?\s*(?<after>[^0-9]*)$""",
         RegexOptions.None,
         5000
     )]
@@ -103,8 +83,4 @@ public sealed partial record PriceText(decimal? WithPoint, decimal? WithComma)
     /// <summary>A code is no abbreviation, so the point in "EUR.99" is a decimal one. That in "Rs.99" isn't.</summary>
     [GeneratedRegex(@"^\s*(?:[A-Z]{3}|(?i:eur|usd|gbp|chf|euros?|dollars?))(\.[0-9]{1,2})\s*$", RegexOptions.None, 5000)]
     private static partial Regex CentsAfterCode { get; }
-
-    /// <summary>Digits without groups, or with one kind of separator. In India, all groups but the last have two digits.</summary>
-    [GeneratedRegex($$"""^(?:[0-9]*|[1-9][0-9]{0,2}([.,{{Apostrophes}}\s])(?:[0-9]{2,3}\1)*[0-9]{3})$""", RegexOptions.None, 5000)]
-    private static partial Regex WholeNumber { get; }
 }

@@ -43,13 +43,24 @@ internal sealed class ProductFilter(AttributeFilter attributes, decimal? minPric
 
     internal static ProductFilter Parse(string? text) => Parse(new QueryCollection(QueryHelpers.ParseQuery(text)));
 
-    internal static ProductFilter Parse(IQueryCollection query) =>
+    /// <summary>Reads the address of a page.</summary>
+    /// <param name="currencyDecimals">Matters only for prices that a visitor has typed. The links of the shop don't need it.</param>
+    internal static ProductFilter Parse(IQueryCollection query, int currencyDecimals = 2) =>
         OccursIn(query)
-            ? Parse(query[AttributeFilter.Argument], query[MinPriceArgument], query[MaxPriceArgument], query[AvailableArgument])
+            ? Parse(query[AttributeFilter.Argument], query[MinPriceArgument], query[MaxPriceArgument], query[AvailableArgument], text =>
+                PriceLimit.Parse(text, currencyDecimals)
+            )
             : None;
 
     /// <summary>Ignores blank arguments, which a form sends for its empty fields. Invalid ones are left out, and are in <see cref="Errors"/>.</summary>
-    internal static ProductFilter Parse(IReadOnlyList<string?> attribute, string? min, string? max, string? available)
+    /// <param name="readPrice">Null for prices as programs write them.</param>
+    internal static ProductFilter Parse(
+        IReadOnlyList<string?> attribute,
+        string? min,
+        string? max,
+        string? available,
+        Func<string, decimal?>? readPrice = null
+    )
     {
         Dictionary<string, string[]> errors = [];
         var chosen = AttributeFilter.Parse(attribute);
@@ -70,17 +81,15 @@ internal sealed class ProductFilter(AttributeFilter attributes, decimal? minPric
 
         decimal? ParsePrice(string name, string? text)
         {
-            if (NumberRule.Parse(text?.Trim()) is { } price && Prices.IsValid(price))
+            if (string.IsNullOrWhiteSpace(text))
+                return null;
+            if ((readPrice ?? NumberRule.Parse)(text.Trim()) is { } price && Prices.IsValid(price))
                 return price;
 
-            if (!string.IsNullOrWhiteSpace(text))
-                errors[name] = [PriceRule];
+            errors[name] = [PriceRule];
             return null;
         }
     }
-
-    /// <summary>Returns a price as URLs and number fields have it.</summary>
-    internal static string? Format(decimal? price) => price?.ToString("0.####", CultureInfo.InvariantCulture);
 
     internal ProductFilter WithoutValue(string name, string value) =>
         new(attributes.Without(name, value), minPrice, maxPrice, onlyAvailable);
@@ -93,9 +102,9 @@ internal sealed class ProductFilter(AttributeFilter attributes, decimal? minPric
     {
         foreach (var argument in attributes.ToArguments())
             yield return new(AttributeFilter.Argument, argument);
-        if (Format(minPrice) is { } min)
+        if (PriceLimit.Format(minPrice) is { } min)
             yield return new(MinPriceArgument, min);
-        if (Format(maxPrice) is { } max)
+        if (PriceLimit.Format(maxPrice) is { } max)
             yield return new(MaxPriceArgument, max);
         if (onlyAvailable)
             yield return new(AvailableArgument, "true");

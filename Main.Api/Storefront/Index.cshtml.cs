@@ -6,7 +6,14 @@ using ProductPlatform.Search;
 namespace Main.Api.Storefront;
 
 [SharedList]
-internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager, Hearts hearts, RenamedCategories renamed) : ListPage
+internal sealed class IndexModel(
+    CatalogueReader catalogue,
+    CataloguePager pager,
+    Hearts hearts,
+    RenamedCategories renamed,
+    CurrentShop shop,
+    RequestVersion version
+) : ListPage
 {
     /// <summary>Null if there is nothing to narrow.</summary>
     internal FilterForm? Form { get; private set; }
@@ -35,8 +42,8 @@ internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        var filter = ProductFilter.Parse(Request.Query);
         var state = await catalogue.GetWithIndexesAsync(HttpContext);
+        var filter = ProductFilter.Parse(Request.Query, Currencies.GetDecimals((await shop.GetAsync(version)).Identity.Currency));
         Snapshot = state.Snapshot;
         if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
             return this.RedirectWithCampaign(CatalogueQuery.From(q, newName, sort, page, filter).GetUrl());

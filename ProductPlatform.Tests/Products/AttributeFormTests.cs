@@ -79,7 +79,7 @@ public sealed class AttributeFormTests(CatalogueFixture catalogue) : IClassFixtu
         await AddAsync("Bed", "801", "Oak");
         await AddAsync("Lamp", "50", "Brass");
         var shelf = await AddAsync("Shelf", "300", "Oak", "reserved");
-        var filter = $"?attribute={_word}:teak&attribute={_word}:Oak&minPrice=50&maxPrice=800&available=true";
+        var filter = $"?attribute={_word}:teak&attribute={_word}:Oak&minPrice=49,50&maxPrice=800&available=true";
 
         var page = await Staff.ReadAsync("/admin/products" + filter);
 

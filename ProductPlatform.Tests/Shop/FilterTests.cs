@@ -55,7 +55,7 @@ public sealed class FilterTests(FilterTests.Dealer dealer) : IClassFixture<Filte
             """.ReplaceLineEndings(""),
             filters.ToJsonString()
         );
-        foreach (var argument in (string[])["attribute=Teak", "attribute=:Teak", "minPrice=1,5", "maxPrice=-1", "available=yes"])
+        foreach (var argument in (string[])["attribute=Teak", "attribute=:Teak", "minPrice=cheap", "maxPrice=-1", "available=yes"])
         {
             foreach (var route in (string[])["products", "filters"])
             {

@@ -10,11 +10,14 @@ internal sealed class FactFilter(IQueryCollection query)
     internal const string MaxPriceName = "maxPrice";
     internal const string AvailableName = "available";
 
+    /// <summary>Keeps the form from sending a price that is no number.</summary>
+    internal const string PricePattern = @"\s*(\d+([.,]\d*)?|[1-9]\d{0,2}([.,'’\s])(\d{3}\3)*\d{3}((?!\3)[.,]\d*)?)\s*";
+
     internal AttributeFilter Attributes { get; } =
         AttributeFilter.Parse(query[AttributeFilter.Argument]) ?? throw new InvalidFilterException(AttributeFilter.Argument);
 
-    internal decimal? MinPrice { get; } = query.Value(MinPriceName, NumberRule.Parse);
-    internal decimal? MaxPrice { get; } = query.Value(MaxPriceName, NumberRule.Parse);
+    internal decimal? MinPrice { get; } = query.Value(MinPriceName, ParsePrice);
+    internal decimal? MaxPrice { get; } = query.Value(MaxPriceName, ParsePrice);
 
     /// <summary>Whether sold-out and reserved products are left out.</summary>
     internal bool IsAvailable { get; } = query.Choice(AvailableName, ["true", "false"]) == "true";
@@ -52,4 +55,6 @@ internal sealed class FactFilter(IQueryCollection query)
         string Replace(string argument, params IEnumerable<string?> values) =>
             request.With([(PageLinks.Key, null), (argument, null), .. values.Select(value => (argument, value))]);
     }
+
+    private static decimal? ParsePrice(string text) => PriceText.Parse(text.Trim()).GetValue(PriceMarks.UserSeparator);
 }

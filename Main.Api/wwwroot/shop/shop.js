@@ -37,9 +37,12 @@ addEventListener('pageshow', event => {
 
 // These menus close like those of the browser.
 for (const menu of document.querySelectorAll('.filter, .sort, .page-menu')) {
-  document.addEventListener('click', event => {
-    if (!menu.contains(event.target)) menu.open = false;
-  });
+  for (const type of ['click', 'focusin']) {
+    document.addEventListener(type, event => {
+      // A click on the text of a menu gives the focus to an element around it.
+      if (!menu.contains(event.target) && (type === 'click' || !event.target.contains(menu))) menu.open = false;
+    });
+  }
   menu.addEventListener('keydown', event => {
     if (event.key !== 'Escape') return;
     menu.open = false;

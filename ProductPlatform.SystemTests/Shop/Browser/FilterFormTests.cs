@@ -22,7 +22,7 @@ public sealed class FilterFormTests(StorefrontFixture shop) : IClassFixture<Stor
         await tab.Field("Teak (30)").PressAsync("Space");
         await tab.Button("Show more").ClickAsync();
         await Expect(tab.Page.Locator("[value^='Designer:']")).ToHaveCountAsync(15);
-        await tab.Field("Up to").FillAsync("5500");
+        await tab.Field("Up to").FillAsync("5.500");
         await tab.Field("Up to").PressAsync("Enter");
         await Expect(count).ToHaveTextAsync("27 products, page 1 of 2");
 
@@ -63,6 +63,11 @@ public sealed class FilterFormTests(StorefrontFixture shop) : IClassFixture<Stor
         await tab.AssertAccessibleAsync();
         await tab.AssertFitsAsync();
         await tab.Page.Keyboard.PressAsync("Escape");
+        await Expect(tab.Page.Locator(".filter form")).ToBeHiddenAsync();
+
+        // The form doesn't stay in front of what has the focus.
+        await tab.Page.Locator(".filter summary").PressAsync("Enter");
+        await tab.Page.Locator(".filter .apply button").PressAsync("Tab");
         await Expect(tab.Page.Locator(".filter form")).ToBeHiddenAsync();
 
         await tab.Page.Locator(".products h2").First.GetByRole(AriaRole.Link).ClickAsync();
