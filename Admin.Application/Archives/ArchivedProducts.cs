@@ -76,7 +76,7 @@ internal static class ArchivedProducts
             from cell in row.Cells
             let field = fields.GetValueOrDefault(cell.Column)
             where field is not null
-            select new ProductAttribute(field.Attribute, Csv.Unescape(cell.Text).Split('\r', '\n'))
+            select new ProductAttribute(field.Attribute, AttributeTexts.SplitCell(Csv.Unescape(cell.Text)))
         );
         if (AttributeRules.Check(attributes) is { } fault)
         {

@@ -9,8 +9,8 @@ public sealed record AttributeColumn(int Index, AttributeField Field)
     /// <summary>Whether the preview offers the column. It is still imported only on request.</summary>
     public bool IsOffered { get; init; }
 
-    /// <summary>Separates the values within a line.</summary>
-    public char? Separator { get; init; }
+    /// <summary>Separates the values within a line. Semicolons work as in the product form.</summary>
+    public char? Separator { get; init; } = AttributeTexts.Separator;
 
     /// <summary>The column in which the row of each product names the attribute.</summary>
     public int? NameColumn { get; init; }

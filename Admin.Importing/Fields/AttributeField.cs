@@ -3,7 +3,7 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Fields;
 
-/// <summary>One attribute, with a value in each line. Fields whose names are equal as categories are count as equal.</summary>
+/// <summary>One attribute, whose values are one text. Fields whose names are equal as categories are count as equal.</summary>
 public sealed class AttributeField(string attribute) : ContentField
 {
     /// <summary>Begins the heading in an export.</summary>
@@ -38,12 +38,12 @@ public sealed class AttributeField(string attribute) : ContentField
             _ => T("The attributes of a product can have up to {0} characters together.", Numbers.Format(AttributeRules.MaxLength)),
         };
 
-    public override string Format(ProductContent content) => string.Join('\n', content.Details.Attributes.GetValues(attribute));
+    public override string Format(ProductContent content) => AttributeTexts.Join(content.Details.Attributes.GetValues(attribute));
 
     /// <summary>Checks only this attribute. The limits of all together need <see cref="AttributeRules"/>.</summary>
     public override ProductContent Parse(string text, ProductContent content, string label, List<string> errors)
     {
-        var attributes = content.Details.Attributes.With(attribute, text.Split('\r', '\n'));
+        var attributes = content.Details.Attributes.With(attribute, AttributeTexts.SplitCell(text));
         if (attributes.Find(attribute) is { } typed && AttributeRules.Check(typed) is { } fault)
             errors.Add(T("{0}: {1}", label, Describe(fault)));
         return ProductMembers.Attributes.Write(content, attributes);

@@ -13,7 +13,7 @@ public sealed record TypedAttribute(string Input, string Name, string Text, stri
 /// </summary>
 public static class AttributeTexts
 {
-    private const char Separator = ';';
+    public const char Separator = ';';
 
     public static string Join(IEnumerable<string> values) =>
         string.Join("; ", values.Select(value => value.Replace(";", ";;", StringComparison.Ordinal)));
@@ -33,6 +33,9 @@ public static class AttributeTexts
 
         return [.. values.Select(value => UnicodeText.Trim(value.ToString())).Where(value => value.Length > 0)];
     }
+
+    /// <summary>Reads the cell of a spreadsheet, where a line break also ends a value.</summary>
+    public static List<string> SplitCell(string text) => [.. text.Split('\r', '\n').SelectMany(Split)];
 
     /// <summary>Gives a name and its values the spellings that the shop uses.</summary>
     /// <param name="corrected">The values that the user has seen. Another spelling of one of them is a correction, and stays.</param>

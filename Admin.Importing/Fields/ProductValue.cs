@@ -52,8 +52,6 @@ public class ProductValue(ProductPart part, params ContentField[] members)
 
     private sealed class AttributeValue(string name) : ProductValue(ProductMembers.Attributes.GetPart(name), new AttributeField(name))
     {
-        public override string Format(ProductContent content) => AttributeTexts.Join(content.Details.Attributes.GetValues(Field.Label));
-
         public override bool Equals(object? obj) => obj is AttributeValue other && Field.Equals(other.Field);
 
         public override int GetHashCode() => Field.GetHashCode();

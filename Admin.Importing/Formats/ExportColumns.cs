@@ -46,7 +46,7 @@ public sealed class ExportColumns(IReadOnlyList<ProductField> fields, IReadOnlyL
         foreach (var (name, values) in cells.Length == 0 ? ProductAttributes.Empty : product.Content.Details.Attributes)
         {
             if (_places.TryGetValue(Category.GetKey(name), out var place))
-                cells[place] = string.Join('\n', values);
+                cells[place] = AttributeTexts.Join(values);
         }
 
         return cells;

@@ -94,8 +94,8 @@ public abstract class ImportFormat(TableLocation table, ImportSettings settings)
             ? new AttributeColumn(column, field) { IsOffered = true }
             : new AttributeColumn(column, new AttributeField(heading.ReplaceLineEndings(" ").TrimEnd(':').TrimEnd()));
 
-    /// <summary>Returns the values of an attribute that one line lists.</summary>
-    public virtual IEnumerable<string> SplitValues(string line, char separator) => line.Split(separator);
+    /// <summary>Returns the values of an attribute that one line lists with commas.</summary>
+    public virtual IEnumerable<string> SplitValues(string line) => line.Split(',');
 
     /// <summary>Whether a product without a SKU gets its handle as one. A key that a database has generated means nothing to visitors.</summary>
     public virtual bool HasReadableHandles(int column) => true;

@@ -32,7 +32,7 @@ internal static partial class ShopifyAttributes
             && table.FindColumn(new Vocabulary($"{option.Groups["option"]} name")) is { } names
         )
         {
-            return plain with { NameColumn = names, EmptyText = NoOption };
+            return plain with { NameColumn = names, EmptyText = NoOption, Separator = null };
         }
 
         return Metafield.Match(heading) is { Success: true } metafield ? DescribeMetafield(table, plain.Index, metafield) : plain;

@@ -70,7 +70,7 @@ internal sealed partial class WooCommerceFormat(TableLocation table, ImportSetti
     public override AttributeColumn DescribeAttribute(int column, string heading) =>
         _attributes.Describe(base.DescribeAttribute(column, heading));
 
-    public override IEnumerable<string> SplitValues(string line, char separator) => SplitList(line);
+    public override IEnumerable<string> SplitValues(string line) => SplitList(line);
 
     public override bool IsVariant(SheetRow row) =>
         row[_typeColumn].IsEmpty ? !row[_parentColumn].IsEmpty : row[_typeColumn].Text.StartsWith("variation", StringComparison.Ordinal);

@@ -10,9 +10,9 @@ namespace Admin.Importing.Planning;
 /// <param name="Attribute">Can exceed the limits.</param>
 internal sealed record RowAttribute(string Heading, ProductAttribute Attribute)
 {
-    internal string Text => string.Join('\n', Attribute.Values);
+    internal string Text => AttributeTexts.Join(Attribute.Values);
 
-    /// <summary>The cell as it is written, if it has all values and a line for each.</summary>
+    /// <summary>The cell as it is written, if it has all values in the form of an export.</summary>
     internal string? Cell { get; init; }
 
     /// <summary>The error of a formula in one of its cells.</summary>
@@ -70,7 +70,7 @@ internal sealed class AttributeCells(ColumnMap map, KnownProducts known)
 
     private static string Describe(string heading, AttributeFault fault) => T("{0}: {1}", heading, AttributeField.Describe(fault));
 
-    /// <summary>Returns null if the product keeps what it has.</summary>
+    /// <summary>Returns null if the product keeps what it has. Only an export can correct the spelling of its values.</summary>
     private ProductAttribute? Accept(
         RowAttribute written,
         ProductAttribute? current,
@@ -80,7 +80,7 @@ internal sealed class AttributeCells(ColumnMap map, KnownProducts known)
     {
         if (
             current is not null
-            && string.Join('\n', current.Values) is var text
+            && AttributeTexts.Join(current.Values) is var text
             && (Repeats(written, text) || hasLostLetters(written, text))
         )
         {
@@ -92,7 +92,7 @@ internal sealed class AttributeCells(ColumnMap map, KnownProducts known)
         else if (AttributeRules.Check(written.Attribute) is { } fault)
             notes.Errors.Add(Describe(written.Heading, fault));
         else
-            return written.Attribute;
+            return known.Attributes.Respell(written.Attribute, map.Format.EmptyCellsRemove ? current?.Values ?? [] : []);
         return null;
     }
 
@@ -123,15 +123,18 @@ internal sealed class AttributeCells(ColumnMap map, KnownProducts known)
             var input = map.Read(cell, column.Field);
             yield return new RowAttribute(input.Heading, new ProductAttribute(name, Split(input.Text, column)))
             {
-                Cell = column.Separator is null ? cell.Text : null,
+                Cell = column.Separator == AttributeTexts.Separator ? cell.Text : null,
                 Failure = CellValue.FindFailedFormula(input),
             };
         }
     }
 
-    private string[] Split(string text, AttributeColumn column)
-    {
-        var lines = text == column.EmptyText ? [] : text.Split('\r', '\n');
-        return column.Separator is { } separator ? [.. lines.SelectMany(line => map.Format.SplitValues(line, separator))] : lines;
-    }
+    private string[] Split(string text, AttributeColumn column) =>
+        column.Separator switch
+        {
+            _ when text == column.EmptyText => [],
+            null => text.Split('\r', '\n'),
+            AttributeTexts.Separator => [.. AttributeTexts.SplitCell(text)],
+            _ => [.. text.Split('\r', '\n').SelectMany(map.Format.SplitValues)],
+        };
 }

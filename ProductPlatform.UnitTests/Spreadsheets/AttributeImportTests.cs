@@ -70,10 +70,10 @@ public sealed class AttributeImportTests
 
     [Theory]
     [InlineData("unused", "")]
-    [InlineData("attribute", "Material=Teak, Brass/Oak")]
-    [InlineData("attributeList", "Material=Teak/Brass/Oak")]
+    [InlineData("attribute", "Material=Teak, Brass/Oak/Ash")]
+    [InlineData("attributeList", "Material=Teak/Brass/Oak; Ash")]
     public void A_plain_column_is_split_at_commas_only_on_request(string destination, string expected) =>
-        Assert.Equal([expected], Describe(Plan("Title|Material:\nDesk|\"Teak, Brass\nOak\"", Choices(("meaning-1", destination)))));
+        Assert.Equal([expected], Describe(Plan("Title|Material:\nDesk|\"Teak, Brass\nOak; Ash\"", Choices(("meaning-1", destination)))));
 
     [Fact]
     public void The_heading_of_an_export_is_only_offered_in_the_file_of_another_program()
@@ -102,6 +102,9 @@ public sealed class AttributeImportTests
     [InlineData("title|sku|attribute:Material\nDesk|D|#N/A", "Material=Teak Period=Jūgendstil")]
     [InlineData("title|sku|attribute:Period\nDesk|D|J?gendstil", "Material=Teak Period=Jūgendstil")]
     [InlineData("Name|SKU|material\nStool|S|Oak", "Material=Oak")]
+    [InlineData("Name|SKU|material\nStool|S|teak", "Material=Teak")]
+    [InlineData("Name|SKU|Material\nDesk|D|teak; Oak", "Material=Teak/Oak Period=Jūgendstil")]
+    [InlineData("title|sku|attribute:Material\nDesk|D|TEAK; Rattan;Brass;; oiled", "Material=TEAK/Rattan/Brass; oiled Period=Jūgendstil")]
     public async Task A_row_changes_only_its_names_and_keeps_their_spelling(string table, string expected)
     {
         var stored = ProductAttributes.Empty.With("Material", "Teak").With("Period", "Jūgendstil");
