@@ -235,7 +235,10 @@ public abstract class ProductFields
     {
         var supplied = AttributesAttribute.Read(members);
         return KeepsOtherAttributes && members is not null
-            ? ProductAttributes.From([.. stored.ExceptBy(members.Keys.Select(GetKey), attribute => GetKey(attribute.Name)), .. supplied])
+            ? ProductAttributes.From([
+                .. stored.ExceptBy(members.Keys.Select(GetKey), attribute => GetKey(attribute.Name)),
+                .. supplied.Select(attribute => attribute with { Name = stored.Find(attribute.Name)?.Name ?? attribute.Name }),
+            ])
             : supplied;
 
         static string GetKey(string name) => ProductPlatform.Catalogue.Category.GetKey(UnicodeText.Trim(name));

@@ -26,7 +26,7 @@ public sealed class AttributeApiTests(VersionedApiFixture apis) : IClassFixture<
             """{"attributes":{"period":null,"Maker":["Wegner"]}}""",
             """{"Maker":["Wegner"],"Material":["Teak","Brass"]}"""
         );
-        await AssertSavedAsync(200, "PATCH", """{"attributes":{"Material":["Oak"]}}""", """{"Maker":["Wegner"],"Material":["Oak"]}""");
+        await AssertSavedAsync(200, "PATCH", """{"attributes":{"material":["Oak"]}}""", """{"Maker":["Wegner"],"Material":["Oak"]}""");
         await AssertSavedAsync(200, "PUT", """{"title":"Table","attributes":{"Legs":["4"]}}""", """{"Legs":["4"]}""");
         await AssertSavedAsync(200, "PATCH", """{"attributes":null}""", "{}");
 
