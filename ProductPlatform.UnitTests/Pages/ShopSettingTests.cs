@@ -18,7 +18,10 @@ public sealed class ShopSettingTests
         var members = typeof(ShopIdentity).GetProperties().Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name));
 
         Assert.Equal(members.Order(StringComparer.Ordinal), ShopRules.All.Select(rule => rule.Name).Order(StringComparer.Ordinal));
-        Assert.Equal([ShopRules.CategoryOrder, ShopRules.Attributes, ShopRules.PageOrder], ShopRules.All.Except(ShopSetting.All.Select(setting => setting.Rule)));
+        Assert.Equal(
+            [ShopRules.CategoryOrder, ShopRules.Attributes, ShopRules.PageOrder],
+            ShopRules.All.Except(ShopSetting.All.Select(setting => setting.Rule))
+        );
     }
 
     [Theory]
