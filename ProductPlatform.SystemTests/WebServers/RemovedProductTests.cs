@@ -22,8 +22,24 @@ public sealed class RemovedProductTests(VersionedApiFixture apis) : IClassFixtur
     [InlineData(FrontServer.Varnish)]
     public async Task A_hidden_and_a_deleted_product_are_gone_from_every_shared_route_after_three_seconds(string kind)
     {
-        var hidden = await apis.CreateAsync(new { title = $"Hidden {_word}", category = _word });
-        var deleted = await apis.CreateAsync(new { title = $"Deleted {_word}", category = _word });
+        // A value that repeats is among the filters.
+        var attributes = new Dictionary<string, string[]> { ["Maker"] = [_word] };
+        var hidden = await apis.CreateAsync(
+            new
+            {
+                title = $"Hidden {_word}",
+                category = _word,
+                attributes,
+            }
+        );
+        var deleted = await apis.CreateAsync(
+            new
+            {
+                title = $"Deleted {_word}",
+                category = _word,
+                attributes,
+            }
+        );
         await apis.WaitForShopAsync();
         await using var app = MainApp.Start(
             apis.Scenario.MainDatabase,
