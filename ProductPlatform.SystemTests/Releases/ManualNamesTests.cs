@@ -129,7 +129,8 @@ public sealed partial class ManualNamesTests
     [GeneratedRegex(@"`(?<code>[^`\n]+)`|^ {4,}(?<code>[^`\n]+)$", RegexOptions.Multiline, RegexTimeout)]
     private static partial Regex Code();
 
-    [GeneratedRegex(@"(?<![\w:/.])[A-Z][a-z][A-Za-z]*((:|__)[A-Z][A-Za-z]+)+|^:[A-Z][A-Za-z]+", RegexOptions.None, RegexTimeout)]
+    /// <summary>A filter such as <c>attribute=Material:Teak</c> has the form of a setting, but is none.</summary>
+    [GeneratedRegex(@"(?<![\w:/.]|attribute=)[A-Z][a-z][A-Za-z]*((:|__)[A-Z][A-Za-z]+)+|^:[A-Z][A-Za-z]+", RegexOptions.None, RegexTimeout)]
     private static partial Regex Setting();
 
     [GeneratedRegex(
