@@ -6,6 +6,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.AppHost;
 
 /// <summary>Tests <c>./run --production</c> with generated passwords.</summary>
+[Trait("Category", "Programs")]
 public sealed partial class ProductionRunTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-").FullName;

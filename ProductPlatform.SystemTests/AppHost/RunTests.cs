@@ -5,6 +5,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.AppHost;
 
 /// <summary>Tests <c>./run</c> from its start to the exit of its last process.</summary>
+[Trait("Category", "Programs")]
 public sealed class RunTests
 {
     private static string[] Ports => [$"--Ports:AdminApi={Free}", $"--Ports:MainApi={Free}", $"--Ports:Dashboard={Free}"];

@@ -7,6 +7,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.AppHost;
 
 /// <summary>Tests the operator commands of <c>./run</c>.</summary>
+[Trait("Category", "Programs")]
 public sealed class WorkerCommandTests : IDisposable
 {
     private const string Password = "Quite-another-1-word";

@@ -3,6 +3,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Tests that backups have the databases that a team has added.</summary>
+[Trait("Category", "Programs")]
 public sealed class FurtherDatabaseTests
 {
     [Fact]

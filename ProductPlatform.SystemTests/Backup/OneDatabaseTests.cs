@@ -4,6 +4,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Restores only one of the databases and tests that both agree when the command has ended.</summary>
+[Trait("Category", "Programs")]
 public sealed class OneDatabaseTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("productplatform-backup-").FullName;

@@ -3,6 +3,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Tests <c>./run backup</c>, <c>./run restore</c> and <c>./run repair</c>.</summary>
+[Trait("Category", "Programs")]
 public sealed class RunBackupTests : IAsyncLifetime, IDisposable
 {
     private readonly Laptop _first = new();

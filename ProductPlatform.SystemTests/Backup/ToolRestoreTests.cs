@@ -10,6 +10,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Backup;
 
 /// <summary>Tests that the restore of containers keeps the current data, whatever stops it. It has no file that outlives it.</summary>
+[Trait("Category", "Programs")]
 public sealed class ToolRestoreTests : IAsyncLifetime, IDisposable
 {
     private readonly TemporaryData _files = new();

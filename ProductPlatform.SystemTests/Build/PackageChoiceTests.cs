@@ -5,6 +5,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Build;
 
 /// <summary>Tests how the first restore chooses between the packages and their stand-ins.</summary>
+[Trait("Category", "Programs")]
 public sealed class PackageChoiceTests : IDisposable
 {
     private readonly SmallCheckout _checkout = new();

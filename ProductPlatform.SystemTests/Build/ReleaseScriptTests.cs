@@ -60,7 +60,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         await AssertDueAsync("ProductPlatform.SystemTests/Sequences/OwnerSequenceTests.cs", "mutations");
         await AssertDueAsync(
             "libraries/ProductPlatform.Messaging/New/New.cs",
-            "upgrade chaos cluster drill mysql containers kubernetes install install-trixie".Split(' ')
+            "programs upgrade chaos cluster drill mysql containers kubernetes install install-trixie".Split(' ')
         );
 
         async Task AssertDueAsync(string files, params string[] scenarios)

@@ -12,6 +12,7 @@ using ProductPlatform.TestEnvironment.Servers;
 namespace ProductPlatform.SystemTests.Database;
 
 /// <summary>Moves the real schemas with the data of the last release between MariaDB and the shared server, which CI also runs as MySQL.</summary>
+[Trait("Category", "Programs")]
 public sealed class DumpPortabilityTests : IDisposable
 {
     private readonly TemporaryData _files = new();

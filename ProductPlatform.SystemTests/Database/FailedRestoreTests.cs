@@ -9,6 +9,7 @@ using ProductPlatform.TestEnvironment;
 namespace ProductPlatform.SystemTests.Database;
 
 /// <summary>Tests that a restore replaces both databases or neither.</summary>
+[Trait("Category", "Programs")]
 public sealed class FailedRestoreTests : IAsyncLifetime, IAsyncDisposable
 {
     private const string End = "-- Dump completed";
