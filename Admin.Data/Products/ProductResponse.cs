@@ -12,6 +12,7 @@ namespace Admin.Data.Products;
 /// <param name="FormerPrice">The price before a reduction. The shop shows it only while it is higher than `price`.</param>
 /// <param name="Reserved">Whether a buyer has asked for the product. `soldOut` takes precedence.</param>
 /// <param name="Attributes">The owner's own facts, such as {"Material":["Teak","Brass"]}.</param>
+/// <param name="Version">Increases with each change, but not with likes. It is the `x-version` of the product's last event.</param>
 public sealed record ProductResponse(
     int Id,
     string Title,
@@ -30,7 +31,8 @@ public sealed record ProductResponse(
     int? Featured,
     string? FormerPrice,
     bool Reserved,
-    IReadOnlyDictionary<string, IReadOnlyList<string>> Attributes
+    IReadOnlyDictionary<string, IReadOnlyList<string>> Attributes,
+    long Version
 )
 {
     public static ProductResponse From(Product product) =>
@@ -52,6 +54,7 @@ public sealed record ProductResponse(
             product.Featured,
             product.FormerPrice?.ToString(CultureInfo.InvariantCulture),
             product.Reserved,
-            product.Content.Details.Attributes.ToDictionary()
+            product.Content.Details.Attributes.ToDictionary(),
+            product.Version
         );
 }

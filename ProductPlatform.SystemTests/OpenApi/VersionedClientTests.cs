@@ -109,6 +109,7 @@ public sealed class VersionedClientTests(AdminApiFixture admin) : IClassFixture<
     {
         var stored = await admin.Http.ExpectAsync(200, "GET", Address);
         expected["updatedAt"] = stored["updatedAt"]!.DeepClone();
+        expected["version"] = stored["version"]!.DeepClone();
         Assert.Equal(expected.ToJsonString(), stored.ToJsonString());
     }
 

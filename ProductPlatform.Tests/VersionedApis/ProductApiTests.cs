@@ -118,6 +118,15 @@ public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<Ve
     }
 
     [Fact]
+    public async Task The_version_increases_only_with_a_change()
+    {
+        var path = $"{Products}/{await apis.CreateAsync(new { title = "Mug", version = 7 })}";
+
+        Assert.Equal(1, (int?)(await Http.ExpectAsync(200, "PATCH", path, Mug))["version"]);
+        Assert.Equal(2, (int?)(await Http.ExpectAsync(200, "PATCH", path, """{"price":3}"""))["version"]);
+    }
+
+    [Fact]
     public async Task A_put_replaces_the_details_but_keeps_the_picture_and_the_visibility()
     {
         await apis.CreateAsync(
