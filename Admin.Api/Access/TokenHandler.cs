@@ -26,7 +26,7 @@ internal sealed class TokenHandler(
 
         var identity = new ClaimsIdentity(Scheme.Name);
         identity.AddClaim(new Claim(IdClaim, token.Id.ToString(CultureInfo.InvariantCulture)));
-        identity.AddClaim(new Claim(ClaimTypes.Name, $"token: {token.Name}"));
+        identity.AddClaim(new Claim(ClaimTypes.Name, ProgramNames.FromToken(token.Name)));
         identity.AddClaims(
             from scope in Scopes.All
             where token.Scopes.Contains(scope.Name) && scope.RequiredPermissions.All(token.Owner.Can)

@@ -59,7 +59,12 @@ internal static class TokenPolicy
         var mayWrite = context.User.HasClaim(claim => claim.Type == TokenHandler.IdClaim)
             ? HasScope(context.User, Scopes.WriteProducts)
             : AnonymousAccess.From(context.RequestServices).Allows(context, AnonymousRight.WriteAsPythonClient);
-        return new Actor(Id: 0, context.User.Identity?.Name ?? "api", ClientAddress.From(context), mayWrite ? WriterRights : NoRights);
+        return new Actor(
+            Id: 0,
+            context.User.Identity?.Name ?? ProgramNames.WithoutToken,
+            ClientAddress.From(context),
+            mayWrite ? WriterRights : NoRights
+        );
     }
 
     private static List<OpenApiSecurityRequirement> Describe(OpenApiDocument? document, bool isOptional)

@@ -8,12 +8,27 @@ public sealed record Actor(int Id, string Name, string? Address, UserRights Righ
 {
     public bool Can(string permission) => Rights.Can(permission);
 
+    /// <summary>A person's change is undone only by that person. A program can't open the dashboard, so staff do it instead.</summary>
+    public bool MayUndoChangesOf(string author) => author == Name || ProgramNames.Contains(author);
+
     /// <exception cref="ForbiddenException">The actor lacks the permission.</exception>
     public void Require(string permission)
     {
         if (!Can(permission))
             throw new ForbiddenException();
     }
+}
+
+/// <summary>The names under which the history records the clients of the API.</summary>
+public static class ProgramNames
+{
+    public const string WithoutToken = "api";
+
+    private const string TokenPrefix = "token: ";
+
+    public static string FromToken(string name) => TokenPrefix + name;
+
+    public static bool Contains(string name) => name == WithoutToken || name.StartsWith(TokenPrefix, StringComparison.Ordinal);
 }
 
 /// <summary>The actor may not do this. The operation has saved nothing.</summary>

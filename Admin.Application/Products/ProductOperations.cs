@@ -57,10 +57,12 @@ public sealed class ProductOperations(AdminDbContext db, ProductStore store, Pro
             !plan.Fields.Any(value => value.Differs(shown, current.Content)) && plan.FindExcess(current) is null;
     }
 
-    /// <summary>Undoes the actor's change of that time. Products that it has added are deleted only if the actor may delete products.</summary>
-    public Task<Reversion> UndoAsync(Actor actor, DateTime at, CancellationToken cancellationToken)
+    /// <summary>Undoes the author's change of that time. Products that it has added are deleted only if the actor may delete products.</summary>
+    public Task<Reversion> UndoAsync(Actor actor, DateTime at, string author, CancellationToken cancellationToken)
     {
         actor.Require(Permissions.ChangeProducts);
-        return undo.UndoAsync(at, actor.Name, actor.Can(Permissions.DeleteProducts), cancellationToken);
+        return actor.MayUndoChangesOf(author)
+            ? undo.UndoAsync(at, author, actor.Name, actor.Can(Permissions.DeleteProducts), cancellationToken)
+            : throw new ForbiddenException();
     }
 }

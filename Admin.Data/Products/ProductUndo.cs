@@ -9,15 +9,19 @@ namespace Admin.Data.Products;
 /// </summary>
 public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
 {
-    /// <summary>Undoes the change in one transaction.</summary>
-    /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
+    /// <summary>Undoes a change of the actor.</summary>
     public Task<Reversion> UndoAsync(DateTime at, string actor, bool mayDelete, CancellationToken cancellationToken) =>
+        UndoAsync(at, author: actor, actor, mayDelete, cancellationToken);
+
+    /// <summary>Undoes the author's change in one transaction, which the history records as a change of the actor.</summary>
+    /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
+    public Task<Reversion> UndoAsync(DateTime at, string author, string actor, bool mayDelete, CancellationToken cancellationToken) =>
         db.InProductTransactionAsync(
             async token =>
             {
                 var journal = new ProductJournal(db, actor, ProductJournal.GetNow(time));
                 var result = new Reversion();
-                await foreach (var steps in PlanAsync(FindEntries(at, actor), locks: true, token))
+                await foreach (var steps in PlanAsync(FindEntries(at, author), locks: true, token))
                 {
                     foreach (var step in steps)
                     {

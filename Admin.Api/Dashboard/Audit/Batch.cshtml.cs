@@ -1,6 +1,6 @@
 namespace Admin.Api.Dashboard.Audit;
 
-/// <summary>The products of a bulk change, which its author can undo.</summary>
+/// <summary>The products of a bulk change, and the button that undoes it.</summary>
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class BatchModel(AdminDbContext db, ProductUndo undo) : PageModel
 {
@@ -40,8 +40,10 @@ internal sealed class BatchModel(AdminDbContext db, ProductUndo undo) : PageMode
     /// <summary>The changes that the viewer is allowed to undo, and of which something is left to undo.</summary>
     internal List<RevisionKind> Undoable { get; } = [];
 
-    /// <summary>Whether the viewer can undo the whole change. Only its author can.</summary>
+    /// <summary>Only its author can restore the products of a deletion as a whole.</summary>
     internal bool IsOwn => Who == User.Name();
+
+    internal bool MayUndo => this.Actor.MayUndoChangesOf(Who!);
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellationToken)
     {

@@ -2,7 +2,7 @@ using Admin.Application.Products;
 
 namespace Admin.Api.Dashboard.Products.Revisions;
 
-/// <summary>Undoes a change, a bulk change or an import of this user. It deletes the products that the import has added.</summary>
+/// <summary>Undoes a change, a bulk change or an import of this user or of a program. It deletes the products that the import has added.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [SkuInUse]
 internal sealed class UndoChangeModel(ProductOperations products) : PageModel
@@ -10,11 +10,13 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
     /// <param name="at">The time of the change, in ticks.</param>
+    /// <param name="who">The author of the change; null for this user.</param>
     /// <param name="list">The query of the list to return to.</param>
     /// <param name="product">The ID of the product whose form replaces the list.</param>
     /// <param name="attributes">Whether the page of attributes replaces the list.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromQuery] long at,
+        [FromQuery] string? who,
         [FromQuery] string? list,
         [FromQuery] int? product,
         [FromQuery] bool? attributes,
@@ -24,8 +26,9 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
         if (Times.FromTicks(at) is not { } time)
             return NotFound();
 
-        var result = await products.UndoAsync(this.Actor, time, cancellationToken);
-        foreach (var flash in UndoReport.CreateFlashes(this, result, time))
+        var author = who ?? this.Actor.Name;
+        var result = await products.UndoAsync(this.Actor, time, author, cancellationToken);
+        foreach (var flash in UndoReport.CreateFlashes(this, result, time, author))
             TempData.Add(flash);
 
         if (attributes == true)

@@ -3,7 +3,7 @@ namespace Admin.Api.Dashboard.Products.Revisions;
 /// <summary>Describes what an undo has done, and links the products that it has left.</summary>
 internal static class UndoReport
 {
-    internal static IEnumerable<Flash> CreateFlashes(PageModel page, Reversion result, DateTime at)
+    internal static IEnumerable<Flash> CreateFlashes(PageModel page, Reversion result, DateTime at, string author)
     {
         var text = string.Join(' ', Describe(result));
         if (result.FirstIncomplete is not { } first)
@@ -27,7 +27,7 @@ internal static class UndoReport
                     new
                     {
                         at = at.Ticks,
-                        who = page.User.Name(),
+                        who = author,
                         kept = true,
                     }
                 ),
