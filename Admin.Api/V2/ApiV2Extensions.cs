@@ -27,6 +27,7 @@ internal static class ApiV2Extensions
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         var products = routes.MapGroup("").WithTags("Products v2");
         ProductEndpoints.Map(products);
+        BatchEndpoints.Map(products);
         ChangeEndpoints.Map(products);
         InsightEndpoints.Map(routes);
     }

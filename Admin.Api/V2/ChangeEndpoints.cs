@@ -25,29 +25,48 @@ internal static class ChangeEndpoints
 {
     internal static void Map(RouteGroupBuilder api) =>
         api.MapGetAndHead("/changes", ListAsync)
+            .RefuseUnknownArguments()
             .WithName("listChanges")
             .WithSummary("List changes of products")
-            .WithDescription("Starts with the oldest change in the history. A client that follows `next` misses none.")
+            .WithDescription(
+                "Starts with the oldest change in the history, or at the time `since`. A client that follows `next` misses none."
+            )
             .ProducesValidationProblem()
             .ProducesProblem(410);
 
-    private static async Task<Results<Ok<ChangePage>, ProblemHttpResult>> ListAsync(
+    private static async Task<Results<Ok<ChangePage>, ValidationProblem, ProblemHttpResult>> ListAsync(
         ChangeFeed feed,
+        HttpRequest request,
+        TimeProvider time,
         Cursor<FeedBookmark>? after,
+        DateTimeOffset? since,
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
         CancellationToken cancellationToken = default
     )
     {
-        if (await feed.ReadAsync(after?.Position, limit, cancellationToken) is not { } page)
+        var start = after?.Position;
+        if (since is { UtcDateTime: var utc })
         {
-            return TypedResults.Problem(
-                "The cursor has expired. Replace your copy with /api/v2/products, and then read the changes without 'after'.",
-                statusCode: StatusCodes.Status410Gone
-            );
+            if (after is not null)
+                return RequestProblems.FromField(nameof(since), "Send 'since' only for the first page, and then only 'after'.");
+
+            // The framework also binds 05.01.2027, as the first of May.
+            if (request.Query[nameof(since)].ToString() is not [_, _, _, _, '-', _, _, '-', ..])
+                return RequestProblems.FromField(nameof(since), RequestProblems.TimeRule);
+
+            start = await feed.FindStartAsync(utc, time.GetUtcNow().UtcDateTime, cancellationToken);
+            if (start is null)
+                return Expired("The history doesn't reach back to that time.");
         }
 
-        return TypedResults.Ok(
-            new ChangePage([.. page.Entries.Select(ChangeResponse.From)], new Cursor<FeedBookmark>(page.Next).ToString())
-        );
+        return await feed.ReadAsync(start, limit, cancellationToken) is { } page
+            ? TypedResults.Ok(new ChangePage([.. page.Entries.Select(ChangeResponse.From)], new Cursor<FeedBookmark>(page.Next).ToString()))
+            : Expired("The cursor has expired.");
     }
+
+    private static ProblemHttpResult Expired(string cause) =>
+        TypedResults.Problem(
+            $"{cause} Replace your copy with /api/v2/products, and then read the changes without 'after' or 'since'.",
+            statusCode: StatusCodes.Status410Gone
+        );
 }

@@ -218,6 +218,11 @@ public abstract class ProductFields
         return pricing == stored ? changed : changed.With(pricing);
     }
 
+    /// <summary>Whether a field with this value differs from an absent one.</summary>
+    private protected virtual bool IsChange(object? value) => true;
+
+    private protected bool IsSupplied(string jsonName) => _changes.Keys.Contains(jsonName, StringComparer.OrdinalIgnoreCase);
+
     private protected bool IsNull(string name) => _changes.GetValueOrDefault(name).IsNull;
 
     /// <summary>Returns the JSON names of the nulls that would change the content.</summary>
@@ -254,8 +259,11 @@ public abstract class ProductFields
     private string? Supply(string? value, NumberMember member, [CallerMemberName] string name = "") =>
         Supply(value, (content, text) => member.Write(content, NumberRule.Parse(text)), name);
 
-    private void Record(object? value, ProductPatch change, [CallerMemberName] string name = "") =>
-        _changes[name] = (value is null, change);
+    private void Record(object? value, ProductPatch change, [CallerMemberName] string name = "")
+    {
+        if (IsChange(value))
+            _changes[name] = (value is null, change);
+    }
 }
 
 /// <summary>A request would clear fields only because its serializer writes null for properties without a value.</summary>

@@ -18,6 +18,7 @@ internal static class ProductEndpoints
         var products = api.MapGroup("/products").AddEndpointFilter(ReportRefusalAsync);
         products
             .MapGetAndHead("/", ListAsync)
+            .RefuseUnknownArguments()
             .WithName("listProductsV2")
             .WithSummary("List products")
             .WithDescription(

@@ -1,4 +1,5 @@
 using Admin.Application.Pictures.Downloads;
+using Admin.Application.Products;
 using Admin.Data.Uploads;
 using Admin.Importing.Planning;
 using Admin.Languages;
@@ -47,7 +48,7 @@ public sealed record ImportOutcome(ImportPlan Plan, ImportResult? Result = null)
     public int OrderedPictures { get; init; }
 }
 
-/// <summary>Plans and saves imports of tables, and adds products from photos.</summary>
+/// <summary>Plans and saves imports of tables and batches of programs, and adds products from photos.</summary>
 public sealed class ImportOperations(
     AdminDbContext db,
     KnownProductsReader catalogue,
@@ -58,6 +59,8 @@ public sealed class ImportOperations(
     AuditLog audit
 )
 {
+    private const int MaxUpsertAttempts = 5;
+
     /// <summary>Returns what an import would do now. It locks and saves nothing.</summary>
     public async Task<ImportPlan> PlanAsync(Actor actor, ProductTable table, CancellationToken cancellationToken)
     {
@@ -81,7 +84,7 @@ public sealed class ImportOperations(
         var job = new ImportJob(actor.Name, PlanProductsAsync)
         {
             Upload = request.Upload,
-            Record = saved => AddAuditEntry(actor, plan!, saved),
+            Record = saved => AddAuditEntry(actor, saved, plan!.Wrong),
         };
         // Without a refusal, a product has changed at the last moment.
         if (await importer.ImportAsync(job, cancellationToken) is not { } result)
@@ -101,6 +104,36 @@ public sealed class ImportOperations(
             plan = await PlanAsync(actor, request.Table, token);
             refusal = FindRefusal(plan, request);
             return refusal is null ? [.. plan.Products] : null;
+        }
+    }
+
+    /// <summary>Returns what <see cref="UpsertAsync"/> would do now. It locks and saves nothing.</summary>
+    public async Task<UpsertOutcome> PlanAsync(Actor actor, IReadOnlyList<ProductUpsert> upserts, CancellationToken cancellationToken)
+    {
+        RequireImport(actor);
+        return (await CompareAsync(upserts, cancellationToken)).ToOutcome(addedIds: []);
+    }
+
+    /// <summary>Saves upserts of different SKUs as one import.</summary>
+    /// <returns>Null if others changed the products during each attempt. Nothing is saved then.</returns>
+    public async Task<UpsertOutcome?> UpsertAsync(Actor actor, IReadOnlyList<ProductUpsert> upserts, CancellationToken cancellationToken)
+    {
+        RequireImport(actor);
+        UpsertPlan? plan = null;
+        var job = new ImportJob(actor.Name, PlanRowsAsync) { Record = saved => AddAuditEntry(actor, saved, leftOut: 0) };
+        for (var attempt = 0; attempt < MaxUpsertAttempts; attempt++)
+        {
+            var result = await importer.ImportAsync(job, cancellationToken);
+            if (result is not null || !plan!.SavesAnything)
+                return plan!.ToOutcome(result?.AddedIds ?? []);
+        }
+
+        return null;
+
+        async Task<IReadOnlyList<ImportedProduct>?> PlanRowsAsync(CancellationToken token)
+        {
+            plan = await CompareAsync(upserts, token);
+            return plan.SavesAnything ? plan.Rows : null;
         }
     }
 
@@ -138,11 +171,14 @@ public sealed class ImportOperations(
         actor.Require(Permissions.ChangeProducts);
     }
 
-    private void AddAuditEntry(Actor actor, ImportPlan plan, ImportResult result)
+    private async Task<UpsertPlan> CompareAsync(IReadOnlyList<ProductUpsert> upserts, CancellationToken cancellationToken) =>
+        new(upserts, await catalogue.ReadBySkusAsync(upserts.Select(upsert => upsert.Sku), cancellationToken));
+
+    private void AddAuditEntry(Actor actor, ImportResult result, int leftOut)
     {
         List<AuditText> details = [AuditPhrase.Added.With(result.Created), AuditPhrase.Changed.With(result.Updated)];
-        if (plan.Wrong > 0)
-            details.Add(AuditPhrase.LeftOut.With(Numbers.Format(plan.Wrong)));
+        if (leftOut > 0)
+            details.Add(AuditPhrase.LeftOut.With(Numbers.Format(leftOut)));
         audit.Add(actor, AuditKind.Imported, AuditPhrase.Products, AuditText.FromList(details), result.At);
     }
 

@@ -79,6 +79,16 @@ public sealed class KnownProductsReader(
         }
     }
 
+    /// <summary>Returns the products that have these SKUs, by their keys.</summary>
+    internal async Task<Dictionary<string, ProductSnapshot>> ReadBySkusAsync(IEnumerable<string> skus, CancellationToken cancellationToken)
+    {
+        List<Product> found = [];
+        foreach (var chunk in skus.Chunk(ValuesPerQuery))
+            found.AddRange(await db.Products.AsNoTracking().WithSkus(chunk).ToListAsync(cancellationToken));
+
+        return found.ToDictionary(product => product.SkuKey!, product => product.ToSnapshot());
+    }
+
     private static IQueryable<int> GetIds(IQueryable<Product> products) => products.Select(product => product.Id);
 
     // A code point has up to two characters.

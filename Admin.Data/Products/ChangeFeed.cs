@@ -30,6 +30,9 @@ public sealed class ChangeFeed(AdminDbContext db)
     /// <summary>MariaDB turns a list of 1,000 values into a subquery, which can't always use an index.</summary>
     private const int BatchSize = 500;
 
+    /// <summary>The lowest value of <c>Retention:ProductHistory</c>.</summary>
+    private static readonly TimeSpan AlwaysKept = TimeSpan.FromDays(1);
+
     private IQueryable<ProductRevision> WithoutPosition => db.ProductHistory.Where(entry => entry.FeedPosition == null);
 
     /// <summary>Returns the next entries; null if entries that the reader needs no longer exist.</summary>
@@ -70,6 +73,33 @@ public sealed class ChangeFeed(AdminDbContext db)
 
         var last = (await ReadStateAsync(cancellationToken)).LastPosition;
         return new FeedBookmark(last, (await FindTimeAsync(last, cancellationToken))?.Ticks ?? 0, last);
+    }
+
+    /// <summary>Returns the bookmark before the first entry from that time on; null if such entries may have expired.</summary>
+    public async Task<FeedBookmark?> FindStartAsync(DateTime since, DateTime now, CancellationToken cancellationToken)
+    {
+        var end = await FindEndAsync(cancellationToken);
+        var expired = (await ReadStateAsync(cancellationToken)).ExpiredPosition;
+
+        // The times of expired entries aren't stored. They are older than the entries that follow them.
+        var isComplete =
+            expired == 0
+            || since >= now - AlwaysKept
+            || await db.ProductHistory.AnyAsync(entry => entry.FeedPosition > expired && entry.ChangedAt <= since, cancellationToken);
+        if (!isComplete)
+            return null;
+
+        var first = await db
+            .ProductHistory.Where(entry => entry.ChangedAt >= since)
+            .MinAsync(entry => entry.FeedPosition, cancellationToken);
+        if (first is null)
+            return end;
+
+        var previous = await db
+            .ProductHistory.Where(entry => entry.FeedPosition < first)
+            .MaxAsync(entry => entry.FeedPosition, cancellationToken)
+            ?? 0;
+        return new FeedBookmark(previous, (await FindTimeAsync(previous, cancellationToken))?.Ticks ?? 0, expired);
     }
 
     /// <summary>Returns the entries that a reader has yet to read, in any order.</summary>

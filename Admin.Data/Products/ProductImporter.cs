@@ -15,7 +15,11 @@ public sealed record ImportJob(string Actor, Func<CancellationToken, Task<IReadO
 }
 
 /// <param name="At">The time that the histories of these products record.</param>
-public sealed record ImportResult(int Created, int Updated, int Unchanged, DateTime At);
+public sealed record ImportResult(int Created, int Updated, int Unchanged, DateTime At)
+{
+    /// <summary>The IDs of the new products, in the order of their drafts.</summary>
+    public IReadOnlyList<int> AddedIds { get; init; } = [];
+}
 
 /// <summary>Saves the rows of a spreadsheet in one transaction. Each change has a history entry and an event.</summary>
 public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
@@ -49,8 +53,8 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
             async token =>
             {
                 var now = ProductJournal.GetNow(time);
-                await InsertAsync([.. drafts], new ProductJournal(db, actor, now), now, token);
-                return await FinishAsync(new ImportResult(drafts.Count, 0, 0, now), record, token);
+                var added = await InsertAsync([.. drafts], new ProductJournal(db, actor, now), now, token);
+                return await FinishAsync(new ImportResult(drafts.Count, 0, 0, now) { AddedIds = added }, record, token);
             },
             cancellationToken
         );
@@ -87,16 +91,17 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
             progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
         }
 
+        List<int> added = [];
         foreach (var chunk in additions.Chunk(ChunkSize))
         {
-            await InsertAsync(chunk, journal, now, cancellationToken);
+            added.AddRange(await InsertAsync(chunk, journal, now, cancellationToken));
             progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
         }
 
         foreach (var chunk in drafts.Where(draft => draft is { Id: not null, Handle: not null }).Chunk(ChunkSize))
             await db.SaveHandlesAsync(chunk.Select(draft => (draft.Id!.Value, draft.Handle)), cancellationToken);
 
-        return new ImportResult(additions.Count, updated, drafts.Count - additions.Count - updated, now);
+        return new ImportResult(additions.Count, updated, drafts.Count - additions.Count - updated, now) { AddedIds = added };
     }
 
     /// <summary>Returns the number of changed products; null if a draft no longer fits.</summary>
@@ -117,7 +122,12 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         return changed.Count;
     }
 
-    private async Task InsertAsync(ImportedProduct[] drafts, ProductJournal journal, DateTime now, CancellationToken cancellationToken)
+    private async Task<int[]> InsertAsync(
+        ImportedProduct[] drafts,
+        ProductJournal journal,
+        DateTime now,
+        CancellationToken cancellationToken
+    )
     {
         var products = Array.ConvertAll(drafts, draft =>
             Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false, draft.NewId ?? 0)
@@ -133,5 +143,6 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         await ProductJournal.SaveAsync(db, cancellationToken);
         await db.SaveHandlesAsync(products.Zip(drafts, (product, draft) => (product.Id, draft.Handle)), cancellationToken);
         db.ChangeTracker.Clear();
+        return Array.ConvertAll(products, product => product.Id);
     }
 }

@@ -27,23 +27,24 @@ public sealed partial class IntegrationGuideTests(VersionedApiFixture apis) : IC
 
         Assert.NotEmpty(examples);
         foreach (Match example in examples)
-            await RunAsync(example, variables);
+            Assert.Equal(example.Groups["output"].Value, await RunAsync(example, variables));
 
         await apis.Admin.ExpectAsync(200, "PATCH", "/api/v2/products/1", """{"description":"By the staff","price":1}""");
-        await RunAsync(examples.Single(example => example.Value.Contains("-X PATCH", StringComparison.Ordinal)), variables);
+        var nightly = examples.Single(example => example.Value.Contains("/batch", StringComparison.Ordinal));
+        Assert.Contains("unchanged", await RunAsync(nightly, variables), StringComparison.Ordinal);
         var afterSecondNight = await apis.Admin.ExpectAsync(200, "GET", "/api/v2/products/1");
         Assert.Equal("By the staff 12.50", $"{afterSecondNight["description"]} {afterSecondNight["price"]}");
     }
 
-    private async Task RunAsync(Match example, Dictionary<string, string?> variables)
+    private async Task<string> RunAsync(Match example, Dictionary<string, string?> variables)
     {
         var result = await Cli.Wrap(Requires.Program("bash"))
             .WithArguments(["-euo", "pipefail", "-c", example.Groups["commands"].Value])
             .WithEnvironmentVariables(variables)
             .WithWorkingDirectory(_folder.FullName)
             .ExecuteBufferedAsync();
-        Assert.Equal(example.Groups["output"].Value, result.StandardOutput);
         await apis.WaitForShopAsync();
+        return result.StandardOutput;
     }
 
     public void Dispose() => _folder.Delete(recursive: true);

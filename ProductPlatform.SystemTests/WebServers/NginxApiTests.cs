@@ -29,6 +29,8 @@ public sealed class NginxApiTests(VersionedApiFixture apis) : IDisposable, IClas
         var token = $"header = \"Authorization: Bearer {await admin.CreateTokenAsync("products:write")}\"";
         var curlHome = nginx.ConfigureCurl("silent", "show-error", "fail-with-body", protocol, token);
         var commands = ReadCommands(product);
+        await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "largest.json"), """{"items":[]}""".PadRight(16 * 1024 * 1024));
+        commands.Add($"curl https://{FrontServer.AdminHost}/api/v2/products/batch --json @largest.json");
 
         Assert.Contains(commands, command => command.Contains("@oak-chair.jpg", StringComparison.Ordinal));
         Assert.Contains(commands, command => command.EndsWith("/like", StringComparison.Ordinal));

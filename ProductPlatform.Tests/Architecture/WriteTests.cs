@@ -20,6 +20,7 @@ public sealed partial class WriteTests
         "Sessions.FindAsync",
         // The list of changes gives new entries their positions before it reads them.
         "ChangeFeed.ReadAsync",
+        "ChangeFeed.FindStartAsync",
         // These only read, but need a transaction with options.
         "ImportLock.FindImportProgressAsync",
         "SearchExport.ReadAsync",

@@ -121,6 +121,7 @@ public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiF
                 "POST /api/pictures",
                 "POST /api/products",
                 "POST /api/v2/products",
+                "POST /api/v2/products/batch",
                 "PUT /api/products/{id}",
                 "PUT /api/products/{id}/visibility",
                 "PUT /api/v2/products/by-sku/{sku}",

@@ -41,6 +41,8 @@ public sealed class OperationTests(DashboardFixture dashboard) : IClassFixture<D
             (Permissions.ChangeProducts, actor => Get<FeaturedOperations>().RemoveAsync(actor, 1, default)),
             (Permissions.AddProducts, actor => Get<ImportOperations>().KeepFileAsync(actor, [1], default)),
             (Permissions.ChangeProducts, actor => Get<ImportOperations>().KeepFileAsync(actor, [1], default)),
+            (Permissions.AddProducts, actor => Get<ImportOperations>().UpsertAsync(actor, [], default)),
+            (Permissions.ChangeProducts, actor => Get<ImportOperations>().PlanAsync(actor, upserts: [], default)),
             (Permissions.AddProducts, actor => Get<ImportOperations>().AddFromPhotosAsync(actor, [Lamp], isHidden: false, default)),
             (Permissions.ChangeShop, actor => Get<CategoryOperations>().ResetOrderAsync(actor, default)),
             (Permissions.ChangeShop, actor => Get<AttributeOperations>().MoveAsync(actor, "Material", 0, default)),

@@ -83,6 +83,8 @@ public sealed class ChangeFeedTests(VersionedApiFixture apis) : IClassFixture<Ve
             .RunOnceAsync(CancellationToken.None);
 
         await apis.Admin.ExpectAsync(status, "GET", reader.Path);
+        await apis.Admin.ExpectAsync(410, "GET", "/api/v2/changes?since=2019-12-31T00:00:00Z");
+        await apis.Admin.ExpectAsync(200, "GET", Since(DateTimeOffset.UtcNow.AddHours(-1)));
         Assert.DoesNotContain(id, (await new Reader(apis.Admin).ReadAsync()).Select(GetId));
     }
 
@@ -99,6 +101,51 @@ public sealed class ChangeFeedTests(VersionedApiFixture apis) : IClassFixture<Ve
 
         await apis.Admin.ExpectAsync(410, "GET", reader.Path);
     }
+
+    [Fact]
+    public async Task Changes_start_at_a_time_in_any_zone()
+    {
+        List<int> ids = [];
+        for (var count = 0; count < 6; count++)
+            ids.Add(await apis.CreateAsync(new { title = "Mug" }));
+        var random = new Random(13);
+
+        foreach (var (index, id) in ids.Index())
+        {
+            var created = (DateTimeOffset)(await apis.Admin.ExpectAsync(200, "GET", $"/api/v2/products/{id}"))["createdAt"]!;
+            var time = created.ToOffset(TimeSpan.FromMinutes(15 * random.Next(-48, 57)));
+            var first = await apis.Admin.ExpectAsync(200, "GET", $"{Since(time)}&limit=1");
+            var rest = await apis.Admin.ExpectAsync(200, "GET", $"/api/v2/changes?after={first["next"]}");
+
+            Assert.Equal(ids[index..], [.. GetIds(first), .. GetIds(rest)]);
+        }
+    }
+
+    [Fact]
+    public async Task A_time_after_the_last_change_gives_the_current_cursor()
+    {
+        await apis.CreateAsync(new { title = "Earlier" });
+
+        var empty = await apis.Admin.ExpectAsync(200, "GET", "/api/v2/changes?since=2099-01-01T00:00:00Z");
+        var later = await apis.CreateAsync(new { title = "Later" });
+
+        Assert.Empty(GetIds(empty));
+        Assert.Equal([later], GetIds(await apis.Admin.ExpectAsync(200, "GET", $"/api/v2/changes?after={empty["next"]}")));
+        await apis.Admin.ExpectAsync(400, "GET", $"/api/v2/changes?since=2099-01-01T00:00:00Z&after={empty["next"]}");
+    }
+
+    [Theory]
+    [InlineData("since=yesterday", "since")]
+    [InlineData("since=", "since")]
+    [InlineData("since=05.01.2027", "since")]
+    [InlineData("since=2027-01-05T09:30:00+01:00", "since")]
+    [InlineData("updatedAfter=2027-01-05T09:30:00Z", "updatedAfter")]
+    public async Task A_wrong_or_unknown_argument_is_named(string query, string field) =>
+        Assert.Equal(field, (await apis.Admin.ExpectAsync(400, "GET", $"/api/v2/changes?{query}")).GetInvalidFields());
+
+    private static string Since(DateTimeOffset time) => $"/api/v2/changes?since={Uri.EscapeDataString($"{time:O}")}";
+
+    private static IEnumerable<int> GetIds(JsonNode page) => page["items"]!.AsArray().Select(change => GetId(change!));
 
     private static int GetId(JsonNode change) => (int)change["productId"]!;
 

@@ -59,6 +59,8 @@ public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<Ve
     [InlineData("GET", "?limit=many", null, "limit")]
     [InlineData("GET", "?after=!", null, "after")]
     [InlineData("GET", "?visible=perhaps", null, "visible")]
+    [InlineData("GET", "?updatedAfter=2027-01-05", null, "updatedAfter")]
+    [InlineData("POST", "/batch?dryRun=true", """{"items":[]}""", "dryRun")]
     [InlineData("POST", "", "{}", "title")]
     [InlineData("PUT", "/by-sku/", Mug, "sku")]
     [InlineData("PUT", "/by-sku/%20", Mug, "sku")]
@@ -224,6 +226,8 @@ public sealed class ProductApiTests(VersionedApiFixture apis) : IClassFixture<Ve
         await http.ExpectAsync(401, "POST", Products, "{}");
         await http.ExpectAsync(200, "GET", Products, null, reader);
         await http.ExpectAsync(403, "POST", Products, Mug, reader);
+        await http.ExpectAsync(401, "POST", $"{Products}/batch", """{"items":[]}""");
+        await http.ExpectAsync(403, "POST", $"{Products}/batch", """{"items":[],"dryRun":true}""", reader);
     }
 
     [Fact]

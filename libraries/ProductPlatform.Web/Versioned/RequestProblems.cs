@@ -8,6 +8,8 @@ namespace ProductPlatform.Web.Versioned;
 /// <summary>Answers requests that the framework can't bind or validate with problem details that name the field.</summary>
 public static partial class RequestProblems
 {
+    public const string TimeRule = "Use a time such as 2027-01-05T09:30:00Z. Write the + of an offset as %2B.";
+
     public static void AddRequestProblems(this IServiceCollection services)
     {
         // Otherwise, a request that can't be bound gets status 400 without the reason.
@@ -41,6 +43,9 @@ public static partial class RequestProblems
         exception.InnerException switch
         {
             JsonException { InnerException: JsonException syntax } => FromField("body", $"The JSON is malformed. {syntax.Message}"),
+            // Only the message distinguishes an unknown member from a wrong value.
+            JsonException { Path: ['$', .. var path] } json when json.Message.Contains("could not be mapped", StringComparison.Ordinal) =>
+                FromField(path.TrimStart('.'), "The member is unknown. Check its spelling, or omit it."),
             JsonException { Path: ['$', '.', .. var field] } => FromField(
                 field,
                 "The value has the wrong JSON type, or isn't valid Unicode."
@@ -57,6 +62,7 @@ public static partial class RequestProblems
             {
                 "body" => "Send a JSON object.",
                 "after" => "Use the value of 'next' from an earlier page of this list.",
+                "since" => TimeRule,
                 "limit" => $"Use a whole number from 1 to {Paging.MaxLimit}.",
                 _ => "The value is missing or has the wrong type.",
             }
@@ -88,6 +94,8 @@ public static partial class RequestProblems
 
         /// <summary>The framework's validation uses the names of the C# properties.</summary>
         private static Dictionary<string, string[]> ToJsonNames(IDictionary<string, string[]> errors) =>
-            errors.ToDictionary(error => JsonNamingPolicy.CamelCase.ConvertName(error.Key), error => error.Value);
+            errors.ToDictionary(error => ToJsonPath(error.Key), error => error.Value);
+
+        private static string ToJsonPath(string path) => string.Join('.', path.Split('.').Select(JsonNamingPolicy.CamelCase.ConvertName));
     }
 }
