@@ -26,7 +26,8 @@ internal sealed record Item(int Id, ProductContent Content, int Likes, IEnumerab
     /// <summary>Returns the attributes in the shop's order.</summary>
     internal List<ProductAttribute> ArrangeAttributes(ShopIdentity shop) => shop.ArrangeAttributes(Attributes, attribute => attribute.Name);
 
-    internal static Item From(Product product) => new(product.Id, product.Content, product.Likes, product.Content.Details.Attributes);
+    internal static Item From(Product product) =>
+        new(product.Id, product.Content, product.Likes, product.Content.Details.Attributes) { PublishedAt = product.PublishedAt };
 
     /// <summary>Reads the products with these IDs from the database, in the order of the IDs. Deleted products are omitted.</summary>
     internal static async Task<IReadOnlyList<Item>> ReadAsync(

@@ -13,6 +13,8 @@ internal sealed record Photo(string Address)
 {
     internal string Large => PictureAddress.Find(Address, small: false);
 
+    internal string Medium => PictureName.FromAddress(Address) is { } name ? $"{PictureName.Path}/{PictureName.MediumFile(name)}" : Address;
+
     internal string Small => PictureAddress.Find(Address, small: true);
 
     internal string? Sources => PictureAddress.FindSourceSet(Address);

@@ -10,27 +10,15 @@ using ProductPlatform.Web.Versioned;
 
 namespace Main.Api.StorefrontApi;
 
-/// <param name="Currency">The ISO 4217 code of all prices.</param>
-/// <param name="Categories">The categories of the visible products, in the owner's order or else by name.</param>
-/// <param name="PriceNote">The text that belongs beneath each price, such as "incl. VAT, plus shipping".</param>
-/// <param name="Language">The ISO 639-1 code of the language of the shop's texts.</param>
-/// <param name="Country">The ISO 3166 alpha-2 code of the shop's country.</param>
-/// <param name="Announcement">The line above each page.</param>
-/// <param name="TimeZone">The IANA name of the shop's time zone. Null means UTC.</param>
-internal sealed record ShopResponse(
-    string Name,
-    string Currency,
-    IReadOnlyList<string> Categories,
-    string? PriceNote,
-    string? Language,
-    string? Country,
-    string? Announcement,
-    string? TimeZone
-);
+/// <summary>A part of a list of products.</summary>
+/// <param name="Next">Pass this cursor as `after` to get the next page. It is null on the last page.</param>
+/// <param name="Similar">The number of items at the end of this page that have only words similar to those of the search.</param>
+internal sealed record ProductPage(IReadOnlyList<ProductResponse> Items, string? Next, int Similar);
 
 internal static class CatalogueEndpoints
 {
-    private const string SortRule = "Use newest, featured, likes, price or -price.";
+    private const string BestSort = "best";
+    private const string SortRule = "Use newest, best, featured, likes, price or -price.";
     private const string AttributeRule =
         "A name and a value, such as Material:Teak. Repeat it: a product needs one of the values for each name.";
     private const string PriceRule = "A price such as 19.90, which is included. A product without a price that visitors see doesn't match.";
@@ -43,13 +31,14 @@ internal static class CatalogueEndpoints
             .WithMetadata(
                 new SharedResponseAttribute("search", "category", "sort", "limit", "after") { IsPage = false, TakesFilter = true }
             );
-        catalogue.MapGetAndHead("/shop", GetShopAsync).WithName("getShop").WithSummary("Get the shop's name, currency and categories");
+        catalogue.MapGetAndHead("/shop", GetShopAsync).WithName("getShop").WithSummary("Get the shop's texts, look and categories");
         catalogue
             .MapGetAndHead("/products", ListAsync)
             .WithName("browseProducts")
             .WithSummary("Search, filter and sort products")
             .WithDescription(
-                "The search covers titles, SKUs, categories and the values of attributes. In both orders by price, products without one come last."
+                "The search finds what the shop's does, also with typing errors. `best` is the order of the shop's home page, and with a search "
+                    + "that of the best match. In both orders by price, products without one come last."
             )
             .ProducesValidationProblem();
         catalogue
@@ -67,21 +56,10 @@ internal static class CatalogueEndpoints
     {
         var identity = await shop.GetIdentityAsync();
         var categories = (await catalogue.GetAsync(context)).Categories.Arrange(identity);
-        return TypedResults.Ok(
-            new ShopResponse(
-                identity.Name,
-                identity.Currency,
-                [.. categories.Select(category => category.Name)],
-                identity.PriceNote,
-                identity.Language,
-                identity.Country,
-                identity.Announcement,
-                identity.TimeZone
-            )
-        );
+        return TypedResults.Ok(ShopResponse.From(identity, categories));
     }
 
-    private static async Task<Results<Ok<Page<ProductResponse>>, ValidationProblem>> ListAsync(
+    private static async Task<Results<Ok<ProductPage>, ValidationProblem>> ListAsync(
         HttpContext context,
         CatalogueReader catalogue,
         CurrentShop shop,
@@ -93,7 +71,7 @@ internal static class CatalogueEndpoints
         [Description(PriceRule)] string? maxPrice,
         [Description(AvailableRule)] bool? available,
         Cursor<ProductPosition>? after,
-        [AllowedValues("newest", "featured", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)]
+        [AllowedValues("newest", BestSort, "featured", "likes", "price", "-price", ErrorMessage = SortRule), Description(SortRule)]
             string sort = "newest",
         [Range(1, Paging.MaxLimit)] int limit = Paging.DefaultLimit,
         CancellationToken cancellationToken = default
@@ -104,19 +82,32 @@ internal static class CatalogueEndpoints
             return TypedResults.ValidationProblem(filter.Errors);
 
         var state = await catalogue.GetWithIndexesAsync(context);
-        var snapshot = state.Snapshot;
         var identity = await shop.GetIdentityAsync();
-        var order = ProductOrder.Parse(sort)!.Value.ForApi(identity);
-        var (list, matches) = await FindAsync(state, identity, renamed, search, category, filter);
-        var selection = list.Select(order, matches);
-        var ids = after is { } cursor ? selection.After(Rank.From(cursor.Position, order)) : selection.From(0);
+        var order = sort == BestSort ? FoundProducts.BestFirst : ProductOrder.Parse(sort)!.Value.ForApi(identity);
+        var found = FoundProducts.Find(state, identity, await CreateQueryAsync(state, renamed, search, category, filter), order);
 
         // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
-        List<Listing> listed = [.. snapshot.Find(ids.Take(limit + 1))];
-        var (products, next) = listed.ToPage(limit, product => product, product => product.GetPosition(order, identity));
-        var items = await catalogue.ReadAsync(products, cancellationToken);
-        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(item => ProductResponse.From(item, identity))], next));
+        var (rows, next) = ListAfter(after?.Position, found, order, state.Snapshot)
+            .Take(limit + 1)
+            .ToList()
+            .ToPage(limit, row => row, row => row.Product.GetPosition(order, identity) with { Group = row.Group });
+        var items = await catalogue.ReadAsync(rows.Select(row => row.Product), cancellationToken);
+        var similar = rows.Where(row => row.Group == found.Exact.Count).Select(row => row.Product.Id).ToHashSet();
+        return TypedResults.Ok(
+            new ProductPage(ProductResponse.From(items, identity, context.Request), next, items.Count(item => similar.Contains(item.Id)))
+        );
     }
+
+    private static IEnumerable<(int Group, Listing Product)> ListAfter(
+        ProductPosition? last,
+        FoundProducts found,
+        Sorting order,
+        CatalogueSnapshot snapshot
+    ) =>
+        from part in found.Groups.Index().Skip(last?.Group ?? 0)
+        let ids = part.Index == last?.Group ? part.Item.After(Rank.From(last, order)) : part.Item.From(0)
+        from product in snapshot.Find(ids)
+        select (part.Index, product);
 
     private static async Task<Results<Ok<FiltersResponse>, ValidationProblem>> CountAsync(
         HttpContext context,
@@ -136,15 +127,15 @@ internal static class CatalogueEndpoints
             return TypedResults.ValidationProblem(filter.Errors);
 
         var state = await catalogue.GetWithIndexesAsync(context);
-        var (list, matches) = await FindAsync(state, await shop.GetIdentityAsync(), renamed, search, category, filter);
+        var query = await CreateQueryAsync(state, renamed, search, category, filter);
+        var found = FoundProducts.Find(state, await shop.GetIdentityAsync(), query, Sorting.Newest);
         return TypedResults.Ok(
-            new FiltersResponse(list.Select(Sorting.Newest, matches).Count, list.CountValues().ConvertAll(FilterResponse.From))
+            new FiltersResponse(found.Groups.Sum(part => part.Count), found.List.CountValues().ConvertAll(FilterResponse.From))
         );
     }
 
-    private static async ValueTask<(FilteredList List, TitleMatches? Matches)> FindAsync(
+    private static async ValueTask<CatalogueQuery> CreateQueryAsync(
         CatalogueState state,
-        ShopIdentity shop,
         RenamedCategories renamed,
         string? search,
         string? category,
@@ -152,10 +143,13 @@ internal static class CatalogueEndpoints
     )
     {
         var categories = state.Snapshot.Categories;
-        var matches = string.IsNullOrWhiteSpace(search) ? null : state.Titles.Find(new TitleQuery(search));
         var name = await renamed.FindNewNameAsync(categories, category) ?? category;
-        var current = string.IsNullOrEmpty(name) ? null : categories.Find(name).Name;
-        return (new FilteredList(state.Snapshot, shop, filter, current, matches is null ? null : [matches]), matches);
+        return CatalogueQuery.All with
+        {
+            Search = search?.Trim() ?? "",
+            Category = string.IsNullOrEmpty(name) ? null : categories.Find(name).Name,
+            Filter = filter,
+        };
     }
 
     private static async Task<Results<Ok<ProductResponse>, ProblemHttpResult>> GetAsync(
@@ -167,8 +161,9 @@ internal static class CatalogueEndpoints
     )
     {
         var snapshot = await catalogue.GetAsync(context);
-        return await catalogue.ReadAsync(snapshot.Find([id]), cancellationToken) is [var item]
-            ? TypedResults.Ok(ProductResponse.From(item, await shop.GetIdentityAsync()))
+        var items = await catalogue.ReadAsync(snapshot.Find([id]), cancellationToken);
+        return ProductResponse.From(items, await shop.GetIdentityAsync(), context.Request) is [var product]
+            ? TypedResults.Ok(product)
             : ProductNotFound();
     }
 }

@@ -7,9 +7,10 @@ using ProductPlatform.Web.Versioned;
 namespace Main.Api.StorefrontApi;
 
 /// <param name="Text">Markdown, as the owner wrote it. Render it without raw HTML and script links.</param>
-internal sealed record TextPageResponse(string Slug, string Title, string Text)
+/// <param name="FooterOnly">Whether only the footer links the page, and not the header too.</param>
+internal sealed record TextPageResponse(string Slug, string Title, string Text, bool FooterOnly)
 {
-    internal static TextPageResponse From(TextPage page) => new(page.Slug, page.Title, page.Text);
+    internal static TextPageResponse From(TextPage page) => new(page.Slug, page.Title, page.Text, page.IsFooterOnly);
 }
 
 internal static class PageEndpoints

@@ -30,6 +30,7 @@ internal static class ShopperEndpoints
 
     private static async Task<Ok<Page<ProductResponse>>> ListAsync(
         [Text(MaxReferenceLength)] string reference,
+        HttpRequest request,
         MainDbContext db,
         CurrentShop shop,
         Cursor<long>? after,
@@ -49,7 +50,7 @@ internal static class ShopperEndpoints
         var (ids, next) = likes.ToPage(limit, like => like.ProductId, like => like.Id);
         var items = await Item.ReadAsync(db, ids, cancellationToken);
         var identity = await shop.GetIdentityAsync();
-        return TypedResults.Ok(new Page<ProductResponse>([.. items.Select(item => ProductResponse.From(item, identity))], next));
+        return TypedResults.Ok(new Page<ProductResponse>(ProductResponse.From(items, identity, request), next));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LikeAsync(

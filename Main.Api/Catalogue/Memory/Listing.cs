@@ -49,7 +49,8 @@ internal readonly record struct Listing : IComparable<Listing>
     internal ProductPosition GetPosition(Sorting sort, ShopIdentity shop) =>
         new(Id, Likes, Price is { } price && !shop.HidesPrice(IsSoldOut) ? Prices.Normalize(price) : null)
         {
-            Featured = sort == Sorting.Featured ? Featured : null,
-            PublishedAtIfSold = IsSoldOut && sort >= Sorting.PublishedThenSold ? PublishedAt.GetValueOrDefault() : null,
+            Featured = sort is Sorting.Featured or Sorting.SoldOutLast ? Featured : null,
+            PublishedAtIfSold = IsSoldOut && sort >= Sorting.SoldOutLast ? PublishedAt.GetValueOrDefault() : null,
+            PublishedAt = sort == Sorting.SoldOutLast ? PublishedAt : null,
         };
 }

@@ -31,13 +31,21 @@ internal enum Sorting
 /// <summary>The place of a product in every order of the API. A list can continue after it, even if the product is deleted.</summary>
 internal sealed record ProductPosition(int Id, int Likes, decimal? Price)
 {
-    /// <summary>Only the order <see cref="Sorting.Featured"/> sets it.</summary>
+    /// <summary>Only the orders that begin with the featured products set it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Featured { get; init; }
 
     /// <summary>Only the orders that end with the sold pieces set it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTime? PublishedAtIfSold { get; init; }
+
+    /// <summary>Only the order <see cref="Sorting.SoldOutLast"/> sets it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTime? PublishedAt { get; init; }
+
+    /// <summary>The index of the product's group among the results of a search. Each group is sorted by itself.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Group { get; init; }
 }
 
 /// <summary>Converts the values of the URL parameter <c>sort</c>.</summary>

@@ -49,7 +49,7 @@ internal readonly record struct Rank(long Value, int Tie) : IComparable<Rank>
                 Price = position.Price is { } price ? Math.Clamp(price, -Prices.Max - 1, Prices.Max + 1) : null,
                 Featured = position.Featured,
                 IsSoldOut = position.PublishedAtIfSold is not null,
-                PublishedAt = position.PublishedAtIfSold,
+                PublishedAt = position.PublishedAtIfSold ?? position.PublishedAt,
             },
             sort
         );
