@@ -15,7 +15,7 @@ internal static class ApiDescription
         - **Read lists** page by page: pass `next` of a page as `after`.
         - **Errors** are RFC 9457 problem details, with invalid fields in `errors`.
 
-        `docs/integrate/examples.md` in the repository has complete examples, and `docs/integrate/messages.md` describes the events in RabbitMQ.
+        `docs/integrate/examples.md` in the repository has complete examples, and `docs/asyncapi.yaml` describes the events in RabbitMQ.
         """;
 
     private static readonly string[] MediaTypes = [CompactJson.MediaType, "application/x-www-form-urlencoded", "multipart/form-data"];
@@ -28,10 +28,12 @@ internal static class ApiDescription
                 Introduction,
                 ("Products v2", "Products with all their fields, and the list of their changes."),
                 ("Insights", "What visitors of the shop view, click, like and search for."),
-                ("Products", "The routes of the Python service. They neither show nor change the optional fields of a product."),
                 ("Pictures", "Pictures for products."),
-                ("Users", "Users who like products.")
+                ("Products", "The routes of the Python service. They neither show nor change the optional fields of a product."),
+                ("Users", "The random user of the Python service, who owns its likes.")
             );
+            options.MarkAsPythonPair("Products", "`/api/v2/products`");
+            options.MarkAsPythonPair("Users", "the shoppers of the Main API");
             options.AddDocumentTransformer(
                 (document, _, _) =>
                 {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace ProductPlatform.Tests.OpenApi;
 
@@ -52,6 +53,17 @@ public sealed class DescriptionTests(DescriptionFixture apis) : IClassFixture<De
                 Assert.True(!responses.ContainsKey(status) || HasHeader(responses, status, "Retry-After"), $"{name}: {status}");
         }
     }
+
+    [Theory]
+    [InlineData("Admin", "/api/(products|user)")]
+    [InlineData("Main", "/flask/api/products")]
+    public async Task Only_the_routes_of_the_Python_services_are_marked_as_such(string api, string paths) =>
+        Assert.All(Operations(await ParseAsync(api)), operation =>
+            Assert.Equal(
+                Regex.IsMatch(operation.Name, $" {paths}", RegexOptions.None, TimeSpan.FromSeconds(5)),
+                $"{operation.Value["summary"]}".EndsWith("(Python service)", StringComparison.Ordinal)
+            )
+        );
 
     [Theory]
     [InlineData("true", "[{},{\"Bearer\":[]}]")]

@@ -19,7 +19,7 @@ internal static class LikeEndpoints
             .WithName("likeProduct")
             .WithTags("Likes")
             .WithSummary("Like a product as a random user")
-            .WithDescription("Admin picks the user, so a repeated request can add another like. To name the user, see Shoppers.")
+            .WithDescription("Admin picks the user, so a repeated request can add another like.")
             .Produces<LikeBody>()
             .Produces<ApiError>(400, CompactJson.ProblemMediaType)
             .Produces<ApiError>(404, CompactJson.ProblemMediaType)

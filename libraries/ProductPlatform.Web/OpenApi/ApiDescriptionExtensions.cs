@@ -50,6 +50,23 @@ public static class ApiDescriptionExtensions
         );
     }
 
+    /// <summary>Marks the operations of a tag as those of the Python services. Their names and tags stay, because generated clients use them.</summary>
+    /// <param name="successor">What a new client uses instead.</param>
+    public static void MarkAsPythonPair(this OpenApiOptions options, string tag, string successor) =>
+        options.AddOperationTransformer(
+            (operation, _, _) =>
+            {
+                if (operation.Tags?.Any(own => own.Name == tag) == true)
+                {
+                    operation.Summary += " (Python service)";
+                    operation.Description =
+                        $"For clients of the Python service. New clients use {successor}. {operation.Description}".TrimEnd();
+                }
+
+                return Task.CompletedTask;
+            }
+        );
+
     /// <param name="credentials">The security scheme that is preselected on the page; null when the API has none.</param>
     public static void MapApiDescription(this WebApplication app, string title, string? credentials = null)
     {
