@@ -27,13 +27,11 @@ public sealed class BatchRequest
         Dictionary<string, int> firstUses = [];
         foreach (var (index, item) in Items.Index())
         {
-            if (item?.Sku is null)
+            var key = item?.Sku is { } sku ? SkuKeys.From(sku) : null;
+            if (key is null)
                 yield return (GetPath(index, "sku"), "Send an object with a SKU.");
-            else if (!firstUses.TryAdd(SkuKeys.From(item.Sku), index))
-                yield return (
-                    GetPath(index, "sku"),
-                    $"items[{firstUses[SkuKeys.From(item.Sku)]}] has the same SKU. Send each product once."
-                );
+            else if (!firstUses.TryAdd(key, index))
+                yield return (GetPath(index, "sku"), $"items[{firstUses[key]}] has the same SKU. Send each product once.");
 
             if (item?.CheckClear() is { } error)
                 yield return (GetPath(index, "clear"), error);
