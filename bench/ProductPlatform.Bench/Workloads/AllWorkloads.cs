@@ -17,6 +17,7 @@ internal static class AllWorkloads
             LikeWorkload.Rate,
             HomePageWorkload.Rate,
             NewProductWorkload.Rate,
+            BatchWorkload.For(options),
             .. RandomPageWorkloads.For(options),
             .. FilterWorkloads.For(options),
             SearchWorkload.For(options),
