@@ -29,6 +29,7 @@ internal static class ApiV2Extensions
         ProductEndpoints.Map(products);
         BatchEndpoints.Map(products);
         ChangeEndpoints.Map(products);
+        LikeEndpoints.Map(products);
         InsightEndpoints.Map(routes);
     }
 }
