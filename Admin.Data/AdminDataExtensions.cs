@@ -48,5 +48,5 @@ public static class AdminDataExtensions
     }
 
     public static void AddAdminPublishing(this IHostApplicationBuilder builder) =>
-        builder.AddPublishing<AdminDbContext>(Topology.MainQueue, Topology.ShopBinding, Topology.PageBinding);
+        builder.AddPublishing<AdminDbContext>(Topology.ProductExchange, Topology.ShopExchange, Topology.PageExchange);
 }

@@ -9,7 +9,6 @@ using Admin.Data.Pictures;
 using Admin.Data.Sending;
 using Admin.Data.Shop;
 using Admin.Data.Webhooks;
-using Microsoft.EntityFrameworkCore.Design;
 using ProductPlatform.Database;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Publishing;
@@ -17,7 +16,7 @@ using ProductPlatform.Messaging.Publishing;
 namespace Admin.Data;
 
 /// <summary>Admin's database: products with their history, users and permissions.</summary>
-public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : ServiceDbContext<Product>(options)
+public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : CatalogueDbContext<Product>(options)
 {
     public DbSet<Product> Products => Set<Product>();
     public DbSet<ProductRevision> ProductHistory => Set<ProductRevision>();
@@ -62,7 +61,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
-        modelBuilder.AddMessaging();
+        modelBuilder.AddOutbox().AddInbox();
         modelBuilder.Entity<ConsistencyState>();
         modelBuilder.Entity<ForeignLikeCount>();
         modelBuilder.ApplyConfiguration(new StoredShopModel());
@@ -71,11 +70,4 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : S
     }
 }
 
-/// <summary>Lets <c>dotnet ef</c> create migrations without a database server.</summary>
-internal sealed class AdminDbContextFactory : IDesignTimeDbContextFactory<AdminDbContext>
-{
-    public AdminDbContext CreateDbContext(string[] args) =>
-        new(
-            new DbContextOptionsBuilder<AdminDbContext>().UseMySql("Server=localhost;Database=admindb", DatabaseExtensions.Dialect).Options
-        );
-}
+internal sealed class AdminDbContextFactory : DesignTimeFactory<AdminDbContext>;

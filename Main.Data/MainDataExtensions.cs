@@ -28,7 +28,12 @@ public static class MainDataExtensions
 
     public static void AddMainPublishing(this IHostApplicationBuilder builder)
     {
-        builder.AddPublishing<MainDbContext>(Topology.AdminQueue, Topology.UnlikeBinding, Topology.VisitBinding, Topology.ArrivalBinding);
+        builder.AddPublishing<MainDbContext>(
+            Topology.LikeExchange,
+            Topology.UnlikeExchange,
+            Topology.VisitExchange,
+            Topology.ArrivalExchange
+        );
 
         // Its counter must exist before the first like.
         builder.Services.ActivateSingleton<LikeStore>();

@@ -1,5 +1,4 @@
 using Main.Data.Likes;
-using Microsoft.EntityFrameworkCore.Design;
 using ProductPlatform.Database;
 using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Messaging;
@@ -8,7 +7,7 @@ using ProductPlatform.Messaging.Publishing;
 namespace Main.Data;
 
 /// <summary>Main's database, which contains copies of the products, and the likes.</summary>
-public sealed class MainDbContext(DbContextOptions<MainDbContext> options) : ServiceDbContext<Product>(options)
+public sealed class MainDbContext(DbContextOptions<MainDbContext> options) : CatalogueDbContext<Product>(options)
 {
     /// <summary>All products, including deleted ones.</summary>
     public DbSet<Product> Products => Set<Product>();
@@ -23,15 +22,10 @@ public sealed class MainDbContext(DbContextOptions<MainDbContext> options) : Ser
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
-        modelBuilder.AddMessaging();
+        modelBuilder.AddOutbox().AddInbox();
         modelBuilder.ApplyConfiguration(new StoredShopModel());
         base.OnModelCreating(modelBuilder);
     }
 }
 
-/// <summary>Creates the context for <c>dotnet ef</c>, which adds migrations without a server.</summary>
-internal sealed class MainDbContextFactory : IDesignTimeDbContextFactory<MainDbContext>
-{
-    public MainDbContext CreateDbContext(string[] args) =>
-        new(new DbContextOptionsBuilder<MainDbContext>().UseMySql("Server=localhost;Database=maindb", DatabaseExtensions.Dialect).Options);
-}
+internal sealed class MainDbContextFactory : DesignTimeFactory<MainDbContext>;

@@ -8,9 +8,7 @@ internal static class Program
     public static Task<int> Main(string[] args) =>
         WorkerHost.RunAsync<MainWorker>(
             args,
-            MigrateCommand.Create<MainWorker, MainDbContext>("Creates or updates the database, then exits.", builder =>
-                builder.AddMainKeys()
-            ),
+            MigrateCommand.Create<MainWorker, MainDbContext>(addServices: builder => builder.AddMainKeys()),
             DatabaseCommand.Create<MainWorker, MainDbContext>(MainDataExtensions.ConnectionName),
             RelayCommand.Create<MainWorker>(builder => builder.AddMainPublishing()),
             ImportCommand.Create()

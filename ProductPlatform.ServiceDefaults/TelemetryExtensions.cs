@@ -23,6 +23,8 @@ internal static class TelemetryExtensions
     /// endpoint, no spans are created, because that would take a tenth of the CPU time of a short request.</summary>
     internal static void AddTelemetry(this IHostApplicationBuilder builder, string serviceName)
     {
+        // A team's service names its meters and sources after its assembly.
+        string[] sources = ["ProductPlatform.*", builder.Environment.ApplicationName, $"{builder.Environment.ApplicationName}.*"];
         var telemetry = builder
             .Services.AddOpenTelemetry()
             .ConfigureResource(resource =>
@@ -38,7 +40,7 @@ internal static class TelemetryExtensions
                     .AddAspNetCoreInstrumentation()
                     .AddHttpClientInstrumentation()
                     .AddRuntimeInstrumentation()
-                    .AddMeter("ProductPlatform.*")
+                    .AddMeter(sources)
                     .AddView(_ => new MetricStreamConfiguration { CardinalityLimit = MaxSeries })
                     .AddPrometheusExporter()
             );
@@ -62,7 +64,7 @@ internal static class TelemetryExtensions
                         options.EnrichWithHttpRequest = RedactCredentials;
                     })
                     .AddHttpClientInstrumentation()
-                    .AddSource("ProductPlatform.*")
+                    .AddSource(sources)
             )
             .UseOtlpExporter();
     }

@@ -15,9 +15,9 @@ internal sealed class LossFaults(Scenario scenario, Fleet fleet, SecondConsumer 
     [
         new(Topology.MainQueue, Topology.ProductExchange, "#"),
         new(Topology.AdminQueue, Topology.LikeExchange, "#"),
-        Topology.UnlikeBinding,
-        Topology.ShopBinding,
-        Topology.PageBinding,
+        new(Topology.UnlikeQueue, Topology.UnlikeExchange, "#"),
+        new(Topology.ShopQueue, Topology.ShopExchange, "#"),
+        new(Topology.PageQueue, Topology.PageExchange, "#"),
     ];
 
     private readonly FaultLog _log = new(options);

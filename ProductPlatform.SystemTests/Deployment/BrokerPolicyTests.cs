@@ -15,7 +15,12 @@ public sealed class BrokerPolicyTests
     {
         await using var scenario = await Scenario.CreateAsync();
         await using var channel = await scenario.OpenChannelAsync();
-        await TopologyDeclaration.DeclareAsync(scenario.Connection, new MessagingOptions { QueueType = kind }, CancellationToken.None);
+        await TopologyDeclaration.DeclareAsync(
+            scenario.Connection,
+            BrokerLayout.Platform,
+            new MessagingOptions { QueueType = kind },
+            CancellationToken.None
+        );
 
         foreach (var arguments in BrokerPolicies.CreateCommands(new Uri(scenario.Broker).AbsolutePath[1..]))
             await scenario.Servers.RabbitMqCtlAsync(arguments);
@@ -24,7 +29,7 @@ public sealed class BrokerPolicyTests
         var refusing = BrokerPolicies.Read("/").Where(policy => (string?)policy!["definition"]!["overflow"] == "reject-publish");
         var names = refusing.Select(policy => $"{policy!["name"]}").ToHashSet();
         var policies = await scenario.ControlBrokerAsync("list_queues", "policy");
-        Assert.Equal(Topology.Queues.Count, policies.Split('\n').Count(names.Contains));
+        Assert.Equal(BrokerLayout.Platform.Queues.Count, policies.Split('\n').Count(names.Contains));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using ProductPlatform.Messaging.Connection;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
@@ -38,7 +39,12 @@ public sealed class DeclarationTests : IAsyncLifetime
             return SetStateAsync("live");
         });
 
-        var mismatched = await TopologyDeclaration.DeclareAsync(connection, new MessagingOptions(), CancellationToken.None);
+        var mismatched = await TopologyDeclaration.DeclareAsync(
+            connection,
+            BrokerLayout.Platform,
+            new MessagingOptions(),
+            CancellationToken.None
+        );
 
         Assert.Equal([Constants.NotFound], refusals);
         Assert.Empty(mismatched);

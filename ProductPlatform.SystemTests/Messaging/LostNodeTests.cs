@@ -9,6 +9,7 @@ using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Hosting;
 using ProductPlatform.Messaging.Connection;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.TestEnvironment;
@@ -106,6 +107,7 @@ public sealed class LostNodeTests : IAsyncLifetime
         await using var connection = await connector.ConnectAsync("successor", CancellationToken.None);
         var session = new BrokerSession(
             connection,
+            BrokerLayout.Platform,
             () => false,
             _ => Task.FromResult(connection),
             CancellationToken.None,

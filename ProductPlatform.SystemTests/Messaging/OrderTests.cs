@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Testing;
 using Microsoft.Extensions.Time.Testing;
 using ProductPlatform.Messaging.Connection;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
@@ -92,6 +93,7 @@ public sealed class OrderTests : IAsyncLifetime, IDisposable
         var connection = _scenario.Connection;
         var session = new BrokerSession(
             connection,
+            BrokerLayout.Platform,
             () => false,
             _ => Task.FromResult(connection),
             CancellationToken.None,

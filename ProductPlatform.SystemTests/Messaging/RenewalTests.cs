@@ -29,11 +29,11 @@ public sealed class RenewalTests
         await WaitUntilAllAreBoundAsync(scenario);
         await using var channel = await scenario.OpenChannelAsync();
 
-        foreach (var (queue, exchange, key) in Topology.Bindings.Concat(Topology.PublisherBindings))
+        foreach (var (queue, exchange, key) in BrokerLayout.ForPublisher(BrokerLayout.Platform.Exchanges).Bindings)
             await channel.QueueUnbindAsync(queue, exchange, key);
         await WaitUntilAllAreBoundAsync(scenario);
 
-        foreach (var exchange in Topology.Exchanges)
+        foreach (var exchange in BrokerLayout.Platform.Exchanges)
             await channel.ExchangeDeleteAsync(exchange);
         await WaitUntilAllAreBoundAsync(scenario);
 
@@ -62,6 +62,6 @@ public sealed class RenewalTests
     private static Task<string> WaitUntilAllAreBoundAsync(Scenario scenario) =>
         Eventually.GetAsync(
             () => scenario.ControlBrokerAsync("list_bindings", "--no-table-headers", "source_name", "destination_name"),
-            rows => rows.Split('\n').Count(row => row is [not '\t', ..]) == Topology.Queues.Count
+            rows => rows.Split('\n').Count(row => row is [not '\t', ..]) == BrokerLayout.Platform.Queues.Count
         );
 }

@@ -16,7 +16,7 @@ public sealed class PlatformReset(PlatformFixture platform) : IAsyncLifetime
         var broker = new Uri((await platform.App.GetConnectionStringAsync("messaging"))!);
         await using var connection = await new ConnectionFactory { Uri = broker }.CreateConnectionAsync();
         await using var channel = await connection.CreateChannelAsync();
-        foreach (var queue in Topology.Queues)
+        foreach (var queue in BrokerLayout.Platform.Queues)
             await channel.QueuePurgeAsync(queue);
     }
 

@@ -45,7 +45,7 @@ public sealed class QueueArgumentsTests
     public async Task The_health_shows_queues_that_may_drop_messages(bool drops)
     {
         var status = new BrokerStatus();
-        status.Update(["main"], drops);
+        status.Update(["main"], ["main"], drops);
 
         var health = await new QueueHealthCheck(
             status,

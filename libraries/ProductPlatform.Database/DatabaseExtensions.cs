@@ -20,9 +20,9 @@ public static class DatabaseExtensions
     /// Adds <typeparamref name="TContext"/> with retries, telemetry, the health check <c>database</c> and the services of the type
     /// <see cref="IInterceptor"/>. <see cref="DatabaseAddresses"/> provides the address, so a new password doesn't require a restart.
     /// </summary>
-    /// <param name="productionSecret">The name of the secret in Production when <c>SECRET_NAME</c> isn't set.</param>
+    /// <param name="productionSecret">The name of the secret in Production when <c>SECRET_NAME</c> isn't set; empty for none.</param>
     /// <exception cref="InvalidOperationException">No database is configured. It is thrown when the context is first used.</exception>
-    public static void AddDatabase<TContext>(this IHostApplicationBuilder builder, string connectionName, string productionSecret)
+    public static void AddDatabase<TContext>(this IHostApplicationBuilder builder, string connectionName, string productionSecret = "")
         where TContext : DbContext
     {
         builder.AddDatabaseAddress(connectionName, productionSecret);

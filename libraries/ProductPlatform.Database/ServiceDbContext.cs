@@ -1,19 +1,13 @@
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore.Design;
 using Microsoft.EntityFrameworkCore.Metadata;
-using ProductPlatform.Database.Catalogue;
-using ProductPlatform.Database.Changes;
-using ProductPlatform.Database.Keys;
 
 namespace ProductPlatform.Database;
 
-/// <summary>The database of a service with products, and the tables that all services need.</summary>
-public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbContext(options)
-    where TProduct : class
+/// <summary>The database of a service. It has one table of its own, in which a commit whose answer was lost is looked up.</summary>
+public abstract class ServiceDbContext(DbContextOptions options) : DbContext(options)
 {
-    /// <summary>
-    /// Saves all changes in one transaction. If products changed, it also increments the change counter. Raw SQL that changes products must
-    /// call <see cref="ChangeCounter.CountChangeAsync"/>.
-    /// </summary>
+    /// <summary>Saves all changes in one transaction.</summary>
     public override async Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default)
     {
         if (Database.CurrentTransaction is not null || !ChangeTracker.HasChanges())
@@ -30,14 +24,7 @@ public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbC
         return written;
     }
 
-    /// <summary>
-    /// Saves a part of a long transaction. Other writers would wait for the change counter until the commit, so the caller calls
-    /// <see cref="ChangeCounter.CountChangeAsync"/> at the end.
-    /// </summary>
-    public Task<int> SaveWithoutCountingAsync(CancellationToken cancellationToken) =>
-        base.SaveChangesAsync(acceptAllChangesOnSuccess: true, cancellationToken);
-
-    /// <summary>Maps all entities. Column names are in snake_case, for example <c>initial_likes</c>, unless they are specified.</summary>
+    /// <summary>Call it last. Column names are in snake_case, for example <c>initial_likes</c>, unless they are specified.</summary>
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.HasCharSet("utf8mb4", DelegationModes.ApplyToAll);
@@ -48,19 +35,7 @@ public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbC
             transaction.Property(row => row.Id).ValueGeneratedNever();
             transaction.HasIndex(row => row.StartedAt).HasDatabaseName("ix_committed_transactions_started_at");
         });
-        modelBuilder.Entity<ChangeCount>(count =>
-        {
-            count.ToTable("product_changes");
-            count.HasKey(row => row.Slot);
-            count.Property(row => row.Slot).ValueGeneratedNever();
-        });
-        modelBuilder.Entity<ProtectionKey>(key =>
-        {
-            key.ToTable("protection_keys");
-            key.Property(row => row.Name).HasMaxLength(200);
-            key.Property(row => row.Xml).HasColumnType("text");
-        });
-        modelBuilder.MapProductColumns();
+        MapFurtherTables(modelBuilder);
         foreach (var property in modelBuilder.Model.GetEntityTypes().SelectMany(entity => entity.GetDeclaredProperties()))
         {
             if (property.FindAnnotation(RelationalAnnotationNames.ColumnName) is null)
@@ -68,14 +43,20 @@ public abstract class ServiceDbContext<TProduct>(DbContextOptions options) : DbC
         }
     }
 
-    private async Task<int> SaveAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken)
-    {
-        var isChange = ChangeTracker
-            .Entries<TProduct>()
-            .Any(product => product.State is EntityState.Added or EntityState.Modified or EntityState.Deleted);
-        var written = await base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
-        if (isChange)
-            await this.CountChangeAsync(cancellationToken);
-        return written;
-    }
+    private protected virtual void MapFurtherTables(ModelBuilder modelBuilder) { }
+
+    private protected virtual Task<int> SaveAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken) =>
+        base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
+}
+
+/// <summary>Creates a context for <c>dotnet ef</c>, which adds migrations without a server. Derive an empty class beside the context.</summary>
+public abstract class DesignTimeFactory<TContext> : IDesignTimeDbContextFactory<TContext>
+    where TContext : DbContext
+{
+    public TContext CreateDbContext(string[] args) =>
+        (TContext)
+            Activator.CreateInstance(
+                typeof(TContext),
+                new DbContextOptionsBuilder<TContext>().UseMySql("Server=localhost;Database=design", DatabaseExtensions.Dialect).Options
+            )!;
 }

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Database.Retention;
+using ProductPlatform.Messaging.Copying;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Publishing;
 using ProductPlatform.Messaging.Receiving;
@@ -15,22 +16,15 @@ public static class MessagingExtensions
     public const string ConnectionName = "messaging";
 
     /// <summary>Adds the relay, which publishes the events in the outbox of <typeparamref name="TContext"/>.</summary>
-    /// <param name="queue">The queue of the worker that consumes the events.</param>
-    /// <param name="bindings">The bindings that only this service can declare.</param>
-    public static void AddPublishing<TContext>(
-        this IHostApplicationBuilder builder,
-        string queue,
-        params IReadOnlyList<QueueBinding> bindings
-    )
+    /// <param name="exchanges">The exchanges of the events. The relay declares them.</param>
+    public static void AddPublishing<TContext>(this IHostApplicationBuilder builder, params IReadOnlyList<string> exchanges)
         where TContext : DbContext
     {
         builder.AddBroker();
         builder.Services.AddSingleton<OutboxSignal>();
         // Wakes the relay after each commit.
         builder.Services.AddSingleton<IInterceptor>(services => services.GetRequiredService<OutboxSignal>());
-        builder.Services.AddHostedService(services =>
-            ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, Topology.WorkerQueues(queue), bindings)
-        );
+        builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, [exchanges]));
         builder.Services.AddHostedService<OutboxMonitor<TContext>>();
         builder.Services.AddSingleton<ReadyCondition>(services => services.GetRequiredService<BrokerStatus>().WaitForTopologyAsync);
         builder
@@ -38,13 +32,18 @@ public static class MessagingExtensions
             .AddCheck<OutboxHealthCheck<TContext>>("outbox", HealthStatus.Degraded, timeout: TimeSpan.FromSeconds(5));
     }
 
-    /// <summary>Adds the consumer of a queue. <typeparamref name="THandler"/> applies its events to a database.</summary>
-    /// <param name="queue">One of the queues of <see cref="Topology"/>.</param>
+    /// <summary>
+    /// Adds a queue and its consumer. The queue is declared and bound to the exchange of <typeparamref name="TEvent"/>, and
+    /// <typeparamref name="THandler"/> applies each event once to a database.
+    /// </summary>
+    /// <param name="queue">The name of the service, as in <c>ranking</c>. Further queues continue it, as in <c>ranking.likes</c>.</param>
+    /// <exception cref="ArgumentException">The name is invalid, or the queue or the event already has a consumer.</exception>
     public static void AddConsumer<TContext, TEvent, THandler>(this IHostApplicationBuilder builder, string queue)
         where TContext : DbContext
         where TEvent : class, IIncomingEvent<TEvent>
         where THandler : class, IBatchHandler<TContext, TEvent>
     {
+        Subscription.Add<TEvent>(builder.Services, queue);
         builder.AddBroker();
         builder.AddInboxRetention<TContext>();
         builder.Services.AddHostedService<StuckMessageJob<TContext>>();
@@ -56,6 +55,22 @@ public static class MessagingExtensions
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<BatchConsumer<TContext, TEvent>>(services, queue));
     }
 
+    /// <summary>
+    /// Gives the consumers of <see cref="ProductEvent"/> and <see cref="LikeTotals"/> what happened before their queues existed: the visible
+    /// products once, and then each total that changes. It reads them from Admin.Api, and sends them to these queues.
+    /// </summary>
+    public static void AddCatalogueCopy<TContext>(this IHostApplicationBuilder builder)
+        where TContext : DbContext
+    {
+        builder.AddBroker();
+        builder.AddSettings<CatalogueOptions>(CatalogueOptions.SectionName);
+        builder.Services.AddHttpClient<CatalogueClient>();
+        builder.Services.AddScoped<QueueSender>();
+        builder.Services.AddSingleton<CatalogueJob<TContext>>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<CatalogueJob<TContext>>());
+        builder.Services.AddHealthChecks().AddCheck<CatalogueJob<TContext>>("catalogue", HealthStatus.Degraded);
+    }
+
     public static void AddDeadLetters(this IHostApplicationBuilder builder)
     {
         builder.AddBroker();
@@ -63,13 +78,15 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<QueueDepth>();
     }
 
-    /// <summary>Maps the tables <c>outbox</c>, <c>inbox</c>, <c>inbox_unacknowledged</c> and <c>stuck_messages</c>.</summary>
-    public static ModelBuilder AddMessaging(this ModelBuilder model) =>
+    /// <summary>Maps the tables that consumers need: <c>inbox</c>, <c>inbox_unacknowledged</c> and <c>stuck_messages</c>.</summary>
+    public static ModelBuilder AddInbox(this ModelBuilder model) =>
         model
-            .ApplyConfiguration(new OutboxModel())
             .ApplyConfiguration(new InboxModel())
             .ApplyConfiguration(new UnacknowledgedModel())
             .ApplyConfiguration(new StuckMessageModel());
+
+    /// <summary>Maps the table <c>outbox</c>, which a publisher needs.</summary>
+    public static ModelBuilder AddOutbox(this ModelBuilder model) => model.ApplyConfiguration(new OutboxModel());
 
     private static void AddInboxRetention<TContext>(this IHostApplicationBuilder builder)
         where TContext : DbContext

@@ -11,7 +11,6 @@ using ProductPlatform.Database.Catalogue;
 using ProductPlatform.Database.Dumps;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Messaging.Contracts;
 
 namespace ProductPlatform.Workers;
 
@@ -97,7 +96,7 @@ public static class DatabaseCommand
             ),
         };
 
-        static IEnumerable<string> GetQueues(ParseResult parse) => IsOwn(parse) ? Topology.WorkerQueues(TWorker.Queue) : [];
+        static IEnumerable<string> GetQueues(ParseResult parse) => IsOwn(parse) ? WorkerHost.FindQueues<TWorker>() : [];
 
         Command CreateAction(
             string name,

@@ -13,7 +13,7 @@ public interface IWorker
     /// <summary>The description that <c>--help</c> prints.</summary>
     static abstract string Description { get; }
 
-    /// <summary>The queue that the worker consumes.</summary>
+    /// <summary>The name with which the queues of the worker begin, such as <c>main</c>.</summary>
     static abstract string Queue { get; }
 
     /// <summary>The tables whose rows a backup doesn't need.</summary>

@@ -14,8 +14,8 @@ public static class MigrateCommand
     /// <param name="addServices">Adds the data protection keys and the services that <paramref name="seedAsync"/> needs.</param>
     /// <param name="seedAsync">Inserts the initial rows of a new database.</param>
     public static Command Create<TWorker, TContext>(
-        string description,
-        Action<IHostApplicationBuilder> addServices,
+        string description = "Creates or updates the database, then exits.",
+        Action<IHostApplicationBuilder>? addServices = null,
         Func<IServiceProvider, CancellationToken, Task>? seedAsync = null
     )
         where TWorker : IWorker
@@ -30,16 +30,19 @@ public static class MigrateCommand
             async (parse, cancellationToken) =>
             {
                 var builder = WorkerHost.CreateBuilder<TWorker>();
-                addServices(builder);
+                addServices?.Invoke(builder);
                 await using var app = builder.Build();
                 var migrator = ActivatorUtilities.CreateInstance<Migrator<TContext>>(app.Services);
                 migrator.AllowsNewer = parse.GetValue(allowNewer);
                 await migrator.MigrateAsync(cancellationToken);
-                app.Services.PrepareKeys();
                 await using var scope = app.Services.CreateAsyncScope();
+                var db = scope.ServiceProvider.GetRequiredService<TContext>();
+                if (db.Model.FindEntityType(typeof(ProtectionKey)) is not null)
+                    app.Services.PrepareKeys();
                 if (seedAsync is not null)
                     await seedAsync(scope.ServiceProvider, cancellationToken);
-                await scope.ServiceProvider.GetRequiredService<TContext>().RenewCachesAsync(cancellationToken);
+                if (db.Model.FindEntityType(typeof(ChangeCount)) is not null)
+                    await db.RenewCachesAsync(cancellationToken);
             }
         );
         return command;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Options;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.ServiceDefaults.Monitoring;
 
@@ -27,6 +28,7 @@ internal sealed class QueueReportOptions
 /// </summary>
 internal sealed partial class QueueReport(
     string workerQueue,
+    IEnumerable<Subscription> queues,
     QueueDepth depth,
     IOptions<QueueReportOptions> options,
     TimeProvider time,
@@ -43,7 +45,7 @@ internal sealed partial class QueueReport(
         using var timer = new PeriodicTimer(interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            foreach (var queue in Topology.WorkerQueues(workerQueue).Append(Topology.DeadQueue(workerQueue)))
+            foreach (var queue in queues.Select(consumed => consumed.Name).Append(Topology.DeadQueue(workerQueue)))
                 await ReportAsync(queue, stoppingToken);
         }
     }

@@ -7,6 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
+using ProductPlatform.Messaging.Contracts;
+using ProductPlatform.Messaging.Receiving;
 using ProductPlatform.Processes;
 using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.ServiceDefaults;
@@ -65,6 +67,13 @@ public static class WorkerHost
     {
         var builder = CreateBuilder<TWorker>(args);
         TWorker.AddWork(builder);
+        if (Subscription.Find(builder.Services).Find(queue => Topology.GetService(queue.Name) != TWorker.Queue) is { } foreign)
+        {
+            throw new ConfigurationException(
+                $"The queue '{foreign.Name}' must be named '{TWorker.Queue}' or begin with '{TWorker.Queue}.'. Otherwise, the commands don't find its dead letters."
+            );
+        }
+
         builder.AddQueueReport(TWorker.Queue);
         var app = builder.Build();
         app.UseMiddleware<DatabaseErrorMiddleware>();
@@ -72,6 +81,15 @@ public static class WorkerHost
         app.MapMethods("/ready", [HttpMethods.Get, HttpMethods.Head], GetReadinessAsync);
         app.MapDefaultEndpoints();
         return app;
+    }
+
+    /// <summary>Returns the queues of a worker, for a command that runs without its consumers.</summary>
+    internal static List<string> FindQueues<TWorker>()
+        where TWorker : IWorker
+    {
+        var builder = CreateBuilder<TWorker>();
+        TWorker.AddWork(builder);
+        return Subscription.Find(builder.Services).ConvertAll(queue => queue.Name);
     }
 
     /// <summary>Creates a builder with the services that the worker and its commands share.</summary>

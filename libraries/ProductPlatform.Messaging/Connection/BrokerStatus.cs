@@ -44,14 +44,18 @@ internal sealed class BrokerStatus
         return connection;
     }
 
+    /// <param name="declared">The queues of one session. Other sessions can have other ones.</param>
     /// <returns>Whether the list contains a new queue, which the caller logs.</returns>
-    internal bool Update(IReadOnlyList<string> mismatchedQueues, bool dropsAfterDeliveries)
+    internal bool Update(IReadOnlyList<string> declared, IReadOnlyList<string> mismatchedQueues, bool dropsAfterDeliveries)
     {
         _topologyDeclared.TrySetResult();
         DropWarning = dropsAfterDeliveries ? QueueArguments.DropsAfterDeliveries : "";
-        var hasNewQueue = mismatchedQueues.Except(MismatchedQueues).Any();
-        MismatchedQueues = mismatchedQueues;
-        return hasNewQueue;
+        lock (_connections)
+        {
+            var hasNewQueue = mismatchedQueues.Except(MismatchedQueues).Any();
+            MismatchedQueues = [.. MismatchedQueues.Except(declared).Union(mismatchedQueues)];
+            return hasNewQueue;
+        }
     }
 
     /// <summary>

@@ -30,7 +30,13 @@ internal sealed partial class BrokerSupervisor(
 
     /// <summary>Runs <paramref name="work"/> in consecutive sessions until the process stops.</summary>
     /// <param name="queues">The queues that the work consumes or publishes to. Health is degraded while they have no consumer.</param>
-    internal async Task RunAsync(BrokerRole role, IReadOnlyList<string> queues, Func<BrokerSession, Task> work, CancellationToken stopping)
+    internal async Task RunAsync(
+        BrokerRole role,
+        BrokerLayout layout,
+        IReadOnlyList<string> queues,
+        Func<BrokerSession, Task> work,
+        CancellationToken stopping
+    )
     {
         metrics.Start(role, queues);
         consumers.Add(queues);
@@ -41,7 +47,7 @@ internal sealed partial class BrokerSupervisor(
             var started = time.GetTimestamp();
             try
             {
-                await RunSessionAsync(role, health, WorkAsync, stopping);
+                await RunSessionAsync(role, layout, health, WorkAsync, stopping);
             }
             catch (Exception exception)
             {
@@ -61,7 +67,7 @@ internal sealed partial class BrokerSupervisor(
 
         async Task WorkAsync(BrokerSession session)
         {
-            using var renewing = renewal.Start(session, role, queues);
+            using var renewing = renewal.Start(session, queues);
             await consumers.WatchDuringAsync(work, session, role, queues);
         }
     }
@@ -95,16 +101,23 @@ internal sealed partial class BrokerSupervisor(
         }
     }
 
-    private async Task RunSessionAsync(BrokerRole role, ConnectionHealth health, Func<BrokerSession, Task> work, CancellationToken stopping)
+    private async Task RunSessionAsync(
+        BrokerRole role,
+        BrokerLayout layout,
+        ConnectionHealth health,
+        Func<BrokerSession, Task> work,
+        CancellationToken stopping
+    )
     {
         var connection = await ConnectAsync(role, stopping);
         using var lost = new CancellationTokenSource();
-        await connection.CloseAfterAsync(UseConnectionAsync(connection, role, health, work, lost, stopping), time, stopping);
+        await connection.CloseAfterAsync(UseConnectionAsync(connection, role, layout, health, work, lost, stopping), time, stopping);
     }
 
     private async Task UseConnectionAsync(
         IConnection connection,
         BrokerRole role,
+        BrokerLayout layout,
         ConnectionHealth health,
         Func<BrokerSession, Task> work,
         CancellationTokenSource lost,
@@ -128,12 +141,12 @@ internal sealed partial class BrokerSupervisor(
 
             using var declaring = CancellationTokenSource.CreateLinkedTokenSource(stopping, lost.Token);
             declaring.CancelAfter(options.Value.ConfirmTimeout);
-            var mismatched = await TopologyDeclaration.DeclareAsync(connection, options.Value, declaring.Token);
+            var mismatched = await TopologyDeclaration.DeclareAsync(connection, layout, options.Value, declaring.Token);
             status.Refusal = null;
             var drops =
                 QueueArguments.HasDeliveryLimit(QueueArguments.GetBrokerVersion(connection.ServerProperties))
                 && !options.Value.DeliveryLimitPolicy;
-            if (status.Update(mismatched, drops))
+            if (status.Update(layout.Queues, mismatched, drops))
                 Log.MismatchedQueues(logger, string.Join(", ", mismatched), status.DropWarning);
 
             health.State = ConnectionState.Connected;
@@ -141,6 +154,7 @@ internal sealed partial class BrokerSupervisor(
             await work(
                 new BrokerSession(
                     connection,
+                    layout,
                     () => health.State == ConnectionState.Blocked,
                     token => ConnectAsync(BrokerRole.Publisher, token),
                     lost.Token,

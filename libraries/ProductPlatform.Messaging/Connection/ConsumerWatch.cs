@@ -72,7 +72,7 @@ internal sealed class ConsumerWatch(IOptions<MessagingOptions> options, TimeProv
                 // While an operator reads dead letters, the broker doesn't count them.
                 if (
                     role == BrokerRole.Consumer
-                    && Topology.IsShared(queue)
+                    && !Topology.IsSecondary(queue)
                     && await AskAsync(Topology.DeadQueue(queue)) is { ConsumerCount: 0 } dead
                 )
                 {

@@ -89,8 +89,9 @@ internal sealed class MessagingMetrics
         _reconnects.StartAtZero("role", role.ToString().ToLowerInvariant());
         if (role == BrokerRole.Publisher)
         {
+            string[] events = [.. Topology.PlatformQueues.Where(queue => queues.Contains(queue.Name)).SelectMany(queue => queue.Events)];
             foreach (var counter in (Counter<long>[])[_published, _confirmed, _returned])
-                counter.StartAtZero("event", queues.Contains(Topology.MainQueue) ? EventNames.OfAdmin : EventNames.OfMain);
+                counter.StartAtZero("event", events);
         }
         else
         {

@@ -1,29 +1,31 @@
 namespace ProductPlatform.Messaging.Connection;
 
-/// <summary>Declares the exchanges, queues and bindings of <see cref="Topology"/>. Repeated declarations have no effect.</summary>
+/// <summary>Declares the exchanges, queues and bindings of a <see cref="BrokerLayout"/>. Repeated declarations have no effect.</summary>
 internal static class TopologyDeclaration
 {
     /// <returns>The queues that exist with different arguments and are used unchanged.</returns>
     internal static async Task<IReadOnlyList<string>> DeclareAsync(
         IConnection connection,
+        BrokerLayout layout,
         MessagingOptions options,
         CancellationToken cancellationToken
     )
     {
         var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
         await using var closing = channel.CloseOnDispose();
-        await DeclareExchangesAsync(channel, cancellationToken);
+        await DeclareExchangesAsync(channel, layout, cancellationToken);
 
         List<string> mismatched = [];
         var broker = QueueArguments.GetBrokerVersion(connection.ServerProperties);
-        foreach (var queue in Topology.Queues)
+        foreach (var queue in layout.Queues)
         {
             // The queues that only the platform declares are always durable and replicated.
             var isShared = Topology.IsShared(queue);
             var accepted = isShared ? QueueArguments.ForSharedQueue(options, broker) : QueueArguments.ForOwnQueue(options, broker);
             if (!await TryDeclareAsync(connection, queue, accepted, !isShared || options.Durable, cancellationToken))
                 mismatched.Add(queue);
-            await BindAsync(channel, Topology.Bindings.Where(binding => binding.Queue == queue), cancellationToken);
+            foreach (var binding in layout.Bindings.Where(binding => binding.Queue == queue))
+                await BindOrExplainAsync(channel, binding, cancellationToken);
         }
 
         return mismatched;
@@ -36,10 +38,9 @@ internal static class TopologyDeclaration
     }
 
     /// <summary>Restores deleted exchanges, bindings and queues. Queues cost a channel each, so they are declared only if one is missing.</summary>
-    /// <param name="bindings">The bindings that only this service can declare.</param>
     internal static async Task RenewAsync(
         IConnection connection,
-        IReadOnlyList<QueueBinding> bindings,
+        BrokerLayout layout,
         MessagingOptions options,
         CancellationToken cancellationToken
     )
@@ -50,7 +51,7 @@ internal static class TopologyDeclaration
         }
         catch (OperationInterruptedException exception) when (exception.ShutdownReason?.ReplyCode == Constants.NotFound)
         {
-            await DeclareAsync(connection, options, cancellationToken);
+            await DeclareAsync(connection, layout, options, cancellationToken);
             await AttemptAsync();
         }
 
@@ -58,14 +59,35 @@ internal static class TopologyDeclaration
         {
             var channel = await connection.CreateChannelAsync(cancellationToken: cancellationToken);
             await using var closing = channel.CloseOnDispose();
-            await DeclareExchangesAsync(channel, cancellationToken);
-            await BindAsync(channel, Topology.Bindings.Concat(bindings), cancellationToken);
+            await DeclareExchangesAsync(channel, layout, cancellationToken);
+            await BindAsync(channel, layout.Bindings, cancellationToken);
         }
     }
 
-    private static async Task DeclareExchangesAsync(IChannel channel, CancellationToken cancellationToken)
+    /// <exception cref="BrokerUnavailableException">The exchange is missing, or the account lacks a permission.</exception>
+    private static async Task BindOrExplainAsync(IChannel channel, QueueBinding binding, CancellationToken cancellationToken)
     {
-        foreach (var exchange in Topology.Exchanges)
+        try
+        {
+            await BindAsync(channel, [binding], cancellationToken);
+        }
+        catch (OperationInterruptedException exception)
+            when (exception.ShutdownReason is { ReplyCode: Constants.NotFound or Constants.AccessRefused } refusal)
+        {
+            var remedy =
+                refusal.ReplyCode == Constants.NotFound
+                    ? "Start the service that publishes to it."
+                    : "The broker account needs permission to read the exchange, and to write to the queue.";
+            throw new BrokerUnavailableException(
+                $"The queue '{binding.Queue}' can't be bound to the exchange '{binding.Exchange}'. {remedy}",
+                exception
+            );
+        }
+    }
+
+    private static async Task DeclareExchangesAsync(IChannel channel, BrokerLayout layout, CancellationToken cancellationToken)
+    {
+        foreach (var exchange in layout.Exchanges)
         {
             var type = exchange == Topology.DeadLetterExchange ? ExchangeType.Direct : ExchangeType.Topic;
             await channel.ExchangeDeclareAsync(exchange, type, durable: true, cancellationToken: cancellationToken);

@@ -8,18 +8,17 @@ internal sealed partial class TopologyRenewal(IOptions<MessagingOptions> options
 {
     /// <summary>Renews the topology in the background until the result is disposed.</summary>
     /// <param name="queues">The queues that the session consumes or publishes to.</param>
-    internal IDisposable Start(BrokerSession session, BrokerRole role, IReadOnlyList<string> queues)
+    internal IDisposable Start(BrokerSession session, IReadOnlyList<string> queues)
     {
         var timer = new PeriodicTimer(options.Value.RenewalInterval, time);
-        var bindings = Topology.PublisherBindings.Where(binding => role == BrokerRole.Publisher && queues.Contains(binding.Queue));
 
-        // A worker has a session for each of its queues, and one renewal per process is enough.
-        if (queues.Any(Topology.IsShared))
-            _ = RenewAsync(session, [.. bindings], timer);
+        // The sessions of a platform's worker have the same layout, so one renewal is enough.
+        if (queues is not [var queue] || !Topology.IsSecondary(queue))
+            _ = RenewAsync(session, timer);
         return timer;
     }
 
-    private async Task RenewAsync(BrokerSession session, IReadOnlyList<QueueBinding> bindings, PeriodicTimer timer)
+    private async Task RenewAsync(BrokerSession session, PeriodicTimer timer)
     {
         var failures = 0;
         while (await timer.WaitForNextTickAsync())
@@ -29,7 +28,7 @@ internal sealed partial class TopologyRenewal(IOptions<MessagingOptions> options
 
             try
             {
-                await TopologyDeclaration.RenewAsync(session.Connection, bindings, options.Value, CancellationToken.None);
+                await TopologyDeclaration.RenewAsync(session.Connection, session.Layout, options.Value, CancellationToken.None);
                 failures = 0;
             }
             catch (Exception exception)

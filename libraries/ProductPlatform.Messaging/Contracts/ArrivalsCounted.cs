@@ -36,6 +36,8 @@ public sealed record ArrivalsCounted(DateOnly Day, IReadOnlyList<CountedSource> 
         text.Length <= MaxSourceLength
         && text.All(character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character is '.' or '-' or '_');
 
+    public static string Exchange => Topology.ArrivalExchange;
+
     public static ArrivalsCounted? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.ArrivalsCounted)

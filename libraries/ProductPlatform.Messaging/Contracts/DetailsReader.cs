@@ -11,11 +11,14 @@ internal static class DetailsReader
 {
     /// <summary>Returns the members that the message contains, and their values.</summary>
     /// <exception cref="InvalidMessageException">The producer follows the contract, and a value isn't valid.</exception>
-    internal static (MemberSet Members, ProductContent Values) Read(JsonElement body)
-    {
-        if (!body.TryGetProperty("details", out var details) || details.ValueKind != JsonValueKind.Object)
-            return (MemberSet.None, ProductContent.Empty);
+    internal static (MemberSet Members, ProductContent Values) Read(JsonElement body) =>
+        body.TryGetProperty("details", out var details) && details.ValueKind == JsonValueKind.Object
+            ? ReadMembers(details)
+            : (MemberSet.None, ProductContent.Empty);
 
+    /// <inheritdoc cref="Read(JsonElement)"/>
+    internal static (MemberSet Members, ProductContent Values) ReadMembers(JsonElement details)
+    {
         var (first, values) = ReadFirst(details);
         var (later, laterValues) = ReadLater(details);
         return (first.Union(later), later.Copy(laterValues, values));

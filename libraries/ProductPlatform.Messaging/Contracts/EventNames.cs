@@ -28,8 +28,4 @@ public static class EventNames
 
     /// <summary>Visitors came to the shop, from another site or directly.</summary>
     public const string ArrivalsCounted = "arrivals_counted";
-
-    internal static readonly IReadOnlyList<string> OfAdmin = [ProductCreated, ProductUpdated, ProductDeleted, ShopChanged, PageChanged];
-
-    internal static readonly IReadOnlyList<string> OfMain = [ProductLiked, ProductUnliked, VisitsCounted, ArrivalsCounted];
 }

@@ -4,7 +4,7 @@ namespace ProductPlatform.Messaging.Contracts;
 public interface IIncomingEvent
 {
     /// <summary>The product of the event, or 0 if it has none. Events of different products are independent of each other.</summary>
-    int ProductId { get; }
+    int ProductId => 0;
 
     /// <summary>Whether this event and the other events of its product must be applied in order of arrival.</summary>
     bool IsOrdered => false;
@@ -14,6 +14,9 @@ public interface IIncomingEvent
 public interface IIncomingEvent<TSelf> : IIncomingEvent
     where TSelf : class, IIncomingEvent<TSelf>
 {
+    /// <summary>The topic exchange to which the events are published; null if they are sent directly to a queue.</summary>
+    static abstract string? Exchange { get; }
+
     /// <summary>
     /// Whether only one process at a time can consume the queue. Several consumers do not preserve the order
     /// (https://www.rabbitmq.com/docs/queues#message-ordering).

@@ -11,7 +11,31 @@ public sealed class IncomingMessage(IReadOnlyBasicProperties properties, ReadOnl
 
     private const int MaxNameLength = 60;
 
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    /// <summary>The same in each delivery of an event; null if the producer sends none. The consumer already skips duplicates.</summary>
+    public string? MessageId => properties.MessageId;
+
     internal string? Producer => properties.AppId;
+
+    /// <summary>Reads the body as a record. Unknown members are ignored, and each parameter without a default value is required.</summary>
+    /// <exception cref="InvalidMessageException">The body doesn't have this form.</exception>
+    public T ReadJson<T>()
+        where T : class
+    {
+        try
+        {
+            return ReadObject().Deserialize<T>(Json)!;
+        }
+        catch (JsonException exception)
+        {
+            throw new InvalidMessageException(exception.Message);
+        }
+    }
 
     /// <summary>Reads the event of a message of <paramref name="queue"/>.</summary>
     /// <exception cref="InvalidMessageException">The queue does not support the event, or the body is not valid for it.</exception>
@@ -61,8 +85,9 @@ public sealed class IncomingMessage(IReadOnlyBasicProperties properties, ReadOnl
             ? number
             : throw new InvalidMessageException("'id' is missing or not a positive integer.");
 
+    /// <summary>Reads the header <c>x-version</c>.</summary>
     /// <returns>Null if the version is missing or 0.</returns>
-    internal long? ReadVersion()
+    public long? ReadVersion()
     {
         if (properties.Headers?.TryGetValue(MessageHeaders.Version, out var value) != true || value is null)
             return null;

@@ -12,6 +12,9 @@ internal static class MessageHeaders
     internal const string OriginalExchange = "x-original-exchange";
     internal const string OriginalRoutingKey = "x-original-routing-key";
 
+    /// <summary>The queue from which a dead letter comes, unless that has the name of its service.</summary>
+    internal const string OriginalQueue = "x-original-queue";
+
     /// <summary>The ID of a dead letter whose message has no ID.</summary>
     internal const string DeadLetterId = "x-dead-letter-id";
 

@@ -27,6 +27,8 @@ public sealed record ProductEvent(int ProductId, ProductContent? Content, long? 
     public ProductContent ApplyTo(ProductContent stored) =>
         Content is null ? stored : Members.Copy(Content, stored with { Title = Content.Title, Image = Content.Image });
 
+    public static string Exchange => Topology.ProductExchange;
+
     public static ProductEvent? Read(string? name, IncomingMessage message) =>
         name switch
         {

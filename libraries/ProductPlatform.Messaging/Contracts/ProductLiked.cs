@@ -5,6 +5,8 @@ public sealed record ProductLiked(int ProductId, bool IsForeign = false) : IInco
 {
     private const string OwnProducer = "Main.Api";
 
+    public static string Exchange => Topology.LikeExchange;
+
     public static ProductLiked? Read(string? name, IncomingMessage message) =>
         name == EventNames.ProductLiked ? new ProductLiked(message.ReadId(), IsForeign: message.Producer != OwnProducer) : null;
 }

@@ -6,6 +6,8 @@ namespace ProductPlatform.Messaging.Contracts;
 /// <param name="Like">The message ID of the like.</param>
 public sealed record ProductUnliked(int ProductId, Guid Like) : IIncomingEvent<ProductUnliked>
 {
+    public static string Exchange => Topology.UnlikeExchange;
+
     public static ProductUnliked? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.ProductUnliked)

@@ -24,6 +24,8 @@ public sealed record ShopChanged(JsonElement Members, long Version) : IIncomingE
 
     public IReadOnlyList<SampleLikeCount> SampleLikes { get; private init; } = [];
 
+    public static string Exchange => Topology.ShopExchange;
+
     public static ShopChanged? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.ShopChanged)

@@ -26,6 +26,8 @@ public sealed record PageMessage(int Id, long Version, string? Slug = null, stri
 
     int IIncomingEvent.ProductId => 0;
 
+    public static string Exchange => Topology.PageExchange;
+
     public static PageMessage? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.PageChanged)

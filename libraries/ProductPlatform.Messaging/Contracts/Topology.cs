@@ -2,7 +2,16 @@ namespace ProductPlatform.Messaging.Contracts;
 
 public sealed record QueueBinding(string Queue, string Exchange, string RoutingKey);
 
-/// <summary>The names of all exchanges and queues. They and their bindings are part of the contract with other processes.</summary>
+/// <summary>A queue of Admin.Worker or Main.Worker, with the exchange and the events that it receives.</summary>
+internal sealed record PlatformQueue(string Name, string Exchange, params string[] Events)
+{
+    internal QueueBinding Binding => new(Name, Exchange, "#");
+}
+
+/// <summary>
+/// The platform's exchanges and queues, which are part of the contract with other processes, and the rules for the names of every service.
+/// A team's queues aren't listed here. They come with their consumers.
+/// </summary>
 public static class Topology
 {
     /// <summary>The topic exchange for all product events. The routing key is the event name.</summary>
@@ -38,123 +47,68 @@ public static class Topology
     /// <summary>The queue with likes for Admin.Worker.</summary>
     public const string AdminQueue = "admin";
 
-    /// <summary>The queue with removed likes for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    /// <summary>The queue with removed likes for Admin.Worker.</summary>
     public const string UnlikeQueue = "admin.unlikes";
 
-    /// <summary>The queue with sums of visits for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    /// <summary>The queue with sums of visits for Admin.Worker.</summary>
     public const string VisitQueue = "admin.visits";
 
-    /// <summary>The queue with sums of arrivals for Admin.Worker. It shares the dead-letter queue of <see cref="AdminQueue"/>.</summary>
+    /// <summary>The queue with sums of arrivals for Admin.Worker.</summary>
     public const string ArrivalQueue = "admin.arrivals";
 
-    /// <summary>The queue with the shop's identity for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
+    /// <summary>The queue with the shop's identity for Main.Worker.</summary>
     public const string ShopQueue = "main.shop";
 
-    /// <summary>The queue with text pages for Main.Worker. It shares the dead-letter queue of <see cref="MainQueue"/>.</summary>
+    /// <summary>The queue with text pages for Main.Worker.</summary>
     public const string PageQueue = "main.pages";
 
     /// <summary>The prefix of the exclusive queues that receive the outcomes of a replay.</summary>
     public const string ReplayQueuePrefix = "replay.";
 
-    /// <summary>Only Main declares this binding, because Admin's broker account may not read from the exchange.</summary>
-    public static readonly QueueBinding UnlikeBinding = new(UnlikeQueue, UnlikeExchange, "#");
+    private const string DeadSuffix = ".dead";
 
-    /// <inheritdoc cref="UnlikeBinding"/>
-    public static readonly QueueBinding VisitBinding = new(VisitQueue, VisitExchange, "#");
-
-    /// <inheritdoc cref="UnlikeBinding"/>
-    public static readonly QueueBinding ArrivalBinding = new(ArrivalQueue, ArrivalExchange, "#");
-
-    /// <summary>Only Admin declares this binding, because Main's broker account may not read from the exchange.</summary>
-    public static readonly QueueBinding ShopBinding = new(ShopQueue, ShopExchange, "#");
-
-    /// <inheritdoc cref="ShopBinding"/>
-    public static readonly QueueBinding PageBinding = new(PageQueue, PageExchange, "#");
-
-    internal static readonly IReadOnlyList<string> Exchanges =
+    /// <summary>Publishers declare these queues too, so that no event is lost before the first start of a worker.</summary>
+    internal static readonly IReadOnlyList<PlatformQueue> PlatformQueues =
     [
-        ProductExchange,
-        LikeExchange,
-        UnlikeExchange,
-        VisitExchange,
-        ArrivalExchange,
-        ShopExchange,
-        PageExchange,
-        DeadLetterExchange,
+        new(MainQueue, ProductExchange, EventNames.ProductCreated, EventNames.ProductUpdated, EventNames.ProductDeleted),
+        new(AdminQueue, LikeExchange, EventNames.ProductLiked),
+        new(UnlikeQueue, UnlikeExchange, EventNames.ProductUnliked),
+        new(VisitQueue, VisitExchange, EventNames.VisitsCounted),
+        new(ArrivalQueue, ArrivalExchange, EventNames.ArrivalsCounted),
+        new(ShopQueue, ShopExchange, EventNames.ShopChanged),
+        new(PageQueue, PageExchange, EventNames.PageChanged),
     ];
 
-    internal static readonly IReadOnlyList<string> Queues =
-    [
-        UnlikeQueue,
-        VisitQueue,
-        ArrivalQueue,
-        ShopQueue,
-        PageQueue,
-        MainQueue,
-        AdminQueue,
-        DeadQueue(MainQueue),
-        DeadQueue(AdminQueue),
-    ];
+    /// <summary>Returns the service to which a queue or an exchange belongs: the part of its name before the first dot.</summary>
+    public static string GetService(string name) => name.Split('.')[0];
 
-    /// <summary>The bindings that every process declares.</summary>
-    internal static readonly IReadOnlyList<QueueBinding> Bindings =
-    [
-        new(MainQueue, ProductExchange, "#"),
-        new(AdminQueue, LikeExchange, "#"),
-        new(DeadQueue(MainQueue), DeadLetterExchange, DeadQueue(MainQueue)),
-        new(DeadQueue(AdminQueue), DeadLetterExchange, DeadQueue(AdminQueue)),
-    ];
+    /// <summary>All queues of a service share one dead-letter queue.</summary>
+    public static string DeadQueue(string queue) => GetService(queue) + DeadSuffix;
 
-    /// <summary>The bindings that only the publisher of their exchange declares.</summary>
-    internal static readonly IReadOnlyList<QueueBinding> PublisherBindings =
-    [
-        UnlikeBinding,
-        VisitBinding,
-        ArrivalBinding,
-        ShopBinding,
-        PageBinding,
-    ];
-
-    public static string DeadQueue(string queue) =>
-        queue switch
-        {
-            UnlikeQueue or VisitQueue or ArrivalQueue => DeadQueue(AdminQueue),
-            ShopQueue or PageQueue => DeadQueue(MainQueue),
-            _ => queue + ".dead",
-        };
-
-    /// <summary>Returns all queues of the worker that consumes <paramref name="queue"/>.</summary>
+    /// <summary>Returns all queues of the platform's worker that consumes <paramref name="queue"/>.</summary>
     public static IReadOnlyList<string> WorkerQueues(string queue) =>
-        queue switch
-        {
-            AdminQueue => [AdminQueue, UnlikeQueue, VisitQueue, ArrivalQueue],
-            MainQueue => [MainQueue, ShopQueue, PageQueue],
-            _ => [queue],
-        };
+        [.. PlatformQueues.Select(known => known.Name).Where(name => GetService(name) == queue)];
 
-    /// <summary>Returns the queue to which a dead letter of <paramref name="queue"/> is replayed.</summary>
-    internal static string ReplayTarget(string queue, string? eventName) =>
-        (queue, eventName) switch
-        {
-            (AdminQueue, EventNames.ProductUnliked) => UnlikeQueue,
-            (AdminQueue, EventNames.VisitsCounted) => VisitQueue,
-            (AdminQueue, EventNames.ArrivalsCounted) => ArrivalQueue,
-            (MainQueue, EventNames.ShopChanged) => ShopQueue,
-            (MainQueue, EventNames.PageChanged) => PageQueue,
-            _ => queue,
-        };
+    /// <summary>Returns the queue to which a dead letter of a service is replayed.</summary>
+    /// <param name="eventName">Decides for the platform's events, because an earlier worker may have received one on another queue.</param>
+    /// <param name="origin">The queue that the dead letter names. A producer can have set it, so it must belong to the service.</param>
+    internal static string ReplayTarget(string service, string? eventName, string? origin = null) =>
+        PlatformQueues.FirstOrDefault(known => GetService(known.Name) == service && known.Events.Contains(eventName))?.Name
+        ?? (origin is not null && GetService(origin) == service && !IsDeadQueue(origin) ? origin : service);
 
-    /// <summary>Returns the platform's queue for the events of an exchange, or null if only a later version knows the exchange.</summary>
-    internal static string? FindQueue(string exchange) =>
-        Bindings.Concat(PublisherBindings).FirstOrDefault(binding => binding.Exchange == exchange)?.Queue;
+    /// <summary>Returns the platform's queue for the events of an exchange, or null for the exchange of a team or of a later version.</summary>
+    internal static string? FindQueue(string exchange) => PlatformQueues.FirstOrDefault(known => known.Exchange == exchange)?.Name;
 
     /// <summary>Returns the direct exchange that leads to a queue, for a publisher that may not use the default exchange.</summary>
-    internal static string RepeatExchange(string queue) => WorkerQueues(MainQueue).Contains(queue) ? "admin.repeats" : "main.repeats";
+    internal static string RepeatExchange(string queue) => GetService(queue) == MainQueue ? "admin.repeats" : "main.repeats";
 
     /// <summary>Whether the Python services also declare the queue, so that its arguments must match theirs.</summary>
     internal static bool IsShared(string queue) => queue is MainQueue or AdminQueue;
 
-    internal static bool IsDeadQueue(string queue) => queue == DeadQueue(MainQueue) || queue == DeadQueue(AdminQueue);
+    /// <summary>Whether the session of another queue of the same worker renews the topology and counts the dead letters.</summary>
+    internal static bool IsSecondary(string queue) => !IsShared(queue) && PlatformQueues.Any(known => known.Name == queue);
+
+    internal static bool IsDeadQueue(string queue) => queue.EndsWith(DeadSuffix, StringComparison.Ordinal);
 
     /// <summary>
     /// Returns the names for the exclusive queue that locks <paramref name="queue"/> for one consumer or operator. Each node that is down

@@ -34,6 +34,8 @@ public sealed record VisitsCounted(DateOnly Day, IReadOnlyList<CountedProduct> P
 
     int IIncomingEvent.ProductId => 0;
 
+    public static string Exchange => Topology.VisitExchange;
+
     public static VisitsCounted? Read(string? name, IncomingMessage message)
     {
         if (name != EventNames.VisitsCounted)

@@ -111,7 +111,11 @@ internal sealed class DeadLetterSession(string queue, int total, IConnection con
         var parent = BatchTrace.GetParent(message.Properties);
         using var activity = MessagingMetrics.Traces.StartActivity($"replay {queue}", ActivityKind.Internal, parent);
         var properties = DeadLetterConverter.CreateReplayProperties(message, replayQueue);
-        var target = Topology.ReplayTarget(queue, IncomingMessage.GetEventName(message.Properties));
+        var target = Topology.ReplayTarget(
+            queue,
+            IncomingMessage.GetEventName(message.Properties),
+            message.Properties.ReadText(MessageHeaders.OriginalQueue)
+        );
         try
         {
             // Publish directly to the queue, because the original exchange could send the message to other queues again. Never cancel

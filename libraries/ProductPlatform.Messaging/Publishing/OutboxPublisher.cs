@@ -22,9 +22,10 @@ internal static class Refusals
 
 /// <summary>Publishes messages in parallel. They are persistent and mandatory, and the broker confirms each one.</summary>
 /// <param name="channel">A channel that tracks confirms.</param>
+/// <param name="keepsWaiting">Whether the timeout of a confirm doesn't apply now.</param>
 internal sealed class OutboxPublisher(
     IChannel channel,
-    BrokerSession session,
+    Func<bool> keepsWaiting,
     string appId,
     MessagingOptions options,
     MessagingMetrics metrics
@@ -104,7 +105,7 @@ internal sealed class OutboxPublisher(
                 await publish.WaitAsync(options.ConfirmTimeout);
                 return;
             }
-            catch (TimeoutException) when (session.IsBlocked() && !session.Stopping.IsCancellationRequested)
+            catch (TimeoutException) when (keepsWaiting())
             {
                 // Continue to wait.
             }

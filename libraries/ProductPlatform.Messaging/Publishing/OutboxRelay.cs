@@ -6,11 +6,9 @@ namespace ProductPlatform.Messaging.Publishing;
 /// Publishes the events in the outbox and deletes them after the broker confirms them. A database lock ensures that only one relay per
 /// database is active.
 /// </summary>
-/// <param name="queues">The queues that receive the events.</param>
-/// <param name="bindings">The bindings that only this service can declare.</param>
+/// <param name="exchanges">The exchanges of the events.</param>
 internal sealed partial class OutboxRelay<TContext>(
-    IReadOnlyList<string> queues,
-    IReadOnlyList<QueueBinding> bindings,
+    IReadOnlyList<string> exchanges,
     IServiceScopeFactory scopes,
     BrokerSupervisor broker,
     OutboxSignal signal,
@@ -51,17 +49,28 @@ internal sealed partial class OutboxRelay<TContext>(
     private TimeSpan LeaderTimeout => PingInterval + options.Value.PollInterval + TimeSpan.FromSeconds(8);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        broker.RunAsync(BrokerRole.Publisher, queues, RelayAsync, stoppingToken);
+        broker.RunAsync(
+            BrokerRole.Publisher,
+            BrokerLayout.ForPublisher(exchanges),
+            [.. exchanges.Select(Topology.FindQueue).OfType<string>()],
+            RelayAsync,
+            stoppingToken
+        );
 
     private async Task RelayAsync(BrokerSession session)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(session.Lost, session.Stopping);
         await using var router = new OutboxRouter(
             session,
-            channel => new OutboxPublisher(channel, session, environment.ApplicationName, options.Value, metrics),
+            channel => new OutboxPublisher(
+                channel,
+                () => session.IsBlocked() && !session.Stopping.IsCancellationRequested,
+                environment.ApplicationName,
+                options.Value,
+                metrics
+            ),
             logger
         );
-        await router.OpenAsync(bindings, ending.Token);
         while (true)
         {
             try
@@ -173,7 +182,7 @@ internal sealed partial class OutboxRelay<TContext>(
 
         // A queue or binding was deleted: restore it before the next attempt.
         if (outcomes.Any(outcome => outcome.Refusal == Refusals.Returned))
-            await TopologyDeclaration.RenewAsync(session.Connection, bindings, options.Value, session.Lost);
+            await TopologyDeclaration.RenewAsync(session.Connection, session.Layout, options.Value, session.Lost);
     }
 
     private static partial class Log

@@ -21,14 +21,6 @@ internal sealed partial class OutboxRouter(BrokerSession session, Func<IChannel,
     /// <inheritdoc cref="OutboxPublisher.Problem"/>
     internal Exception? Problem { get; private set; }
 
-    /// <summary>Opens the channel for new events.</summary>
-    /// <param name="bindings">The bindings that only this service can declare.</param>
-    internal async Task OpenAsync(IReadOnlyList<QueueBinding> bindings, CancellationToken cancellationToken)
-    {
-        _channel = await OpenChannelAsync(cancellationToken);
-        await TopologyDeclaration.BindAsync(_channel, bindings, cancellationToken);
-    }
-
     /// <summary>Whether an event of this exchange is sent only to the platform's queue after this refusal.</summary>
     internal bool RepeatsDirectly(string exchange, string? refusal) =>
         refusal is Refusals.ByAnyQueue or Refusals.ByOwnQueue && _route != RepeatRoute.None && Topology.FindQueue(exchange) is not null;

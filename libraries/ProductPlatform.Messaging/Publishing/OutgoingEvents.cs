@@ -24,6 +24,19 @@ public static class OutgoingEvents
         Converters = { new PlainTextConverter() },
     };
 
+    /// <summary>Creates an event of a team's service. Consumers read it with <see cref="IncomingMessage.ReadJson"/>.</summary>
+    /// <param name="exchange">One of those that the service has passed to <c>AddPublishing</c>.</param>
+    /// <param name="body">An object, which is written as JSON with names in camel case.</param>
+    /// <param name="version">Sent as <c>x-version</c>, so that consumers can skip an event that a newer one has overtaken.</param>
+    /// <exception cref="ArgumentException">The body is larger than consumers accept.</exception>
+    public static OutboxMessage Create<TBody>(string exchange, string name, TBody body, DateTime occurredAt, long? version = null)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(body, DetailedJson);
+        return json.Length <= IncomingMessage.MaxBodyBytes
+            ? new OutboxMessage(exchange, name, json, occurredAt) { Version = version }
+            : throw new ArgumentException(IncomingMessage.GetTooLargeReason(json.Length), nameof(body));
+    }
+
     public static OutboxMessage ProductCreated(ProductState product, long version, DateTime occurredAt) =>
         CreateProductEvent(EventNames.ProductCreated, product, version, occurredAt);
 

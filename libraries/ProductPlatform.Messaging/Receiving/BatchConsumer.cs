@@ -21,7 +21,13 @@ internal sealed class BatchConsumer<TContext, TEvent>(
     where TEvent : class, IIncomingEvent<TEvent>
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        broker.RunAsync(BrokerRole.Consumer, [queue], TEvent.NeedsSingleConsumer ? ConsumeAloneAsync : ConsumeAsync, stoppingToken);
+        broker.RunAsync(
+            BrokerRole.Consumer,
+            BrokerLayout.ForConsumer(queue, TEvent.Exchange),
+            [queue],
+            TEvent.NeedsSingleConsumer ? ConsumeAloneAsync : ConsumeAsync,
+            stoppingToken
+        );
 
     private async Task ConsumeAloneAsync(BrokerSession session)
     {

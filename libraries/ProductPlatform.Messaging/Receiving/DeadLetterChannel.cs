@@ -33,7 +33,7 @@ internal sealed class DeadLetterChannel : IAsyncDisposable
         var connection = await session.OpenPublisherAsync(cancellationToken);
         try
         {
-            await TopologyDeclaration.DeclareAsync(connection, options, cancellationToken);
+            await TopologyDeclaration.DeclareAsync(connection, session.Layout, options, cancellationToken);
             var confirms = new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: false);
             return new DeadLetterChannel(connection, await connection.CreateChannelAsync(confirms, cancellationToken));
         }
@@ -59,7 +59,7 @@ internal sealed class DeadLetterChannel : IAsyncDisposable
                 var confirmed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 _unconfirmed[await _channel.GetNextPublishSequenceNumberAsync()] = confirmed;
                 confirms.Add(delivery, confirmed.Task);
-                var headers = DeadLetterHeaders.Create(delivery, now, _connection.FrameMax);
+                var headers = DeadLetterHeaders.Create(queue, delivery, now, _connection.FrameMax);
                 var properties = DeadLetterHeaders.CreateProperties(delivery.Properties, headers);
                 var publishing = _channel
                     .BasicPublishAsync(Topology.DeadLetterExchange, Topology.DeadQueue(queue), mandatory: true, properties, delivery.Body)

@@ -26,7 +26,7 @@ internal static class DeadLetterHeaders
     }
 
     /// <param name="maxFrame">The maximum frame size of the connection, in bytes; 0 means no limit.</param>
-    internal static Dictionary<string, object?> Create(Delivery delivery, DateTimeOffset now, uint maxFrame)
+    internal static Dictionary<string, object?> Create(string queue, Delivery delivery, DateTimeOffset now, uint maxFrame)
     {
         var headers = delivery.Properties.Headers is { } original ? new Dictionary<string, object?>(original) : [];
         Dictionary<string, object?> failure = new()
@@ -38,6 +38,10 @@ internal static class DeadLetterHeaders
             [MessageHeaders.OriginalExchange] = TakeOriginal(MessageHeaders.OriginalExchange) ?? delivery.Exchange,
             [MessageHeaders.OriginalRoutingKey] = TakeOriginal(MessageHeaders.OriginalRoutingKey) ?? delivery.RoutingKey,
         };
+        headers.Remove(MessageHeaders.OriginalQueue);
+        if (queue != Topology.GetService(queue))
+            failure[MessageHeaders.OriginalQueue] = queue;
+
         if (!delivery.HasMessageId)
         {
             // Two likes of a product have the same content. This ID distinguishes them, so that a replay processes each one once.

@@ -69,7 +69,7 @@ internal static class AppPool
         await using var channel = await connection.CreateChannelAsync();
         try
         {
-            foreach (var queue in Topology.Queues)
+            foreach (var queue in BrokerLayout.Platform.Queues)
                 await channel.QueuePurgeAsync(queue);
             return true;
         }

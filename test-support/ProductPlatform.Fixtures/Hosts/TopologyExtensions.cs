@@ -1,4 +1,5 @@
 using ProductPlatform.Messaging.Connection;
+using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
 using RabbitMQ.Client;
 
@@ -10,13 +11,13 @@ internal static class TopologyExtensions
     internal static async Task DeclareTopologyAsync(this Scenario scenario)
     {
         await using var channel = await scenario.OpenChannelAsync();
-        await TopologyDeclaration.DeclareAsync(scenario.Connection, new MessagingOptions(), CancellationToken.None);
+        await TopologyDeclaration.DeclareAsync(scenario.Connection, BrokerLayout.Platform, new MessagingOptions(), CancellationToken.None);
     }
 
     /// <param name="broker">The URI of a virtual host.</param>
     internal static async Task DeclareAsync(string broker)
     {
         await using var connection = await new ConnectionFactory { Uri = new Uri(broker) }.CreateConnectionAsync();
-        await TopologyDeclaration.DeclareAsync(connection, new MessagingOptions(), CancellationToken.None);
+        await TopologyDeclaration.DeclareAsync(connection, BrokerLayout.Platform, new MessagingOptions(), CancellationToken.None);
     }
 }
