@@ -2,6 +2,7 @@ using ProductPlatform.AppHost;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Lifecycle;
 using ProductPlatform.AppHost.Servers;
+using ProductPlatform.AppHost.Workers;
 using ProductPlatform.Messaging.Contracts;
 
 return await CommandLine.RunAsync(args, AddResourcesAsync);
@@ -91,6 +92,10 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WithReference(adminApi)
         .WithPictureStorage()
         .WaitForCompletion(mainMigrate);
+
+    // A service of your own, as in docs/contribute/services.md. Build the sample first, and start with --Samples=true.
+    if (builder.Configuration.GetValue<bool>("Samples"))
+        builder.AddWorker("ranking", "../samples/Ranking/Ranking.csproj", mysql, messaging).WithReference(adminApi).WaitFor(adminApi);
 
     adminApi.WithReference(mainWorker).WithAccessRules();
     mainApi.PassAddressTo(adminApi, adminWorker);

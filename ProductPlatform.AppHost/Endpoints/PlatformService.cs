@@ -14,9 +14,12 @@ internal static class PlatformService
 
     /// <summary>Adds a project without a launch profile. Its endpoints are defined in the AppHost.</summary>
     public static IResourceBuilder<ProjectResource> AddService<TProject>(this IDistributedApplicationBuilder builder, string name)
-        where TProject : IProjectMetadata, new()
+        where TProject : IProjectMetadata, new() => builder.AddProject<TProject>(name, launchProfileName: null).WithServiceDefaults();
+
+    /// <summary>Gives a project the configuration that all services have.</summary>
+    public static IResourceBuilder<ProjectResource> WithServiceDefaults(this IResourceBuilder<ProjectResource> service)
     {
-        var service = builder.AddProject<TProject>(name, launchProfileName: null);
+        var builder = service.ApplicationBuilder;
         // In published manifests, Aspire would trust the X-Forwarded-For header of every sender. Configure the proxies of a deployment in
         // the section Proxy.
         service.DisableForwardedHeaders();
@@ -24,7 +27,7 @@ internal static class PlatformService
             return service;
 
         // Starts the built program. The default, 'dotnet run', evaluates the project again and keeps a second process running.
-        if (ProjectProgram.Find(new TProject()) is { } program)
+        if (ProjectProgram.Find(service.Resource.GetProjectMetadata()) is { } program)
             service.WithAnnotation(program);
 
         // Without this, a program that isn't published tells browsers not to cache its styles and scripts.

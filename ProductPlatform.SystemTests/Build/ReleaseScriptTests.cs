@@ -174,7 +174,7 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
         var result = await RunAsync("SECONDS=100000 FAIL='./test all' .ci/real");
 
         Assert.Equal(1, result.ExitCode);
-        Assert.EndsWith("\n4 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
+        Assert.EndsWith("\n6 passed, 0 failed\n", result.StandardOutput, StringComparison.Ordinal);
         Assert.StartsWith("./test --servers conda-forge ", ReadCalls()[^1], StringComparison.Ordinal);
     }
 
