@@ -100,7 +100,7 @@ pipeline {
                         // Without a domain, the test after a deployment would fail and roll it back.
                         sh '[ -n "$STAGING_DOMAIN" ] && [ -n "$PRODUCTION_DOMAIN" ] || { echo "Set PRODUCTPLATFORM_STAGING and PRODUCTPLATFORM_PRODUCTION." >&2; exit 1; }'
                         sh 'deploy/ci/push-images'
-                        sh 'for image in admin-api admin-worker main-api main-worker; do deploy/ci/scan-image "$REGISTRY/productplatform/$image:$VERSION" || exit 1; done'
+                        sh 'for image in $(deploy/list-services); do deploy/ci/scan-image "$REGISTRY/productplatform/$image:$VERSION" || exit 1; done'
                     }
                     post {
                         always {

@@ -1,5 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
+using ProductPlatform.Operations;
 using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 
@@ -96,7 +97,9 @@ public sealed class ScriptTests : IDisposable
 
         var result = await RunAsync("changed-images", ["HEAD^"]);
 
-        Assert.Equal((0, images), (result.ExitCode, result.StandardOutput.Trim().Replace('\n', ' ')));
+        // A team's own services are always among them.
+        var builtIn = result.StandardOutput.Split('\n').Intersect(Service.All.Select(service => service.Name));
+        Assert.Equal((0, images), (result.ExitCode, string.Join(' ', builtIn)));
     }
 
     [Fact]
@@ -139,7 +142,7 @@ public sealed class ScriptTests : IDisposable
     {
         Requires.Program("openssl");
         Directory.CreateDirectory(Path.Combine(_directory, "messaging"));
-        foreach (var file in (string[])["make-secrets", "messaging/definitions.json"])
+        foreach (var file in (string[])["make-secrets", "list-services", "services.txt", "messaging/definitions.json"])
         {
             File.Copy(Path.Combine(Deployments.Folder, file), Path.Combine(_directory, file));
         }

@@ -57,32 +57,48 @@ public sealed partial class RuleTests
     [Fact]
     public async Task The_rules_and_dashboards_match_the_output_of_their_generator()
     {
-        var written = Directory.CreateTempSubdirectory("productplatform-dashboards-").FullName;
-        try
-        {
-            await Cli.Wrap("dotnet")
-                .WithArguments(["run", Path.Combine(WatchedFleet.Folder, "generate.cs"), written])
-                .WithWorkingDirectory(Repository.Root)
-                // Collect coverage only for the test process.
-                .WithEnvironmentVariables(
-                    new Dictionary<string, string?> { ["DOTNET_STARTUP_HOOKS"] = null, ["CORECLR_ENABLE_PROFILING"] = null }
-                )
-                .ExecuteBufferedAsync();
+        using var written = new TemporaryData();
 
-            var files = Directory.GetFiles(written, "*", SearchOption.AllDirectories);
-            Assert.NotEmpty(files);
-            foreach (var file in files)
-            {
-                var committed = Path.Combine(Repository.Root, "deploy", Path.GetRelativePath(written, file));
-                var isCurrent = await File.ReadAllTextAsync(file) == await File.ReadAllTextAsync(committed);
-                Assert.True(isCurrent, $"{committed} is out of date. Run: dotnet run deploy/observability/generate.cs");
-            }
-        }
-        finally
+        await GenerateAsync(Repository.Root, written.Folder);
+
+        var files = Directory.GetFiles(written.Folder, "*", SearchOption.AllDirectories);
+        Assert.NotEmpty(files);
+        foreach (var file in files)
         {
-            Directory.Delete(written, recursive: true);
+            var committed = Path.Combine(Repository.Root, "deploy", Path.GetRelativePath(written.Folder, file));
+            var isCurrent = await File.ReadAllTextAsync(file) == await File.ReadAllTextAsync(committed);
+            Assert.True(isCurrent, $"{committed} is out of date. Run: dotnet run deploy/observability/generate.cs");
         }
     }
+
+    [Fact]
+    public async Task A_listed_service_is_scraped_and_gets_the_alerts()
+    {
+        using var checkout = new TemporaryData();
+        var deploy = Path.Combine(checkout.Folder, "deploy");
+        var templates = Directory.CreateDirectory(Path.Combine(deploy, "observability", "templates")).FullName;
+        foreach (var file in Directory.GetFiles(Path.Combine(WatchedFleet.Folder, "templates")))
+            File.Copy(file, Path.Combine(templates, Path.GetFileName(file)));
+        await File.WriteAllTextAsync(Path.Combine(deploy, "services.txt"), "main-api Main.Api\n\nranking\tsamples/Ranking\n");
+        var tests = Path.Combine(deploy, "own-service.yml");
+        File.Copy(Path.Combine(Repository.Root, "ProductPlatform.SystemTests", "Observability", "own-service.yml"), tests);
+
+        await GenerateAsync(checkout.Folder, deploy);
+
+        await PromtoolAsync("test", "rules", tests);
+        var configuration = await File.ReadAllTextAsync(Path.Combine(deploy, "observability", "prometheus", "prometheus.yml"));
+        Assert.Contains("names: [ranking], type: A, port: 9090", configuration, StringComparison.Ordinal);
+    }
+
+    private static async Task GenerateAsync(string checkout, string target) =>
+        await Cli.Wrap("dotnet")
+            .WithArguments(["run", Path.Combine(WatchedFleet.Folder, "generate.cs"), target])
+            .WithWorkingDirectory(checkout)
+            // Collect coverage only for the test process.
+            .WithEnvironmentVariables(
+                new Dictionary<string, string?> { ["DOTNET_STARTUP_HOOKS"] = null, ["CORECLR_ENABLE_PROFILING"] = null }
+            )
+            .ExecuteBufferedAsync();
 
     private static IEnumerable<string> ListFiles(string folder) =>
         Directory.GetFiles(Path.Combine(WatchedFleet.Folder, "prometheus", folder)).Order(StringComparer.Ordinal);

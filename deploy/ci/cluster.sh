@@ -2,9 +2,13 @@
 # The functions that the scripts for Kubernetes share.
 # shellcheck source=deploy/ci/standalone.sh
 . ./standalone.sh
-# The order of a deployment. The workers come first, because they read the messages of the APIs.
-# shellcheck disable=SC2034
-processes=(main-worker admin-worker admin-api main-api)
+listed=$(../list-services)
+own_services=$(../list-services own)
+# shellcheck disable=SC2034,SC2206
+processes=($listed)
+
+# A service of your own is missing in the releases before its first deployment.
+is_own() { grep -qxF "$1" <<<"$own_services"; }
 
 fail() { echo "$*" >&2; exit 1; }
 kube() { kubectl --namespace productplatform "$@"; }

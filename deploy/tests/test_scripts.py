@@ -15,6 +15,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 SCRIPTS = [
     "deploy/make-secrets",
+    "deploy/list-services",
     "deploy/backup",
     "deploy/restore",
     "deploy/images/build",
@@ -99,6 +100,31 @@ class ScriptsTest(unittest.TestCase):
                 (self.folder / "programs/openssl").unlink()
                 self.run_script("make-secrets")
                 self.assert_secrets_work()
+
+    def list_service(self, line: str) -> None:
+        (self.folder / "deploy/services.txt").write_text((ROOT / "deploy/services.txt").read_text() + line)
+
+    def test_a_listed_service_gets_an_image_and_accounts_in_an_existing_installation(self) -> None:
+        self.run_script("make-secrets")
+        self.list_service("stock-level team/Stock.Level/\r\n")
+        (self.folder / "team/Stock.Level").mkdir(parents=True)
+        (self.folder / "team/Stock.Level/broker.json").write_text('{"password_hash": "{stock-level-password-hash}"}')
+        self.replace_program("dotnet", 'echo "$@" >>"$HOME/calls"')
+
+        created = self.run_script("make-secrets").replace("deploy/secrets/stock-level", "").split()
+        self.run_script("images/build", VERSION="1")
+
+        self.assertEqual(["db", "-accounts.sql", "-messaging", "-definitions.json"], created)
+        self.assertIn("ON `stock-leveldb`.* TO 'stock-leveldb'", (self.secrets / "stock-level-accounts.sql").read_text())
+        self.assertRegex((self.secrets / "stock-level-definitions.json").read_text(), '"[A-Za-z0-9+/]{48}"')
+        self.assertIn("CycloneDX team/Stock.Level/Stock.Level.csproj", (self.folder / "calls").read_text())
+
+    def test_a_wrong_line_of_the_list_is_named(self) -> None:
+        for line in ("Stock team/Stock", "stock", "stock team/Stock.Level", "stock.level team/Stock", "stock team/My Stock", "main team/Main", "main-api team/Api"):
+            with self.subTest(line):
+                self.list_service(line)
+                self.assertRaisesRegex(ChildProcessError, re.escape(f"'{line.split()[0]}"), self.run_script, "make-secrets")
+                self.assertFalse(self.secrets.exists())
 
     def test_images_can_be_below_an_account(self) -> None:
         self.assertEqual("localhost/productplatform/", self.build())

@@ -4,7 +4,8 @@ metadata:
   name: platform
 spec:
   jobLabel: app.kubernetes.io/name
-  selector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [admin-api, admin-worker, main-api, main-worker] }] }
+  # Migrations and backups have this label too, but not the port.
+  selector: { matchLabels: { app.kubernetes.io/part-of: productplatform } }
   podMetricsEndpoints: [{ port: metrics, interval: 15s }]
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -73,7 +73,7 @@ spec:
               ((rate(http_server_request_duration_seconds_bucket{http_route!~"(/flask)?(/api)?/(alive|ready|health|metrics)/?"}[5m])) * on (job, instance) group_left (environment, process) platform:target:info)))
         # Ready and unacknowledged messages.
         - record: queue:messages:sum
-          expr: sum by (environment, queue) (((rabbitmq_detailed_queue_messages{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals|main.dead|admin.dead"}) * on (job, instance) group_left (environment, process) platform:target:info))
+          expr: sum by (environment, queue) (((rabbitmq_detailed_queue_messages{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals|main.dead|admin.dead", queue!~".+[.](consumer|lock)([.][0-9])?"}) * on (job, instance) group_left (environment, process) platform:target:info))
         # All replicas report the same value, so use the maximum. Likes whose messages are delayed are also part of the difference.
         - record: platform:like_difference:likes
           expr: >-
@@ -118,9 +118,8 @@ spec:
         # The age is also high during a large import. The check is degraded only without progress.
         - alert: PlatformMessageStuck
           expr: >-
-            label_replace(max by (environment, queue) (
-              ((messaging_queue_oldest_age_seconds > 0 and on (job, instance) health_check_status{check="delivery"} > 0) * on (job, instance) group_left (environment, process) platform:target:info)),
-              "process", "$1-worker", "queue", "(main|admin).*")
+            label_replace(label_replace(max by (environment, queue) (
+              ((messaging_queue_oldest_age_seconds > 0 and on (job, instance) health_check_status{check="delivery"} > 0) * on (job, instance) group_left (environment, process) platform:target:info)), "process", "$1", "queue", "([^.]+).*"), "process", "$1-worker", "process", "(main|admin)")
             unless on (environment, process) platform:outage:info
           for: 3m
           labels: { namespace: productplatform, severity: critical }
@@ -221,9 +220,8 @@ spec:
             runbook_url: docs/deploy/monitoring.md#platformoutboxold
         - alert: PlatformNoConsumers
           expr: >-
-            label_replace(sum by (environment, queue) (
-              ((rabbitmq_detailed_queue_consumers{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals"}) * on (job, instance) group_left (environment, process) platform:target:info)) == 0,
-              "process", "$1-worker", "queue", "(main|admin).*")
+            label_replace(label_replace(sum by (environment, queue) (
+              ((rabbitmq_detailed_queue_consumers{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals", queue!~"main.dead|admin.dead", queue!~".+[.](consumer|lock)([.][0-9])?"}) * on (job, instance) group_left (environment, process) platform:target:info)) == 0, "process", "$1", "queue", "([^.]+).*"), "process", "$1-worker", "process", "(main|admin)")
             unless on (environment, process) platform:outage:info
           for: 3m
           labels: { namespace: productplatform, severity: critical }
@@ -233,10 +231,9 @@ spec:
         # After a large import, the queue is long, but it shrinks.
         - alert: PlatformBacklog
           expr: >-
-            label_replace(
-              queue:messages:sum{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals"} > 1000
-              unless queue:messages:sum offset 2m - queue:messages:sum > 1000,
-              "process", "$1-worker", "queue", "(main|admin).*")
+            label_replace(label_replace(
+              queue:messages:sum{queue=~"main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals", queue!~"main.dead|admin.dead", queue!~".+[.](consumer|lock)([.][0-9])?"} > 1000
+              unless queue:messages:sum offset 2m - queue:messages:sum > 1000, "process", "$1", "queue", "([^.]+).*"), "process", "$1-worker", "process", "(main|admin)")
             unless on (environment, process) platform:outage:info
           for: 10m
           labels: { namespace: productplatform, severity: warning }

@@ -37,9 +37,8 @@
     # The age is also high during a large import. The check is degraded only without progress.
     - alert: PlatformMessageStuck
       expr: >-
-        label_replace(max by (environment, queue) (
-          platform(messaging_queue_oldest_age_seconds > 0 and on (job, instance) health_check_status{check="delivery"} > 0)),
-          "process", "$1-worker", "queue", "(main|admin).*")
+        consumed(max by (environment, queue) (
+          platform(messaging_queue_oldest_age_seconds > 0 and on (job, instance) health_check_status{check="delivery"} > 0)))
         unless on (environment, process) platform:outage:info
       for: 3m
       labels: { severity: critical }
@@ -60,11 +59,11 @@
     - alert: PlatformMetricsMissing
       expr: >-
         (
-          (each(platform:expected:info{process="rabbitmq"}, queue, $queues|$dead_queues))
+          (each(platform:expected:info{process="rabbitmq"}, queue, $built_in_queues))
             unless on (environment, queue) queue:messages:sum
           or label_replace(platform:expected:info{process="rabbitmq"}, "job", "rabbitmq-queues", "", "")
             unless on (environment) platform(rabbitmq_detailed_queue_consumers)
-          or group by (environment, job, process) (platform:target:info{process=~"$processes"})
+          or group by (environment, job, process) (platform:target:info{process=~"$built_in_processes"})
             unless on (environment, process) platform(messaging_outbox_oldest_age_seconds or likes_stored or likes_total)
         )
         unless on (environment) platform:outage:info
@@ -132,9 +131,8 @@
         runbook_url: docs/deploy/monitoring.md#platformoutboxold
     - alert: PlatformNoConsumers
       expr: >-
-        label_replace(sum by (environment, queue) (
-          platform(rabbitmq_detailed_queue_consumers{queue=~"$queues"})) == 0,
-          "process", "$1-worker", "queue", "(main|admin).*")
+        consumed(sum by (environment, queue) (
+          platform(rabbitmq_detailed_queue_consumers{$consumed_queues})) == 0)
         unless on (environment, process) platform:outage:info
       for: 3m
       labels: { severity: critical }
@@ -144,10 +142,9 @@
     # After a large import, the queue is long, but it shrinks.
     - alert: PlatformBacklog
       expr: >-
-        label_replace(
-          queue:messages:sum{queue=~"$queues"} > 1000
-          unless queue:messages:sum offset 2m - queue:messages:sum > 1000,
-          "process", "$1-worker", "queue", "(main|admin).*")
+        consumed(
+          queue:messages:sum{$consumed_queues} > 1000
+          unless queue:messages:sum offset 2m - queue:messages:sum > 1000)
         unless on (environment, process) platform:outage:info
       for: 10m
       labels: { severity: warning }

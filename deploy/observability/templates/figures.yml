@@ -63,7 +63,7 @@
           platform(rate(http_server_request_duration_seconds_bucket{$without_probes}[5m]))))
     # Ready and unacknowledged messages.
     - record: queue:messages:sum
-      expr: sum by (environment, queue) (platform(rabbitmq_detailed_queue_messages{queue=~"$queues|$dead_queues"}))
+      expr: sum by (environment, queue) (platform(rabbitmq_detailed_queue_messages{$all_queues}))
     # All replicas report the same value, so use the maximum. Likes whose messages are delayed are also part of the difference.
     - record: platform:like_difference:likes
       expr: >-

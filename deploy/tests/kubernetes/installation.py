@@ -83,7 +83,8 @@ def prepare(has_gateway: bool = True, has_operators: bool = True) -> Iterator[In
     with tempfile.TemporaryDirectory() as folder, ExitStack() as cleanup:
         for part in ("ci", "images", "kubernetes", "messaging", "observability"):
             shutil.copytree(ROOT / "deploy" / part, Path(folder, "deploy", part), ignore=shutil.ignore_patterns("tools"))
-        shutil.copy(ROOT / "deploy/make-secrets", Path(folder, "deploy"))
+        for file in ("list-services", "make-secrets", "services.txt"):
+            shutil.copy(ROOT / "deploy" / file, Path(folder, "deploy"))
         cluster = Installation(Path(folder), cleanup)
         if not has_operators:
             yield cluster

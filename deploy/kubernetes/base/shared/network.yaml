@@ -96,10 +96,10 @@ kind: NetworkPolicy
 metadata:
   name: metrics
 spec:
-  podSelector: { matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [admin-api, admin-worker, main-api, main-worker, messaging] }] }
+  podSelector: { matchLabels: { app.kubernetes.io/part-of: productplatform } }
   policyTypes: [Ingress]
   ingress:
-    - ports: [{ port: 9090 }, { port: 15692 }]
+    - ports: [{ port: 9090 }]
       from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
 ---
 # Allows connections to the broker: from the platform and KEDA over AMQP, from the operator to the management API, and between the nodes. The nodes also use the
@@ -120,6 +120,8 @@ spec:
       from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: rabbitmq-system } } }]
     - ports: [{ port: 4369 }, { port: 25672 }]
       from: [{ podSelector: { matchLabels: { app.kubernetes.io/name: messaging } } }]
+    - ports: [{ port: 15692 }]
+      from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
   egress:
     - ports: [{ port: 4369 }, { port: 25672 }]
       to: [{ podSelector: { matchLabels: { app.kubernetes.io/name: messaging } } }]
