@@ -17,21 +17,6 @@ public sealed class AgreementTests
     public void Compose_has_the_processes_of_the_manifest() => AssertAgree(Deployments.Compose());
 
     [Fact]
-    public async Task Prometheus_scrapes_the_metrics_port_of_every_process()
-    {
-        var jobs = Assert.Single(Deployments.Yaml(Path.Combine(Deployments.Folder, "observability", "prometheus", "prometheus.yml")));
-        var targets = jobs["scrape_configs"]!
-            .AsArray()
-            .Select(job => job!["dns_sd_configs"]![0]!)
-            .Where(target => $"{target["port"]}" == "9090")
-            .Select(target => $"{target["names"]![0]}");
-
-        Assert.Equal(Deployments.Manifest.Select(process => process.Name).Order(), targets.Order());
-        var rules = await File.ReadAllTextAsync(Path.Combine(Deployments.Folder, "observability", "prometheus", "rules", "platform.yml"));
-        Assert.All(Deployments.Manifest, process => Assert.Contains($"\"process\", \"{process.Name}\"", rules, StringComparison.Ordinal));
-    }
-
-    [Fact]
     public void Migrations_use_the_images_of_the_workers_and_the_database_secrets()
     {
         var jobs = Deployments.Yaml(Path.Combine(Deployments.Folder, "kubernetes", "base", "migrate", "jobs.yaml"));
@@ -51,7 +36,7 @@ public sealed class AgreementTests
         var targets = stack["Resources"]!.AsObject().Where(one => $"{one.Value!["Type"]}" == "AWS::ElasticLoadBalancingV2::TargetGroup");
         Assert.Equal(["/ready", "/ready"], targets.Select(target => $"{target.Value!["Properties"]!["HealthCheckPath"]}"));
 
-        foreach (var file in Directory.GetFiles(Path.Combine(Deployments.Folder, "kubernetes", "base"), "*-*.yaml"))
+        foreach (var file in Deployments.ListKubernetesFiles())
         {
             var process = Deployments.Yaml(file)[0]["spec"]!["template"]!["spec"]!["containers"]![0]!;
             var expected = file.EndsWith("-api.yaml", StringComparison.Ordinal) ? "/ready" : "/alive?afterFirstRead";

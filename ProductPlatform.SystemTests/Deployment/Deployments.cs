@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using ProductPlatform.Operations;
 using ProductPlatform.TestEnvironment;
 using YamlDotNet.RepresentationModel;
 
@@ -21,12 +22,12 @@ internal static class Deployments
 
     internal static readonly string Folder = Path.Combine(Repository.Root, "deploy");
 
-    /// <summary>The processes of the AppHost's manifest, which the other files must match.</summary>
+    /// <summary>The four processes in the AppHost's manifest, which the other files must match. A team's own can have other settings.</summary>
     internal static IReadOnlyList<DeployedProcess> Manifest =>
         [
-            .. from resource in Json("aspire-manifest")["resources"]!.AsObject()
-            where resource.Value!["type"]!.ToString() == "project.v0" && resource.Value["args"] is null
-            let environment = resource.Value["env"]!.AsObject()
+            .. from resource in ReadManifest()
+            where IsBuiltIn(resource.Key)
+            let environment = resource.Value!["env"]!.AsObject()
             select new DeployedProcess(
                 resource.Key,
                 $"productplatform/{Path.GetFileNameWithoutExtension(resource.Value["path"]!.ToString()).ToLowerInvariant().Replace('.', '-')}",
@@ -51,7 +52,7 @@ internal static class Deployments
             .ToDictionary(secret => $"{secret["metadata"]!["name"]}", secret => Names(secret["spec"]!["data"], "secretKey"));
         return
         [
-            .. from file in Directory.GetFiles(folder, "*-*.yaml")
+            .. from file in ListKubernetesFiles()
             from document in Yaml(file)
             where $"{document["kind"]}" == "Deployment"
             let pod = document["spec"]!["template"]!["spec"]!
@@ -73,6 +74,7 @@ internal static class Deployments
             .. from resource in Stack()["Resources"]!.AsObject()
             where $"{resource.Value!["Type"]}" == "AWS::ECS::TaskDefinition"
             let process = resource.Value["Properties"]!["ContainerDefinitions"]![0]!
+            where IsBuiltIn($"{process["Name"]}")
             let environment = process["Environment"]!.AsArray().ToDictionary(one => $"{one!["Name"]}", one => $"{one!["Value"]}")
             let secrets = Names(process["Secrets"], "Name")
             let name = $"{process["Name"]}"
@@ -98,8 +100,7 @@ internal static class Deployments
     internal static IReadOnlyList<DeployedProcess> Compose() =>
         [
             .. from service in Assert.Single(Yaml(Path.Combine(Folder, "compose.yaml")))["services"]!.AsObject()
-            where service.Value!["command"] is null && service.Value["entrypoint"] is null
-            where $"{service.Value!["image"]}".Contains("productplatform", StringComparison.Ordinal)
+            where IsBuiltIn(service.Key)
             let environment = service.Value!["environment"]!.AsObject()
             let secrets = service.Value["secrets"]!.AsArray().OfType<JsonObject>().Select(secret => $"{secret["target"]}").ToList()
             select new DeployedProcess(
@@ -114,6 +115,12 @@ internal static class Deployments
                 SharedSettings(secrets.Contains("ConnectionStrings__messaging"), secrets.Contains("Internal__Secret"))
             ),
         ];
+
+    /// <summary>Returns the resources of the AppHost's manifest. <c>ManifestTests</c> keeps the file up to date.</summary>
+    internal static JsonObject ReadManifest() => Json("aspire-manifest")["resources"]!.AsObject();
+
+    internal static IEnumerable<string> ListKubernetesFiles() =>
+        Service.All.Select(service => Path.Combine(Folder, "kubernetes", "base", $"{service.Name}.yaml"));
 
     /// <summary>Returns the CloudFormation template, with references replaced by their names and loops by their results.</summary>
     internal static JsonObject Stack() =>
@@ -206,6 +213,8 @@ internal static class Deployments
             where IsAddress(name)
             select $"{name}={variable["value"] ?? variable["Value"]}"
         );
+
+    private static bool IsBuiltIn(string name) => Service.All.Any(service => service.Name == name);
 
     private static bool IsAddress(string name) => name.StartsWith("services__", StringComparison.Ordinal);
 
