@@ -62,6 +62,7 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WaitFor(messaging)
         .WithEnvironment("Internal__Secret", internalSecret)
         .WithDeadLetterCommands(Topology.MainQueue, messaging)
+        .WithWorkerCommands()
         .WaitForCompletion(mainMigrate);
 
     var adminWorker = builder
@@ -77,6 +78,7 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
         .WithReference(mainWorker)
         .WithPictureStorage()
         .WithDeadLetterCommands(Topology.AdminQueue, messaging)
+        .WithWorkerCommands()
         .WaitForCompletion(adminMigrate);
 
     var mainApi = builder
@@ -99,7 +101,6 @@ static async Task AddResourcesAsync(IDistributedApplicationBuilder builder)
 
     adminApi.WithReference(mainWorker).WithAccessRules();
     mainApi.PassAddressTo(adminApi, adminWorker);
-    builder.AddWorkerCommands();
     builder.AddFastReadiness();
     builder.AddStartupReport(shop: mainApi, dashboard: adminApi);
     builder.AddOrderedStop();

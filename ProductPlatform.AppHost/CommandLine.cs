@@ -21,10 +21,12 @@ internal static class CommandLine
         IDistributedApplicationBuilder builder;
         try
         {
-            if (WorkerCommand.Parse(args) is { } command)
-                return await command.RunAsync();
-            if (BackupCommand.Parse(args) is { } backup)
-                return await backup.RunAsync();
+            if (CommandArguments.Parse(args) is { } command)
+            {
+                return command.Name is "backup" or "restore" or "repair"
+                    ? await new BackupCommand(command.Settings, [command.Name, .. command.Rest]).RunAsync()
+                    : await new WorkerCommand(command.Settings, command.Name, command.Rest).RunAsync();
+            }
 
             builder = HostSettings.CreateBuilder(args);
             await addResources(builder);

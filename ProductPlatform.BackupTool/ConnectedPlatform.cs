@@ -99,6 +99,33 @@ internal sealed class ConnectedPlatform : IPlatform, IAsyncDisposable
         return Cli.Wrap(program).WithEnvironmentVariables(variables);
     }
 
+    /// <summary>
+    /// The program of the service is in another image, and AMQP can't list queues. So <c>Backup:Queues</c> names those of the broker, and
+    /// Main.Worker empties the service's with that service's account. Dead letters stay, as those of the platform do.
+    /// </summary>
+    public Command? GetQueuePurge(SavedDatabase further)
+    {
+        var owner = further.Owner;
+        string[] options =
+        [
+            .. from queue in (this["Backup:Queues"] ?? "").Split([' ', ',', '\r', '\n'])
+            where queue.Split('.')[0] == owner && queue != $"{owner}.dead"
+            select $"--queue={queue}",
+        ];
+        if (options is [])
+            return null;
+
+        var broker = this[$"ConnectionStrings:{owner}-messaging"]
+            ?? this["ConnectionStrings:messaging"]
+            ?? throw new OperationException(
+                $"The queues of {owner} can't be emptied. Set ConnectionStrings__{owner}-messaging for the backup."
+            );
+        var purge = further.GetCommand(this, ["purge", .. options]);
+        return purge.WithEnvironmentVariables(
+            new Dictionary<string, string?>(purge.EnvironmentVariables) { ["ConnectionStrings__messaging"] = broker }
+        );
+    }
+
     public Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken) =>
         _services.StartAsync(services, cancellationToken);
 

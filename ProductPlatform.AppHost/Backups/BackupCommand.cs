@@ -14,20 +14,6 @@ internal sealed record BackupCommand(string[] HostArguments, string[] Arguments)
     /// <summary>The folder in which the user has called <c>./run</c>, which changes to the checkout.</summary>
     private const string CallerVariable = "PRODUCTPLATFORM_CALLER";
 
-    /// <summary>Returns null if the arguments have none of these commands.</summary>
-    public static BackupCommand? Parse(string[] args)
-    {
-        for (var index = 0; index < args.Length; index++)
-        {
-            var isValue =
-                index > 0 && args[index - 1] is ['-', '-', ..] key and not "--production" && !key.Contains('=', StringComparison.Ordinal);
-            if (!isValue && args[index] is "backup" or "restore" or "repair")
-                return new BackupCommand(args[..index], args[index..]);
-        }
-
-        return null;
-    }
-
     public async Task<int> RunAsync()
     {
         var folder = new Argument<string?>("folder") { Arity = ArgumentArity.ZeroOrOne };

@@ -1,6 +1,7 @@
 using CliWrap;
 using ProductPlatform.AppHost.Commands;
 using ProductPlatform.AppHost.Storage;
+using ProductPlatform.Operations.Backups;
 using ProductPlatform.Processes.CommandLine;
 using ProductPlatform.ServiceDefaults;
 
@@ -70,13 +71,13 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
         return new LocalPlatform(folder, servers.GetSettings, servers);
     }
 
-    public Command GetProgram(Service service)
-    {
-        var program = ProjectProgram.Find(Programs[service])
-            ?? throw new OperationException($"{service.Program} is not built. Start ./run once.");
-        var variables = WorkerCommand.Combine(_getSettings(service), WorkerCommand.ReadVariables());
-        return Cli.Wrap(program.Command).WithWorkingDirectory(program.WorkingDirectory).WithEnvironmentVariables(variables);
-    }
+    public Command GetProgram(Service service) => GetProgram(Programs[service], _getSettings(service));
+
+    /// <summary>The worker knows its queues. During a restore, the settings of Main.Worker have the connection strings of all services.</summary>
+    public Command? GetQueuePurge(SavedDatabase further) =>
+        OwnWorker.List(Folder).Find(worker => worker.Name == further.Owner) is { } owner
+            ? GetProgram(owner, _getSettings(Service.MainWorker)).WithArguments(["database", "purge"])
+            : null;
 
     public Task StartAsync(IReadOnlyList<Service> services, CancellationToken cancellationToken) =>
         _services.StartAsync(services, cancellationToken);
@@ -89,6 +90,14 @@ internal sealed class LocalPlatform : IPlatform, IAsyncDisposable
         await _services.DisposeAsync();
         if (_servers is not null)
             await _servers.DisposeAsync();
+    }
+
+    private static Command GetProgram(IProjectMetadata project, IReadOnlyList<WorkerSetting> settings)
+    {
+        var program = ProjectProgram.Find(project)
+            ?? throw new OperationException($"{project.ProjectPath} is not built. Start ./run once with this project.");
+        var variables = WorkerCommand.Combine(settings, WorkerCommand.ReadVariables());
+        return Cli.Wrap(program.Command).WithWorkingDirectory(program.WorkingDirectory).WithEnvironmentVariables(variables);
     }
 
     private string? Read(Service service, string variable) =>

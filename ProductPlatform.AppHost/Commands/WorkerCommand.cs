@@ -21,24 +21,23 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
         "Services",
     ];
 
-    public static IReadOnlyDictionary<string, IProjectMetadata> Workers { get; } =
+    /// <summary>These have a program before the first start too, so that <c>--help</c> always works.</summary>
+    public static IReadOnlyDictionary<string, IProjectMetadata> BuiltInWorkers { get; } =
         new Dictionary<string, IProjectMetadata>
         {
             ["admin-worker"] = new Projects.Admin_Worker(),
             ["main-worker"] = new Projects.Main_Worker(),
         };
 
-    /// <summary>Returns null if the arguments name no worker.</summary>
-    public static WorkerCommand? Parse(string[] args)
-    {
-        var index = Array.FindIndex(args, Workers.ContainsKey);
-        return index < 0 ? null : new WorkerCommand(args[..index], args[index], args[(index + 1)..]);
-    }
-
     /// <summary>Runs the command on this console and returns its exit code.</summary>
     /// <exception cref="DistributedApplicationException">The command can't start. The message says what to do.</exception>
     public async Task<int> RunAsync()
     {
+        // Reading the settings removes connection strings from this process, but the command keeps its copy: 'import' needs them.
+        var inherited = ReadVariables();
+        var folder = new Lazy<string>(() => DataSet.Choose(HostSettings.CreateBuilder(HostArguments)).Folder);
+        var project = BuiltInWorkers.GetValueOrDefault(Worker) ?? FindOwnWorker(folder.Value);
+
         // Without a command, the program would start a second worker.
         if (Arguments is [] || (Arguments[0].StartsWith('-') && Arguments[0] is not ("--help" or "--version")))
         {
@@ -47,15 +46,11 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
             );
         }
 
-        var program = ProjectProgram.Find(Workers[Worker])
+        var program = ProjectProgram.Find(project)
             ?? throw new DistributedApplicationException($"The program of {Worker} is missing. Start the platform with ./run first.");
         var command = Cli.Wrap(program.Command).WithArguments(Arguments).WithWorkingDirectory(program.WorkingDirectory);
         if (!Arguments.Contains("--help") && Arguments is not ["--version"])
-        {
-            // Reading the settings removes connection strings from this process, but the command keeps its copy: 'import' needs them.
-            var inherited = ReadVariables();
-            command = command.WithEnvironmentVariables(Combine(await ReadSettingsAsync(), inherited));
-        }
+            command = command.WithEnvironmentVariables(Combine(await ReadSettingsAsync(folder.Value), inherited));
 
         return await command.RunOnConsoleAsync();
     }
@@ -88,13 +83,21 @@ internal sealed record WorkerCommand(string[] HostArguments, string Worker, stri
         }
     }
 
-    private async Task<WorkerSetting[]> ReadSettingsAsync()
+    private OwnWorker FindOwnWorker(string folder)
     {
-        var folder = DataSet.Choose(HostSettings.CreateBuilder(HostArguments)).Folder;
-        return await WorkerSettings.ReadAsync(folder, Worker)
+        var workers = OwnWorker.List(folder);
+        var names = BuiltInWorkers.Keys.Concat(workers.Select(worker => worker.Name));
+        return workers.Find(worker => worker.Name == Worker)
             ?? throw new DistributedApplicationException(
-                $"No platform is running with the data in {folder}. Start it and wait until it is ready. "
-                    + $"If you started it with --production, --DataSet or --DataDirectory, put the same arguments before {Worker}."
+                $"'{Worker}' is neither a command nor a worker that has run with the data in {folder}. "
+                    + $"Use one of these: backup, restore, repair, {string.Join(", ", names)}."
             );
     }
+
+    private async Task<WorkerSetting[]> ReadSettingsAsync(string folder) =>
+        await WorkerSettings.ReadAsync(folder, Worker)
+        ?? throw new DistributedApplicationException(
+            $"No platform is running {Worker} with the data in {folder}. Start it and wait until it is ready. "
+                + $"If you started it with --production, --DataSet or --DataDirectory, put the same arguments before {Worker}."
+        );
 }

@@ -60,6 +60,8 @@ internal sealed class WorkerSettings(
         {
             if (worker == Service.MainWorker.Name)
                 DatabaseList.Save(folder, [.. databases.Select(database => database.Name)]);
+            if (!WorkerCommand.BuiltInWorkers.ContainsKey(worker) && started.Resource is ProjectResource project)
+                new OwnWorker(worker, project.GetProjectMetadata().ProjectPath).Save(folder);
             AtomicFile.WritePrivate(path, JsonSerializer.Serialize(settings));
             await Task.Delay(Timeout.Infinite, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -93,24 +95,23 @@ internal sealed class WorkerSettings(
 
 internal static class WorkerSettingsExtensions
 {
-    /// <summary>Lets operators run the commands of the workers against this platform.</summary>
-    public static void AddWorkerCommands(this IDistributedApplicationBuilder builder)
+    /// <summary>Lets operators run the commands of a worker against this platform.</summary>
+    public static IResourceBuilder<ProjectResource> WithWorkerCommands(this IResourceBuilder<ProjectResource> worker)
     {
+        var builder = worker.ApplicationBuilder;
         if (!builder.ExecutionContext.IsRunMode)
-            return;
+            return worker;
 
-        foreach (var worker in WorkerCommand.Workers.Keys)
-        {
-            // Start before the service of the orchestrator, which waits for all resources.
-            builder.Services.Insert(
-                0,
-                ServiceDescriptor.Singleton<IHostedService>(provider => new WorkerSettings(
-                    provider.GetService<DataFolder>()?.Path ?? builder.GetDataFolder(),
-                    worker,
-                    worker == Service.MainWorker.Name ? DatabaseServer.FindFurther(builder) : [],
-                    provider.GetRequiredService<ResourceNotificationService>()
-                ))
-            );
-        }
+        // Start before the service of the orchestrator, which waits for all resources.
+        builder.Services.Insert(
+            0,
+            ServiceDescriptor.Singleton<IHostedService>(provider => new WorkerSettings(
+                provider.GetService<DataFolder>()?.Path ?? builder.GetDataFolder(),
+                worker.Resource.Name,
+                worker.Resource.Name == Service.MainWorker.Name ? DatabaseServer.FindFurther(builder) : [],
+                provider.GetRequiredService<ResourceNotificationService>()
+            ))
+        );
+        return worker;
     }
 }

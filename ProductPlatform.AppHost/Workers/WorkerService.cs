@@ -25,6 +25,7 @@ internal static class WorkerService
             .WithBroker(messaging)
             .WaitFor(messaging)
             .WithDeadLetterCommands(name, messaging)
+            .WithWorkerCommands()
             .WaitForCompletion(migrate);
 
         IResourceBuilder<ProjectResource> AddProgram(string resource) =>

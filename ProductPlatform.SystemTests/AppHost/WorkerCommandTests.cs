@@ -42,6 +42,7 @@ public sealed class WorkerCommandTests : IDisposable
         await AssertRefusedAsync("admin-worker demo-data", "Development");
         await AssertRefusedAsync("admin-worker resink", "Unrecognized command or argument 'resink'");
         await AssertRefusedAsync("admin-worker", "A command must follow");
+        await AssertRefusedAsync("admin-workre resync", "Use one of these: backup, restore, repair, admin-worker, main-worker.");
         await AssertRefusedAsync("--no-build restore missing-backup", "missing-backup");
 
         await platform.KillHostAsync();

@@ -32,9 +32,9 @@ internal sealed class Laptop : IDisposable
     private string[] Settings =>
         ["--production", $"--DataDirectory={Data}", $"--Ports:AdminApi={Admin.Port}", $"--Ports:MainApi={Shop.Port}"];
 
-    public async Task<PlatformProcess> StartAsync()
+    public async Task<PlatformProcess> StartAsync(params string[] settings)
     {
-        var platform = Start();
+        var platform = Start(settings);
         try
         {
             await platform.WaitUntilReadyAsync();
@@ -47,7 +47,8 @@ internal sealed class Laptop : IDisposable
         }
     }
 
-    public PlatformProcess Start() => PlatformProcess.Start(Secrets, [.. Settings, $"--Ports:Dashboard={LoopbackPort.Find()}"]);
+    public PlatformProcess Start(params string[] settings) =>
+        PlatformProcess.Start(Secrets, [.. Settings, .. settings, $"--Ports:Dashboard={LoopbackPort.Find()}"]);
 
     public async Task<ShownProduct> AddProductAsync(int likes)
     {
@@ -56,6 +57,24 @@ internal sealed class Laptop : IDisposable
         var product = await ShownProduct.AddAsync(staff, Shop);
         await product.LikeAsync(Shop, likes);
         return product;
+    }
+
+    /// <summary>Adds products without photos.</summary>
+    public async Task AddProductsAsync(params string[] titles)
+    {
+        using var staff = new Visitor(Admin);
+        Assert.Equal("/admin", await staff.SignInAsync("admin", Password));
+        staff.Http.DefaultRequestHeaders.Authorization = new("Bearer", await staff.AddApiTokenAsync());
+        using var shopper = new Visitor(Shop);
+        foreach (var title in titles)
+        {
+            using var added = await staff.Http.PostAsJsonAsync("/api/v2/products", new { title });
+            added.EnsureSuccessStatusCode();
+            await Eventually.GetAsync(
+                () => shopper.ReadAsync("/flask/api/products"),
+                list => list.Contains(title, StringComparison.Ordinal)
+            );
+        }
     }
 
     /// <summary>Runs a command that must succeed, and returns the last line of its output.</summary>

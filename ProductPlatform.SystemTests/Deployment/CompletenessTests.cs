@@ -75,7 +75,11 @@ public sealed class CompletenessTests
     private static JsonObject DescribeWorker(string name) =>
         new()
         {
-            [$"{name}db"] = new JsonObject { ["type"] = "value.v0", ["connectionString"] = $"{{mysql.connectionString}};Database={name}db" },
+            [$"{name}db"] = new JsonObject
+            {
+                ["type"] = "value.v0",
+                ["connectionString"] = $"{{mysql.connectionString}};Database={name}db",
+            },
             [$"{name}-migrate"] = new JsonObject { ["type"] = "project.v0", ["args"] = new JsonArray("migrate") },
             [name] = new JsonObject { ["type"] = "project.v0" },
         };
@@ -108,7 +112,9 @@ public sealed class CompletenessTests
         select $"{resource.Value["Properties"]!["ContainerDefinitions"]![0]!["Name"]}";
 
     private static IEnumerable<string> ReadConnectionsOfPod(string file) =>
-        SelectConnections(Deployments.Yaml(file)[0]["spec"]!["containers"]![0]!["env"]!.AsArray().Select(variable => $"{variable!["name"]}"));
+        SelectConnections(
+            Deployments.Yaml(file)[0]["spec"]!["containers"]![0]!["env"]!.AsArray().Select(variable => $"{variable!["name"]}")
+        );
 
     private static IEnumerable<string> ReadConnections(JsonNode service) =>
         SelectConnections([

@@ -141,11 +141,7 @@ Write(
     "rabbitmq",
     "RabbitMQ",
     new("Messages by queue", "none", "sum by (queue) (platform(rabbitmq_detailed_queue_messages{$all_queues}))"),
-    new(
-        "Unacknowledged messages",
-        "none",
-        "sum by (queue) (platform(rabbitmq_detailed_queue_messages_unacked{$all_queues}))"
-    ),
+    new("Unacknowledged messages", "none", "sum by (queue) (platform(rabbitmq_detailed_queue_messages_unacked{$all_queues}))"),
     new("Consumers", "none", "sum by (queue) (platform(rabbitmq_detailed_queue_consumers{$all_queues}))"),
     new("Connections and channels", "none", "sum(platform(rabbitmq_connections))", "sum(platform(rabbitmq_channels))"),
     new(
@@ -219,11 +215,8 @@ void Save(string path, string text)
 string Expand(string text, string targets)
 {
     text = ReplaceCall(text, "platform", series => $"(({series}) * on (job, instance) group_left (environment, process) {targets})");
-    text = ReplaceCall(
-        text,
-        "consumed",
-        series =>
-            $"""label_replace(label_replace({series}, "process", "$1", "queue", "([^.]+).*"), "process", "$1-worker", "process", "(main|admin)")"""
+    text = ReplaceCall(text, "consumed", series =>
+        $"""label_replace(label_replace({series}, "process", "$1", "queue", "([^.]+).*"), "process", "$1-worker", "process", "(main|admin)")"""
     );
     const string Queues = "main|main.shop|main.pages|admin|admin.unlikes|admin.visits|admin.arrivals";
     (string Name, string Value)[] texts =

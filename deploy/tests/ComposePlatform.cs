@@ -7,26 +7,34 @@ using CliWrap.Buffered;
 
 namespace ProductPlatform.ContainerTests;
 
-/// <summary>Runs the platform of <c>deploy/compose.yaml</c> with separate data and secrets.</summary>
+/// <summary>Runs the platform of <c>deploy/compose.yaml</c> with separate data and secrets. Only one can run at a time.</summary>
 public sealed class ComposePlatform : IAsyncLifetime
 {
     private static readonly Regex RandomPart = new("[0-9a-f]{48}");
     private static readonly Regex FormToken = new("name=\"__RequestVerificationToken\"[^>]* value=\"([^\"]+)\"");
+    private static readonly Regex ShownToken = new("<code id=\"token\">([^<]+)<");
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("platform-");
     private readonly Dictionary<string, string?> _environment;
 
     public ComposePlatform()
     {
-        var (shop, admin) = (FreePort(), FreePort());
+        var (shop, admin, ranking) = (FreePort(), FreePort(), FreePort());
         _environment = new Dictionary<string, string?>
         {
             ["VERSION"] = Docker.First,
             ["MAIN_API_PORT"] = $"{shop}",
             ["ADMIN_API_PORT"] = $"{admin}",
+            ["RANKING_PORT"] = $"{ranking}",
         };
+        Ranking = new Uri($"http://127.0.0.1:{ranking}");
         Shop = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{shop}") };
         Admin = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{admin}") };
     }
+
+    /// <summary>The copy of <c>deploy</c>.</summary>
+    internal string Folder => Path.Combine(_directory.FullName, "deploy");
+
+    internal Uri Ranking { get; }
 
     internal HttpClient Shop { get; }
 
@@ -36,7 +44,7 @@ public sealed class ComposePlatform : IAsyncLifetime
     internal IReadOnlyList<string> Secrets =>
         [
             .. Directory
-                .EnumerateFiles(Path.Combine(_directory.FullName, "secrets"))
+                .EnumerateFiles(Path.Combine(Folder, "secrets"))
                 .SelectMany(file => RandomPart.Matches(File.ReadAllText(file)))
                 .Select(match => match.Value)
                 .Distinct(),
@@ -45,18 +53,17 @@ public sealed class ComposePlatform : IAsyncLifetime
     public async Task InitializeAsync()
     {
         // Use a copy, because make-secrets writes to the folder. The list of git excludes existing secrets of a user.
+        var checkout = Path.GetDirectoryName(Docker.Setting("DEPLOY"))!;
         await (
             Cli.Wrap("git")
-                .WithArguments(["ls-files", "-z", "--cached", "--others", "--exclude-standard"])
-                .WithWorkingDirectory(Docker.Setting("DEPLOY"))
-            | Cli.Wrap("xargs")
-                .WithArguments(["-0", "cp", "--parents", "-t", _directory.FullName])
-                .WithWorkingDirectory(Docker.Setting("DEPLOY"))
+                .WithArguments(["ls-files", "-z", "--cached", "--others", "--exclude-standard", "deploy", "samples"])
+                .WithWorkingDirectory(checkout)
+            | Cli.Wrap("xargs").WithArguments(["-0", "cp", "--parents", "-t", _directory.FullName]).WithWorkingDirectory(checkout)
         ).ExecuteBufferedAsync();
-        await Cli.Wrap(Path.Combine(_directory.FullName, "make-secrets")).ExecuteBufferedAsync();
+        await MakeSecretsAsync();
         // Allow creating products without an account, as in Development.
         await File.WriteAllTextAsync(
-            Path.Combine(_directory.FullName, "compose.override.yaml"),
+            Path.Combine(Folder, "compose.override.yaml"),
             """services: { admin-api: { environment: { Api__AnonymousWrites: "true" } } }"""
         );
 
@@ -68,7 +75,7 @@ public sealed class ComposePlatform : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await File.WriteAllTextAsync(
+        await File.AppendAllTextAsync(
             Docker.Setting("COMPOSE_LOG"),
             (await TryComposeAsync("logs", "--no-color", "--timestamps")).StandardOutput
         );
@@ -77,6 +84,8 @@ public sealed class ComposePlatform : IAsyncLifetime
         Admin.Dispose();
         _directory.Delete(recursive: true);
     }
+
+    internal async Task MakeSecretsAsync() => await Cli.Wrap(Path.Combine(Folder, "make-secrets")).ExecuteBufferedAsync();
 
     internal Task<string> ComposeAsync(params string[] arguments) => ComposeAsync(Docker.First, arguments);
 
@@ -92,7 +101,7 @@ public sealed class ComposePlatform : IAsyncLifetime
     }
 
     internal async Task<BufferedCommandResult> RestoreAsync(params string[] arguments) =>
-        await Cli.Wrap(Path.Combine(_directory.FullName, "restore"))
+        await Cli.Wrap(Path.Combine(Folder, "restore"))
             .WithArguments(arguments)
             .WithEnvironmentVariables(_environment)
             .WithValidation(CommandResultValidation.None)
@@ -122,19 +131,43 @@ public sealed class ComposePlatform : IAsyncLifetime
         return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetInt32();
     }
 
-    internal string ReadSecret(string name) => File.ReadAllText(Path.Combine(_directory.FullName, "secrets", name)).Trim();
+    internal string ReadSecret(string name) => File.ReadAllText(Path.Combine(Folder, "secrets", name)).Trim();
 
     internal async Task<bool> CanSignInAsync(string name, string password)
     {
-        using var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = Admin.BaseAddress };
-        var token = FormToken.Match(await browser.GetStringAsync("/admin/login")).Groups[1].Value;
-        using var form = new FormUrlEncodedContent([
-            new("username", name),
-            new("password", password),
-            new("__RequestVerificationToken", token),
-        ]);
-        using var answer = await browser.PostAsync("/admin/login", form);
+        using var browser = CreateBrowser();
+        using var answer = await SubmitAsync(browser, "/admin/login", new("username", name), new("password", password));
         return answer.Headers.Location?.OriginalString == "/admin";
+    }
+
+    /// <summary>Creates an account, and an API token in its dashboard for each scope.</summary>
+    internal async Task<List<string>> AddTokensAsync(params string[] scopes)
+    {
+        await ComposeAsync(
+            "run",
+            "--rm",
+            "-T",
+            "admin-migrate",
+            "create-superuser",
+            "--no-input",
+            "--username=team",
+            "--email=team@example.com"
+        );
+        using var browser = CreateBrowser();
+        using var signedIn = await SubmitAsync(
+            browser,
+            "/admin/login",
+            new("username", "team"),
+            new("password", ReadSecret("admin-password"))
+        );
+        List<string> tokens = [];
+        foreach (var scope in scopes)
+        {
+            using var added = await SubmitAsync(browser, "/admin/tokens/add", new("name", scope), new("scope", scope), new("days", "0"));
+            tokens.Add(Assert.Single(ShownToken.Matches(await added.Content.ReadAsStringAsync())).Groups[1].Value);
+        }
+
+        return tokens;
     }
 
     internal Task<HttpResponseMessage> LikeAsync(int product) => Shop.PostAsync($"/flask/api/products/{product}/like", content: null);
@@ -149,7 +182,20 @@ public sealed class ComposePlatform : IAsyncLifetime
 
     internal Task<BufferedCommandResult> TryComposeAsync(params string[] arguments) => Docker.TryAsync(_environment, Compose(arguments));
 
-    private string[] Compose(string[] arguments) => ["compose", $"--project-directory={_directory.FullName}", .. arguments];
+    private string[] Compose(string[] arguments) => ["compose", $"--project-directory={Folder}", .. arguments];
+
+    private HttpClient CreateBrowser() => new(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = Admin.BaseAddress };
+
+    private static async Task<HttpResponseMessage> SubmitAsync(
+        HttpClient browser,
+        string path,
+        params KeyValuePair<string, string>[] fields
+    )
+    {
+        var token = FormToken.Match(await browser.GetStringAsync(path)).Groups[1].Value;
+        using var form = new FormUrlEncodedContent([.. fields, new("__RequestVerificationToken", token)]);
+        return await browser.PostAsync(path, form);
+    }
 
     private static int FreePort()
     {

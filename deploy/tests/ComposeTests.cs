@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace ProductPlatform.ContainerTests;
 
 /// <summary>Tests <c>deploy/compose.yaml</c> as a user starts it.</summary>
+[Collection(nameof(ComposePlatform))]
 public sealed class ComposeTests(ComposePlatform platform) : IClassFixture<ComposePlatform>
 {
     private const int SomeLikes = 30;

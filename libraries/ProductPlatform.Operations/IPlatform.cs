@@ -1,3 +1,5 @@
+using ProductPlatform.Operations.Backups;
+
 namespace ProductPlatform.Operations;
 
 /// <summary>One of the four processes.</summary>
@@ -36,6 +38,9 @@ public interface IPlatform
 
     /// <summary>Returns the program of a service with all its settings.</summary>
     Command GetProgram(Service service);
+
+    /// <summary>Returns the <c>database purge</c> for the queues of the team's service that owns a database; null if none are known.</summary>
+    Command? GetQueuePurge(SavedDatabase further) => null;
 
     /// <summary>Lets the services use the pictures that this process has written.</summary>
     Task HandOverPicturesAsync(CancellationToken cancellationToken) => Task.CompletedTask;

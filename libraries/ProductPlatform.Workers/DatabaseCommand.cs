@@ -41,6 +41,12 @@ public static class DatabaseCommand
         Recursive = true,
     };
 
+    private static readonly Option<string[]> Queues = new("--queue")
+    {
+        Description = "With --connection, a queue of that database's service. You can repeat it.",
+        Recursive = true,
+    };
+
     /// <param name="connectionName">The name of the worker's own connection string.</param>
     public static Command Create<TWorker, TContext>(string connectionName)
         where TWorker : IWorker
@@ -49,6 +55,7 @@ public static class DatabaseCommand
         return new Command("database", "Reads or replaces the whole database. The commands 'backup' and 'restore' use it.")
         {
             Connection,
+            Queues,
             CreateAction("connect", "Only tests the connection.", (_, _, _, _) => Task.CompletedTask),
             CreateAction("rows", "Prints the number of rows of each table as JSON.", async (_, _, connection, token) =>
                 await PrintAsync(await DatabaseTables.CountRowsAsync(connection, token))
@@ -96,7 +103,8 @@ public static class DatabaseCommand
             ),
         };
 
-        static IEnumerable<string> GetQueues(ParseResult parse) => IsOwn(parse) ? WorkerHost.FindQueues<TWorker>() : [];
+        static IEnumerable<string> GetQueues(ParseResult parse) =>
+            IsOwn(parse) ? WorkerHost.FindQueues<TWorker>() : parse.GetValue(Queues) ?? [];
 
         Command CreateAction(
             string name,

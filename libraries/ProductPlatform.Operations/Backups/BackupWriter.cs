@@ -47,7 +47,9 @@ public sealed class BackupWriter(IPlatform platform, string folder, TextWriter o
     {
         var latest = Backup.FindLatest(folder);
         Dictionary<string, string> checksums = [];
-        foreach (var database in SavedDatabase.List(platform))
+        // Admin is last. The others refer to its products and users, so its dump contains all of them, and no copy is ahead of it. A restore
+        // corrects the differences between the dumps.
+        foreach (var database in SavedDatabase.List(platform).OrderBy(database => database == SavedDatabase.Admin))
         {
             var file = database.File;
             RequireSpace(folder, latest is not null && new FileInfo(latest.GetPath(file)) is { Exists: true } earlier ? earlier.Length : 0);

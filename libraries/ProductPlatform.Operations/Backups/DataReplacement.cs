@@ -70,6 +70,22 @@ internal sealed class DataReplacement(IPlatform platform, Backup backup, IReadOn
             await output.WriteLineAsync(line, CancellationToken.None);
     }
 
+    /// <summary>
+    /// Deletes the messages that wait for a team's services. They belong to the replaced data, and would put a copy ahead of Admin. This is
+    /// the last step that can be refused, and no relay has published the restored products yet.
+    /// </summary>
+    public async Task PurgeFurtherQueuesAsync(CancellationToken cancellationToken)
+    {
+        foreach (var database in databases.Except(SavedDatabase.OfPlatform))
+        {
+            if (platform.GetQueuePurge(database) is not { } purge)
+                continue;
+
+            await output.WriteLineAsync($"Emptying the queues of {database.Owner}", CancellationToken.None);
+            await purge.RunAsync(cancellationToken);
+        }
+    }
+
     public async Task CommitAsync(CancellationToken cancellationToken)
     {
         RestoreProgress.Write(platform, isReversible: false);

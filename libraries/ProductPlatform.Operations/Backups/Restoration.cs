@@ -160,6 +160,7 @@ public sealed class Restoration(IPlatform platform, Backup backup, TextWriter ou
             if (AdaptAsync is not null)
                 await AdaptAsync(cancellationToken);
             await replacement.ResyncAsync(cancellationToken);
+            await replacement.PurgeFurtherQueuesAsync(cancellationToken);
         }
         catch (Exception exception) when (exception is not OperationCanceledException && RestoreProgress.IsReversible(platform))
         {

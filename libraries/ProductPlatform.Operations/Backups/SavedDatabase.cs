@@ -11,13 +11,12 @@ public sealed record SavedDatabase(string Name, string File, Service Worker)
     public static readonly SavedDatabase Main = new("maindb", $"main{Extension}", Service.MainWorker);
     public static readonly SavedDatabase Admin = new("admindb", $"admin{Extension}", Service.AdminWorker);
 
-    /// <summary>
-    /// Main is first. Its likes refer to products and users of Admin, so the later dump of Admin contains all of them. A restore corrects the
-    /// differences between the two dumps.
-    /// </summary>
     public static readonly IReadOnlyList<SavedDatabase> OfPlatform = [Main, Admin];
 
-    /// <summary>Returns all databases of an installation, in the order in which they are saved, loaded and committed.</summary>
+    /// <summary>The name of the service to which it belongs by convention: <c>ranking</c> for <c>rankingdb</c>.</summary>
+    public string Owner => Name.EndsWith("db", StringComparison.Ordinal) ? Name[..^2] : Name;
+
+    /// <summary>Returns all databases of an installation, in the order in which they are loaded and committed.</summary>
     public static List<SavedDatabase> List(IPlatform platform) => Combine(platform.FurtherDatabases);
 
     /// <summary>Returns the further databases among the names of connection strings. Their names end with <c>db</c>.</summary>
