@@ -99,6 +99,24 @@ class ReleasesTest(unittest.TestCase):
             self.assertEqual("/secrets", cluster.settings("admin-api")["Secrets__Directory"])
             self.assertEqual(["shop.example", "admin.example"], [rule["host"] for rule in cluster.get("ingress/productplatform")["spec"]["rules"]])
 
+    def test_a_listed_service_is_deployed_and_rolled_back_with_the_platform(self) -> None:
+        with prepare() as cluster:
+            cluster.script("deploy", "production", version="1")
+            base = cluster.folder / "deploy/kubernetes/base"
+            (base / "stock.yaml").write_text((base / "main-worker.yaml").read_text().replace("main-worker", "stock"))
+            cluster.edit("../base", "gateway.yaml]", "gateway.yaml, stock.yaml]")
+            with (cluster.folder / "deploy/services.txt").open("a") as services:
+                services.write("stock team/Stock\n")
+
+            cluster.script("deploy", "production", version="2")
+            cluster.script("rollback")
+            newer = [name for name, pod in cluster.pods().items() if pod["containers"][0]["image"].endswith(":2")]
+            self.assertEqual(["stock"], newer)
+
+            cluster.script("deploy", "production", version="3")
+            cluster.script("rollback", "2")
+            self.assertEqual({"2"}, cluster.versions())
+
     def test_an_ingress_uses_traefik_and_an_upgrade_does_not_take_it_from_its_controller(self) -> None:
         with prepare(has_gateway=False) as cluster:
             cluster.edit("production", "components: [", "components: [../../components/ingress")
