@@ -61,6 +61,8 @@ public sealed class ArchitectureTests
             where
                 !withoutProduct.Contains(Repository.GetRelativePath(file).Split('/')[0])
                 && !name.EndsWith("Tests", StringComparison.Ordinal)
+            // A team's service has rules of its own.
+            where name.Split('.')[0] is "Admin" or "Main" or "ProductPlatform"
             select name;
 
         Assert.Equal(

@@ -112,6 +112,7 @@ public sealed class StatusTests(AdminApiFixture admin) : IClassFixture<AdminApiF
                 "GET /api/v2/insights/products",
                 "GET /api/v2/insights/searches",
                 "GET /api/v2/insights/sources",
+                "GET /api/v2/likes",
                 "GET /api/v2/products",
                 "GET /api/v2/products/by-sku/{sku}",
                 "GET /api/v2/products/{id}",
