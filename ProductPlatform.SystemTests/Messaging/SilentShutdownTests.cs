@@ -13,6 +13,8 @@ namespace ProductPlatform.SystemTests.Messaging;
 /// <summary>Stops one host for each command of a session, while the broker leaves that command unanswered.</summary>
 public sealed class SilentShutdownTests : IAsyncLifetime
 {
+    private const int MaxCommands = 200;
+
     private static readonly (int, int) BasicPublish = (60, 40);
     private static readonly (int, int) BasicAck = (60, 80);
 
@@ -76,6 +78,7 @@ public sealed class SilentShutdownTests : IAsyncLifetime
         (int, int) unanswered;
         do
         {
+            Assert.True(stops.Count < MaxCommands, $"The session hasn't sent the command {last}.");
             var proxy = new SilencingProxy(_scenario.Broker, commands: stops.Count);
             _proxies.Add(proxy);
             var host = await start(proxy.Address);

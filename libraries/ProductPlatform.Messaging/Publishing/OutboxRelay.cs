@@ -71,6 +71,7 @@ internal sealed partial class OutboxRelay<TContext>(
             ),
             logger
         );
+        await router.OpenAsync(ending.Token);
         while (true)
         {
             try

@@ -21,6 +21,9 @@ internal sealed partial class OutboxRouter(BrokerSession session, Func<IChannel,
     /// <inheritdoc cref="OutboxPublisher.Problem"/>
     internal Exception? Problem { get; private set; }
 
+    /// <summary>Opens the channel for new events. Do it before taking the lock, which a silent broker would otherwise hold up.</summary>
+    internal async Task OpenAsync(CancellationToken cancellationToken) => _channel = await OpenChannelAsync(cancellationToken);
+
     /// <summary>Whether an event of this exchange is sent only to the platform's queue after this refusal.</summary>
     internal bool RepeatsDirectly(string exchange, string? refusal) =>
         refusal is Refusals.ByAnyQueue or Refusals.ByOwnQueue && _route != RepeatRoute.None && Topology.FindQueue(exchange) is not null;
