@@ -78,7 +78,8 @@ public sealed class CommandTrailTests : IAsyncLifetime
         await Eventually.IsTrueAsync(async () => await channel.CountAsync("admin.dead") == 2, "the messages are dead letters");
 
         await RunAsync("dead-letters", "discard", "a");
-        await RunAsync("dead-letters", "replay", "--all");
+        // The message is still invalid, so it fails again.
+        Assert.Equal(1, (await RunCommandAsync("dead-letters", "replay", "--all", "--wait", "60")).ExitCode);
         Assert.Equal(1, (await RunCommandAsync("dead-letters", "discard", "a")).ExitCode);
 
         Assert.Equal(

@@ -9,7 +9,7 @@ namespace ProductPlatform.Workers;
 
 /// <summary>
 /// The command <c>dead-letters list|show|replay|discard</c> for one queue. Exit code 0: the command succeeded. 1: the dead letter does not
-/// exist or the broker is unavailable; standard error contains the reason.
+/// exist, the broker is unavailable, or a replay has failed again or stopped early.
 /// </summary>
 internal static class DeadLetterCommand<TWorker>
     where TWorker : IWorker
@@ -103,8 +103,9 @@ internal static class DeadLetterCommand<TWorker>
     )
     {
         var (id, text) = (parse.GetValue(Id), parse.GetValue(Matching));
+        var exitCode = 0;
         var count = await TWorker.SettleAsync(services, isReplay, id, text, isReplay ? ReplayAsync : DiscardAsync);
-        return count == 0 && id is not null ? await ReportMissingAsync(services, parse, id) : 0;
+        return count == 0 && id is not null ? await ReportMissingAsync(services, parse, id) : exitCode;
 
         bool IsChosen(DeadLetter letter) => (id is null || letter.Id == id) && (text is null || letter.Matches(text));
 
@@ -114,6 +115,7 @@ internal static class DeadLetterCommand<TWorker>
             var store = services.GetRequiredService<DeadLetterStore>();
             var report = await store.ReplayAsync(TWorker.Queue, IsChosen, wait, cancellationToken);
             await WriteAsync(parse, DeadLetterText.FormatReport(report));
+            exitCode = report.Problem is null && report.Count(ReplayOutcome.Failed) == 0 ? 0 : 1;
             return report.Letters.Count;
         }
 
