@@ -4,11 +4,13 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 using Microsoft.Extensions.Hosting;
+using ProductPlatform.Database.Schema;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.Messaging.DeadLetters;
 using ProductPlatform.Messaging.Publishing;
+using ProductPlatform.ServiceDefaults;
 using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.SystemTests.Messaging;
@@ -97,6 +99,22 @@ public sealed class TeamServiceTests
             },
             "the queue gets events again"
         );
+    }
+
+    [Fact]
+    public async Task A_build_whose_tables_have_no_migration_does_not_report_its_database_as_migrated()
+    {
+        await using var scenario = await Scenario.CreateAsync();
+        var stock = await TeamService.StartAsync(
+            scenario,
+            _ => { },
+            ("ConnectionStrings:stockdb", await scenario.Servers.CreateDatabaseAsync())
+        );
+        var migrator = ActivatorUtilities.CreateInstance<Migrator<StockDb>>(stock.Host.Services);
+
+        var refusal = await Assert.ThrowsAsync<ConfigurationException>(() => migrator.MigrateAsync(CancellationToken.None));
+
+        Assert.Contains("no migration for the latest change of StockDb", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -20,6 +20,7 @@ public abstract class CatalogueDbContext<TProduct>(DbContextOptions options) : S
 
     private protected override void MapFurtherTables(ModelBuilder modelBuilder)
     {
+        modelBuilder.ApplyConfigurationsFromAssembly(GetType().Assembly);
         modelBuilder.Entity<ChangeCount>(count =>
         {
             count.ToTable("product_changes");

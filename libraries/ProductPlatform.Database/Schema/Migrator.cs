@@ -27,6 +27,15 @@ public sealed partial class Migrator<TContext>(IServiceScopeFactory scopes, Time
     {
         await using var scope = scopes.CreateAsyncScope();
         await using var db = CreateContext(scope.ServiceProvider);
+        // With Pomelo, EF Core only logs this, and the database would count as up to date.
+        if (db.Database.HasPendingModelChanges())
+        {
+            throw new ConfigurationException(
+                $"This build has no migration for the latest change of {typeof(TContext).Name}. Nothing was changed. "
+                    + "Run 'dotnet ef migrations add', and then build again."
+            );
+        }
+
         await WaitForServerAsync(db, cancellationToken);
         // A lost connection also loses the lock, so a retry starts from the beginning.
         var count = await db.Database.CreateExecutionStrategy().ExecuteAsync(token => MigrateAsync(db, token), cancellationToken);
