@@ -18,13 +18,14 @@ public sealed class CheckSettingsTests
 
         """;
 
-    /// <summary>The beginnings of the names that only the AppHost, the backup of containers or systemd uses, and of those that the code completes.</summary>
+    /// <summary>The beginnings of the names that only the AppHost, the backup of containers, a team's service or systemd uses, and of those that the code completes.</summary>
     private static readonly string[] OtherNames =
     [
         "ASPIRE_",
         "Admin:SignInKey",
         "AppHost:",
         "Backup:",
+        "Catalogue:",
         "DataDirectory",
         "DataProtection:",
         "DataSet",
