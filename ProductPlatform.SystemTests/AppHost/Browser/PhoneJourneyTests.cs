@@ -209,8 +209,8 @@ public sealed partial class PhoneJourneyTests : IDisposable
     private async Task CheckOtherReadersAsync()
     {
         using var http = new HttpClient { BaseAddress = _shop };
-        Assert.EndsWith(
-            $$"""["Wohnen","Geschirr"],"priceNote":null,"language":"de","country":"DE","announcement":"{{Announcement}}","timeZone":"Europe/Zurich"}""",
+        Assert.Contains(
+            $$"""["Wohnen","Geschirr"],"priceNote":null,"language":"de","country":"DE","announcement":"{{Announcement}}","timeZone":"Europe/Zurich",""",
             Regex.Unescape(await http.GetStringAsync("/storefront/v1/shop")),
             StringComparison.Ordinal
         );
