@@ -27,6 +27,8 @@ internal sealed class SmallCheckout : IDisposable
         "Directory.Solution.targets",
         "deploy/ci/audit-dependencies",
         "deploy/images/build",
+        "deploy/list-services",
+        "deploy/services.txt",
         "eng/dotnet",
         "eng/Images.props",
         "eng/Version.props",
