@@ -14,6 +14,7 @@ internal static class ProductEndpoints
         app.MapGet("/products", ListAsync);
         app.MapPost("/products/find", FindAsync);
         app.MapGet("/products/changed", ListChangedAsync);
+        app.MapGet("/products/published", ListPublishedAsync);
     }
 
     private static Task<Ok<List<ProductBody>>> ListAsync(
@@ -42,6 +43,21 @@ internal static class ProductEndpoints
                 .ToListAsync(cancellationToken)
         );
 
+    /// <summary>Lists the products that the shop first showed at or after a time, newest first.</summary>
+    private static async Task<Ok<List<PublishedBody>>> ListPublishedAsync(
+        DateTimeOffset since,
+        MainDbContext db,
+        CancellationToken cancellationToken
+    ) =>
+        TypedResults.Ok(
+            await db
+                .Products.Where(product => product.PublishedAt >= since.UtcDateTime)
+                .OrderByDescending(product => product.PublishedAt)
+                .ThenByDescending(product => product.Id)
+                .Select(product => new PublishedBody(product.Id, product.DeletedAt != null))
+                .ToListAsync(cancellationToken)
+        );
+
     private static async Task<Ok<List<ProductBody>>> ReadAsync(IQueryable<Product> products, CancellationToken cancellationToken) =>
         TypedResults.Ok(
             await products
@@ -58,6 +74,8 @@ internal static class ProductEndpoints
                 ))
                 .ToListAsync(cancellationToken)
         );
+
+    private sealed record PublishedBody(int Id, bool Deleted);
 
     /// <param name="Members">The bits of the members that have a value.</param>
     private sealed record ProductBody(int Id, long Version, bool Deleted, long Members, DateTime ChangedAt, string? Hash, bool IsFromAdmin);
