@@ -1573,6 +1573,11 @@ namespace Admin.Data.Migrations
                         .HasDefaultValue(false)
                         .HasColumnName("is_superuser");
 
+                    b.Property<string>("Language")
+                        .HasMaxLength(16)
+                        .HasColumnType("varchar(16)")
+                        .HasColumnName("language");
+
                     b.Property<DateTime?>("LastLogin")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("last_login");
@@ -1597,6 +1602,11 @@ namespace Admin.Data.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("varchar(64)")
                         .HasColumnName("security_stamp");
+
+                    b.Property<string>("TimeZone")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("time_zone");
 
                     b.Property<string>("UserName")
                         .HasMaxLength(150)

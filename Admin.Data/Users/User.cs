@@ -24,6 +24,12 @@ public sealed class User : IdentityUser<int>
 
     /// <summary>The key of the user's authenticator app in Base32; null without a second factor.</summary>
     public string? AuthenticatorKey { get; set; }
+
+    /// <summary>The ISO 639-1 code of the dashboard's language; null for that of the browser.</summary>
+    public string? Language { get; set; }
+
+    /// <summary>The IANA name of the dashboard's time zone; null for that of the shop.</summary>
+    public string? TimeZone { get; set; }
     public DateTime? LastLogin { get; set; }
     public DateTime DateJoined { get; set; }
     public ICollection<Group> Groups { get; } = [];

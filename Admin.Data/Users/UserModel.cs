@@ -16,6 +16,8 @@ internal sealed class UserModel : IEntityTypeConfiguration<User>
         user.Property(u => u.PasswordHash).HasMaxLength(256);
         user.Property(u => u.InitialPasswordHash).HasMaxLength(256);
         user.Property(u => u.AuthenticatorKey).HasMaxLength(User.AuthenticatorKeyLength);
+        user.Property(u => u.Language).HasMaxLength(16);
+        user.Property(u => u.TimeZone).HasMaxLength(64);
         user.Property(u => u.SecurityStamp).HasMaxLength(64);
         user.Property(u => u.ConcurrencyStamp).HasMaxLength(64).IsConcurrencyToken();
 
