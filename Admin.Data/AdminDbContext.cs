@@ -41,6 +41,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : C
     public DbSet<StoredPage> Pages => Set<StoredPage>();
     public DbSet<DeletedPage> DeletedPages => Set<DeletedPage>();
     public DbSet<EarlierPage> EarlierPages => Set<EarlierPage>();
+    public DbSet<ShopRevision> ShopHistory => Set<ShopRevision>();
     public DbSet<Webhook> Webhooks => Set<Webhook>();
     public DbSet<WebhookAttempt> WebhookAttempts => Set<WebhookAttempt>();
     public DbSet<WeeklySubscription> WeeklySubscriptions => Set<WeeklySubscription>();

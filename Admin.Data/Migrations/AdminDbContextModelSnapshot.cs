@@ -1410,6 +1410,38 @@ namespace Admin.Data.Migrations
                     b.ToTable("earlier_pages", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Shop.ShopRevision", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
+
+                    b.Property<string>("Actor")
+                        .IsRequired()
+                        .HasMaxLength(150)
+                        .HasColumnType("varchar(150)")
+                        .HasColumnName("actor");
+
+                    b.Property<DateTime>("ChangedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("changed_at");
+
+                    b.Property<string>("Effects")
+                        .IsRequired()
+                        .HasColumnType("mediumtext")
+                        .HasColumnName("effects");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ChangedAt")
+                        .HasDatabaseName("ix_shop_history_changed_at");
+
+                    b.ToTable("shop_history", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Uploads.RememberedChoices", b =>
                 {
                     b.Property<int>("UserId")

@@ -51,6 +51,7 @@ public static class RetentionExtensions
         builder.AddSettings<SignInLimits>(SignInLimits.SectionName);
         builder.AddRetention(
             new RetentionRule<AdminDbContext>("product_history", Option(options => options.ProductHistory), DeleteHistoryAsync),
+            RetentionRule.Create<AdminDbContext>("shop_history", "changed_at < {0}", Option(options => options.ProductHistory)),
             new RetentionRule<AdminDbContext>(
                 "product_handles",
                 _ => TimeSpan.Zero,
