@@ -30,6 +30,7 @@ public static class AdminDataExtensions
         builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddScoped<ImportChoiceStore>();
         builder.Services.AddScoped<ShopStore>();
+        builder.Services.AddScoped<ChangeUndo>();
         builder.Services.AddScoped<PageStore>();
         builder.Services.AddScoped<WebhookStore>();
         builder.Services.AddScoped<ConsistencyStore>();

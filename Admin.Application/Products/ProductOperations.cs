@@ -1,3 +1,4 @@
+using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
@@ -15,7 +16,7 @@ public sealed record ProductEditing(ProductPatch Patch, bool? IsHidden, Predicat
 /// Adds, changes and deletes single products, for the dashboard and both APIs. The history records each change with its actor.
 /// An operation throws <see cref="SkuInUseException"/> if another product has the SKU.
 /// </summary>
-public sealed class ProductOperations(AdminDbContext db, ProductStore store, ProductCreator creator, ProductUndo undo)
+public sealed class ProductOperations(AdminDbContext db, ProductStore store, ProductCreator creator, ChangeUndo undo)
 {
     /// <summary>Concurrent calls share a transaction, unless the caller has begun one.</summary>
     public Task<Product> CreateAsync(

@@ -50,14 +50,19 @@ public sealed class AttributeOperations(AdminDbContext db, ProductBatches batche
 
         async Task<BatchChange> SaveAsync(CancellationToken token)
         {
-            if (rename.NewName is { } newName)
+            // A name that is in use keeps its own place and setting.
+            var swap = rename.NewName is { } to && used.Find(to) is null ? new NameChange(rename.Name, to, IsMerge: false) : null;
+            if (swap is not null)
             {
                 // The history of the products records the rename, so the setting needs no audit entry.
                 var stored = await StoredShop.LockAsync(db, token);
-                await SaveSettingsAsync(stored, new AttributeOrder(stored.Identity, used).Rename(rename.Name, newName), () => { }, token);
+                await SaveSettingsAsync(stored, new AttributeOrder(stored.Identity, used).Rename(swap.From, swap.To), () => { }, token);
             }
 
-            return await batches.ApplyAsync(products.ConvertAll(product => product.Id), Rename, actor.Name, token);
+            var saved = await batches.ApplyAsync(products.ConvertAll(product => product.Id), Rename, actor.Name, token);
+            if (swap is not null)
+                await shop.RecordAsync(saved.At, actor.Name, new ShopEffects { Attribute = swap }, token);
+            return saved;
         }
 
         // Another user can have added attributes before the product was locked.

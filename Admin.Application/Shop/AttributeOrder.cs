@@ -25,38 +25,18 @@ public sealed class AttributeOrder(ShopIdentity shop, AttributeDirectory used)
 
     /// <param name="name">A name in use.</param>
     /// <param name="to">The new position among the names in use, from 0.</param>
-    public List<AttributeSetting> Move(string name, int to)
-    {
-        var inUse = _all.FindAll(IsUsed);
-        var target = inUse[Math.Clamp(to, 0, Math.Min(inUse.Count, AttributeSettings.MaxCount) - 1)];
-        return Limit(OwnOrder.Move(_all, Find(name)!, _all.IndexOf(target)));
-    }
+    public List<AttributeSetting> Move(string name, int to) =>
+        OwnOrder.MoveAmongUsed(_all, Find(name)!, to, IsUsed, AttributeSettings.MaxCount);
 
     public List<AttributeSetting> SetFilter(string name, bool? isFilter) =>
         Limit(_all.ConvertAll(setting => GetKey(setting) == Category.GetKey(name) ? setting with { IsFilter = isFilter } : setting));
 
-    /// <summary>Gives a new name the place and the setting of the old one. A name that is in use keeps its own.</summary>
-    public IReadOnlyList<AttributeSetting> Rename(string name, string newName)
-    {
-        if (used.Find(newName) is not null || Find(name) is not { } old)
-            return shop.Attributes;
-
-        var renamed = old with { Name = newName };
-        var settings = _all.FindAll(setting => GetKey(setting) != GetKey(renamed));
-        settings.Insert(settings.IndexOf(old), renamed);
-        // The old name makes room only if no other one can.
-        if (_all.Count(IsUsed) >= AttributeSettings.MaxCount)
-            settings.Remove(old);
-        return Limit(settings, kept: renamed);
-    }
+    /// <summary>Gives a name that isn't in use the place and the setting of the old one.</summary>
+    public List<AttributeSetting> Rename(string name, string newName) => AttributeSettings.Swap(Limit(_all), name, newName);
 
     private static string GetKey(AttributeSetting setting) => Category.GetKey(setting.Name);
 
     private bool IsUsed(AttributeSetting setting) => used.Find(setting.Name) is not null;
 
-    private List<AttributeSetting> Limit(List<AttributeSetting> settings, AttributeSetting? kept = null)
-    {
-        var unused = settings.Where(setting => setting != kept && !IsUsed(setting));
-        return [.. settings.Except(unused.TakeLast(settings.Count - AttributeSettings.MaxCount)).Take(AttributeSettings.MaxCount)];
-    }
+    private List<AttributeSetting> Limit(List<AttributeSetting> settings) => OwnOrder.Limit(settings, IsUsed, AttributeSettings.MaxCount);
 }

@@ -31,6 +31,12 @@ public sealed record AttributeRename(string Name, string? Value, IReadOnlyList<s
         return new AttributeRename(name, value, attribute.Values);
     }
 
+    /// <summary>Whether the new text is that of another name, or of another value of this name.</summary>
+    public bool IsMerge(AttributeDirectory used) =>
+        Replacements is [var text]
+        && Category.GetKey(text) != Category.GetKey(Value ?? Name)
+        && (Value is null ? used.Find(text)?.Name : used.Find(Name)?.FindValue(text)) is not null;
+
     /// <summary>The result can exceed the limits.</summary>
     public ProductAttributes ApplyTo(ProductAttributes attributes)
     {

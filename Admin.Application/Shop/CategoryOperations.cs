@@ -6,7 +6,8 @@ namespace Admin.Application.Shop;
 
 /// <param name="Name">The new name as it is stored.</param>
 /// <param name="Saved">Null if the name has errors.</param>
-public sealed record Renaming(string Name, InputErrors Errors, BatchChange? Saved);
+/// <param name="IsMerge">Whether another category had the new name.</param>
+public sealed record Renaming(string Name, InputErrors Errors, BatchChange? Saved = null, bool IsMerge = false);
 
 /// <summary>Renames and orders the categories of the shop.</summary>
 public sealed class CategoryOperations(
@@ -31,16 +32,17 @@ public sealed class CategoryOperations(
         var faults = name.Length == 0 ? [FieldErrors.Missing(label)] : FieldErrors.ForText(ProductMembers.Category.Rule, label, name);
         foreach (var error in faults)
             errors.Add("name", error);
-        return new Renaming(name, errors, errors.IsEmpty ? await db.InTransactionAsync(SaveAsync, cancellationToken) : null);
+        return errors.IsEmpty ? await db.InTransactionAsync(SaveAsync, cancellationToken) : new Renaming(name, errors);
 
-        async Task<BatchChange> SaveAsync(CancellationToken token)
+        async Task<Renaming> SaveAsync(CancellationToken token)
         {
             // This comes first, because the shop ignores it while the old category has products.
-            if (!category.HasName(name))
-                await shop.AddRenameAsync(new CategoryRename(category.Name, name), token);
-
+            var effects = category.HasName(name) ? null : await shop.AddRenameAsync(new CategoryRename(category.Name, name), token);
             var ids = await db.Products.InCategory(category).Select(product => product.Id).ToListAsync(token);
-            return await batches.ApplyAsync(ids, Rename, actor.Name, token);
+            var saved = await batches.ApplyAsync(ids, Rename, actor.Name, token);
+            if (effects is not null)
+                await shop.RecordAsync(saved.At, actor.Name, effects, token);
+            return new Renaming(name, errors, saved, effects is { Category.IsMerge: true });
         }
 
         // Another user can have moved the product before it was locked.
@@ -61,12 +63,16 @@ public sealed class CategoryOperations(
             async (stored, names, token) =>
             {
                 var from = names.IndexOf(name);
-                if (from < 0)
+                var hasNoPlace = Math.Min(from, to) >= ShopIdentity.MaxOrderedCategories && to > from;
+                if (from < 0 || hasNoPlace)
                     return from;
 
-                var order = OwnOrder.Move(names, name, to < from ? Math.Min(to, ShopIdentity.MaxOrderedCategories - 1) : to);
-                var details = ShopAudit.DescribeMove(name, from, order.IndexOf(name));
-                await SaveOrderAsync(actor, stored, [.. order.Take(ShopIdentity.MaxOrderedCategories)], details, token);
+                var used = names.ToDictionary(Category.GetKey);
+                // The stored order can have another spelling of a name.
+                var all = stored.Identity.CategoryOrder.Select(placed => used.GetValueOrDefault(Category.GetKey(placed), placed));
+                var order = OwnOrder.MoveAmongUsed([.. all.Union(names)], name, to, names.Contains, ShopIdentity.MaxOrderedCategories);
+                var details = ShopAudit.DescribeMove(name, from, Sort(names, stored.Identity with { CategoryOrder = order }).IndexOf(name));
+                await SaveOrderAsync(actor, stored, order, details, token);
                 return from;
             },
             cancellationToken

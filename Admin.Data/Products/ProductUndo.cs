@@ -11,15 +11,20 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Undoes a change of the actor.</summary>
     public Task<Reversion> UndoAsync(DateTime at, string actor, bool mayDelete, CancellationToken cancellationToken) =>
-        UndoAsync(at, author: actor, actor, mayDelete, cancellationToken);
+        UndoAsync(at, author: actor, new ProductJournal(db, actor, ProductJournal.GetNow(time)), mayDelete, cancellationToken);
 
-    /// <summary>Undoes the author's change in one transaction, which the history records as a change of the actor.</summary>
+    /// <summary>Undoes the author's change in one transaction, which the history records with the actor and the time of the journal.</summary>
     /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
-    public Task<Reversion> UndoAsync(DateTime at, string author, string actor, bool mayDelete, CancellationToken cancellationToken) =>
+    internal Task<Reversion> UndoAsync(
+        DateTime at,
+        string author,
+        ProductJournal journal,
+        bool mayDelete,
+        CancellationToken cancellationToken
+    ) =>
         db.InProductTransactionAsync(
             async token =>
             {
-                var journal = new ProductJournal(db, actor, ProductJournal.GetNow(time));
                 var result = new Reversion();
                 await foreach (var steps in PlanAsync(FindEntries(at, author), locks: true, token))
                 {

@@ -95,24 +95,29 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Lets the address of a category lead to its new name. It doesn't change products.</summary>
-    public Task<bool> AddRenameAsync(CategoryRename rename, CancellationToken cancellationToken) =>
+    /// <summary>Lets the address of a category lead to its new name, which also gets its place. It doesn't change products.</summary>
+    /// <returns>What the caller <see cref="RecordAsync">records</see> after it has changed the products.</returns>
+    public Task<ShopEffects> AddRenameAsync(CategoryRename rename, CancellationToken cancellationToken) =>
         db.InTransactionAsync(
             async token =>
             {
                 var shop = await LockForEventAsync(db, token);
-                // After an undo, the names of the category still lead to the one that it had for a moment.
-                if (CategoryRename.Find(shop.Renames, rename.From) is { } undone && !await HasProductsAsync(undone, token))
-                    shop.Renames = new CategoryRename(undone, rename.From).AddTo(shop.Renames);
+                var previous = shop.Renames;
+                // The products can have returned from a new name one by one. Its address then follows them too.
+                if (CategoryRename.Find(previous, rename.From) is { } left && !await HasProductsAsync(left, token))
+                    shop.Renames = new CategoryRename(left, rename.From).AddTo(previous);
 
-                var order = rename.ApplyToOrder(shop.Identity.CategoryOrder);
-                if (!order.SequenceEqual(shop.Identity.CategoryOrder))
-                    Change(db, shop, shop.Identity with { CategoryOrder = order }, Now);
-
-                return await SaveRenamesAsync(shop, rename.AddTo(shop.Renames), token);
+                var change = new NameChange(rename.From, rename.To, IsMerge: await HasProductsAsync(rename.To, token));
+                var addresses = new Overwritten<IReadOnlyList<CategoryRename>>(previous, rename.AddTo(shop.Renames));
+                await SaveCategoryChangeAsync(shop, change, addresses.Written, token);
+                return new ShopEffects { Category = change, Addresses = addresses };
             },
             cancellationToken
         );
+
+    /// <summary>Stores what the change of products with this time and actor has done to the shop. Call it in the same transaction.</summary>
+    public Task RecordAsync(DateTime at, string actor, ShopEffects effects, CancellationToken cancellationToken) =>
+        db.InsertAsync([ShopRevision.Create(at, actor, effects)], cancellationToken);
 
     /// <summary>Replaces all former names of categories.</summary>
     public Task<bool> ReplaceRenamesAsync(IReadOnlyList<CategoryRename> renames, CancellationToken cancellationToken) =>
@@ -134,6 +139,22 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
         return shop;
     }
 
+    internal Task SaveCategoryChangeAsync(
+        StoredShop locked,
+        NameChange change,
+        IReadOnlyList<CategoryRename> renames,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> order = [.. locked.Identity.CategoryOrder.Select(name => OwnOrder.Swap(name, change.From, change.To))];
+        if (!change.IsMerge && !order.SequenceEqual(locked.Identity.CategoryOrder))
+            Change(db, locked, locked.Identity with { CategoryOrder = order }, Now);
+        return SaveRenamesAsync(locked, renames, cancellationToken);
+    }
+
+    internal async Task<bool> HasProductsAsync(string name, CancellationToken cancellationToken) =>
+        await db.Products.ReadCategoryAsync(name, cancellationToken) is { Products: > 0 } category && category.HasName(name);
+
     private async Task<bool> SaveRenamesAsync(StoredShop shop, IReadOnlyList<CategoryRename> renames, CancellationToken cancellationToken)
     {
         shop.Renames = renames;
@@ -142,7 +163,4 @@ public sealed class ShopStore(AdminDbContext db, TimeProvider time)
         await db.SaveChangesAsync(cancellationToken);
         return true;
     }
-
-    private async Task<bool> HasProductsAsync(string name, CancellationToken cancellationToken) =>
-        await db.Products.ReadCategoryAsync(name, cancellationToken) is { Products: > 0 } category && category.HasName(name);
 }

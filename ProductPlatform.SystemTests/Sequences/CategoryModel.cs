@@ -11,6 +11,12 @@ internal sealed class CategoryModel(ShopModel shop)
     internal List<string> InUse =>
         [.. shop.Products.Values.Select(piece => piece["category"]).Where(name => name != "").Distinct().Order(StringComparer.Ordinal)];
 
+    /// <summary>The renamed names that no product has.</summary>
+    internal List<string> Former => [.. _renames.Select(rename => rename.From).Except(InUse)];
+
+    /// <summary>Another category takes a former name, which has two meanings from then on.</summary>
+    internal void Reuse(string name) => _split.UnionWith(GetNames(name));
+
     internal void Rename(string from, string to) => _renames.Add((shop.Step, from, to));
 
     internal void EndStep()
@@ -38,18 +44,9 @@ internal sealed class CategoryModel(ShopModel shop)
     /// <summary>The undo of a rename brings the former name back.</summary>
     internal string FollowForUndo(ModelChange change, string before, string after, string? shown)
     {
-        var isFormerName = change.IsRename && !GetNames(after).Overlaps(_split);
+        var isFormerName = change.Rename is not null && !GetNames(after).Overlaps(_split);
         return isFormerName ? before : Follow(before, change.Step, shown);
     }
-
-    /// <summary>Returns the former names whose addresses must lead to a category.</summary>
-    internal IEnumerable<(string Former, string Current)> GetAddresses() =>
-        from current in InUse
-        let names = GetNames(current)
-        where !names.Overlaps(_split)
-        from former in names
-        where former != current
-        select (former, current);
 
     private HashSet<string> GetNames(string name)
     {

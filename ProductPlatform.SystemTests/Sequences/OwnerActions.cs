@@ -25,6 +25,9 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         ("sell or reserve", 2, (owner, action) => owner.SellAsync(action)),
         ("hide", 1, (owner, action) => owner.HideAsync(action)),
         ("rename", 2, (owner, action) => owner.RenameAsync(action)),
+        ("merge", 1, (owner, action) => owner.MergeAsync(action)),
+        ("move a category", 2, (owner, action) => owner.MoveCategoryAsync(action)),
+        ("undo a rename", 2, (owner, action) => owner.UndoRenameAsync(action)),
         ("type an attribute", 2, (owner, action) => owner.Attributes.TypeAsync(action)),
         ("change an attribute of several", 2, (owner, action) => owner.Attributes.ChangeSelectedAsync(action)),
         ("rename an attribute", 2, (owner, action) => owner.Attributes.RenameAsync(action)),
@@ -61,7 +64,7 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
 
     private static string Format(decimal price) => price.ToString("0.00", CultureInfo.InvariantCulture);
 
-    private string NewName(string kind) => $"{kind} {_word}x{++_names}";
+    private string NewName(string kind) => $"{kind} {_word}x{++_names:D3}";
 
     private string ChooseCategory(int number) => model.Categories.InUse.ElementAtOrDefault(number % 3) ?? NewName("Category");
 
@@ -108,15 +111,35 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         model.Set(ids, "visible", _ => visible);
     }
 
-    /// <summary>Gives a category a new name, or sometimes merges it with another one.</summary>
-    private async Task RenameAsync(OwnerAction action)
+    /// <summary>Gives a category a new name, or sometimes one that was used before.</summary>
+    private Task RenameAsync(OwnerAction action)
+    {
+        var former = action.What % 3 == 0 ? model.Categories.Former : [];
+        return RenameAsync(action.Choose(model.Categories.InUse), former is [] ? NewName("Category") : action.Choose(former));
+    }
+
+    private Task MergeAsync(OwnerAction action)
     {
         var from = action.Choose(model.Categories.InUse);
-        var other = action.What % 4 == 0 ? model.Categories.InUse.Find(name => name != from) : null;
-        var to = other ?? NewName("Category");
+        return model.Categories.InUse.FindAll(name => name != from) is [_, ..] others
+            ? RenameAsync(from, action.ChooseValue([.. others]))
+            : ImportAsync(action);
+    }
+
+    private async Task RenameAsync(string from, string to)
+    {
         var form = await browser.OpenAsync($"/admin/products/category?category={Uri.EscapeDataString(from)}", ":has([name=name])");
         await browser.ConfirmAsync(form.With(("name", to)));
         model.Rename(from, to);
+    }
+
+    private async Task MoveCategoryAsync(OwnerAction action)
+    {
+        var name = action.Choose(model.Categories.InUse);
+        var to = action.What % model.Categories.InUse.Count;
+        var form = await browser.OpenAsync("/admin/front/categories", ":has([data-featured])");
+        await browser.ConfirmAsync(form with { Action = $"/admin/front/categories?handler=Move&id={Uri.EscapeDataString(name)}&to={to}" });
+        model.Menu.Move(name, to, model.Categories.InUse);
     }
 
     /// <summary>Adds products, and gives an existing one another price.</summary>
@@ -168,10 +191,16 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         Assert.Equal(deleted.FindDifferences(model.Products[id]).Count > 0, question is not null);
     }
 
-    /// <summary>Undoes one of the last changes on its page in Changes, which has a button only if something can be undone.</summary>
-    private async Task UndoAsync(OwnerAction action)
+    private Task UndoRenameAsync(OwnerAction action) =>
+        model.Changes.FindAll(change => change.Rename is not null) is [_, ..] renames
+            ? UndoAsync(action.Choose(renames.TakeLast(action.ChooseValue(1, 1, 3))))
+            : MergeAsync(action);
+
+    private Task UndoAsync(OwnerAction action) => UndoAsync(action.Choose(model.Changes.TakeLast(action.ChooseValue(2, 4, 100))));
+
+    /// <summary>Undoes a change on its page in Changes, which has a button only if something can be undone.</summary>
+    private async Task UndoAsync(ModelChange change)
     {
-        var change = action.Choose(model.Changes.TakeLast(action.ChooseValue(2, 4, 100)));
         var address = $"/admin/changes/batch?at={change.At.Ticks}&who={browser.Visitor.User!.UserName}";
         var form = await browser.FindAsync(address, "[action*='/undo']");
         var answer = form is null ? null : await browser.ConfirmAsync(form);

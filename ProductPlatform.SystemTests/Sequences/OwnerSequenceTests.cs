@@ -21,6 +21,7 @@ public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture
         var model = new ShopModel();
         using var visitor = await platform.Catalogue.Dashboard.VisitAsSuperuserAsync();
         var owner = new OwnerActions(new OwnerBrowser(visitor, platform.Catalogue.Scenario.AdminDatabase), model, platform);
+        await platform.EmptyAsync();
         List<string> log = [];
         foreach (var action in Sequences[sequence])
         {
@@ -31,7 +32,9 @@ public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture
                 var expected = Describe(model);
                 log.AddRange(expected.Except(log).ToList());
                 AssertSame(expected, await platform.ReadAdminAsync(model.Ids.First()));
-                if (model.Step % 10 == 0)
+                Assert.Equal(model.Menu.Arrange(model.Categories.InUse), await ReadOrderAsync(visitor));
+                var hasRenamed = model.Changes[^1].Rename is not null && model.Changes[^1].Step == model.Step - 1;
+                if (hasRenamed || model.Step % 10 == 0)
                     await AssertShopAsync(model);
             });
             Assert.True(failure is null, $"{string.Join('\n', log)}\n{failure}");
@@ -47,10 +50,20 @@ public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture
             $"Missing:\n{string.Join('\n', expected.Except(actual))}\nUnexpected:\n{string.Join('\n', actual.Except(expected))}"
         );
 
-    /// <summary>The shop has the visible products, and the former addresses of a category still lead to it.</summary>
+    private static async Task<IEnumerable<string>> ReadOrderAsync(Visitor visitor) =>
+        PageForm.Parse(await visitor.ReadAsync("/admin/front/categories")).QuerySelectorAll("li .name").Select(name => name.TextContent);
+
+    /// <summary>The shop has the visible products and the order of their categories, and the former addresses of these still lead to them.</summary>
     private async Task AssertShopAsync(ShopModel model)
     {
-        foreach (var (address, category) in model.Categories.GetAddresses().Prepend(("", "")))
+        var visible = model.Products.Values.Where(piece => piece["visible"] == "true").Select(piece => piece["category"]);
+        var menu = model.Menu.Arrange(model.Categories.InUse.Intersect(visible));
+        await Eventually
+            .GetAsync(platform.ReadShopCategoriesAsync, menu.SequenceEqual)
+            .WithOutputOnTimeoutAsync(() => $"Expected categories: {string.Join(", ", menu)}");
+
+        var addresses = model.Categories.Former.Select(name => (name, Target: model.Menu.FindTarget(name)));
+        foreach (var (address, category) in addresses.Where(address => menu.Contains(address.Target)).Prepend(("", "")))
         {
             var expected = model
                 .Products.Where(product => product.Value["visible"] == "true" && (category == "" || product.Value["category"] == category))

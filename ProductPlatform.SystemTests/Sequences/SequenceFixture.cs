@@ -1,6 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Admin.Data.Products;
+using Admin.Data.Shop;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ProductPlatform.SystemTests.Sequences;
 
@@ -27,6 +30,22 @@ public sealed class SequenceFixture : IAsyncLifetime
         await _main.DisposeAsync();
         await Catalogue.DisposeAsync();
     }
+
+    /// <summary>Removes the products and the order of an earlier sequence, because all categories share one order.</summary>
+    internal async Task EmptyAsync()
+    {
+        var ids = await Dashboard.QueryAsync(db => db.Products.Select(product => product.Id).ToListAsync());
+        await Dashboard.WithAsync(async services =>
+        {
+            await services.GetRequiredService<ProductBatches>().DeleteAsync(ids, "test", default);
+            var store = services.GetRequiredService<ShopStore>();
+            var shop = await store.LockAsync(default);
+            await store.TrySaveAsync(shop.Identity with { CategoryOrder = [], Attributes = [] }, shop.Version, _ => { }, default);
+        });
+    }
+
+    internal async Task<List<string>> ReadShopCategoriesAsync() =>
+        [.. (await _shop.GetFromJsonAsync<JsonElement>("/storefront/v1/shop")).GetProperty("categories").EnumerateArray().Select(Format)];
 
     internal Task<DateTime> ReadLastChangeAsync() => Dashboard.QueryAsync(db => db.ProductHistory.MaxAsync(entry => entry.ChangedAt));
 

@@ -52,7 +52,8 @@ internal sealed record ModelChange(int Step, List<Written> Products)
     /// <summary>The time by which the dashboard finds the change.</summary>
     internal DateTime At { get; set; }
 
-    internal bool IsRename { get; set; }
+    /// <summary>Null unless the change has renamed or merged a category, or has undone that.</summary>
+    internal MenuRename? Rename { get; set; }
 }
 
 /// <summary>What an owner expects of the products. It uses no code of the platform.</summary>
@@ -66,6 +67,7 @@ internal sealed class ShopModel
     internal SortedDictionary<int, Piece> Products { get; } = [];
     internal List<ModelChange> Changes { get; } = [];
     internal CategoryModel Categories { get; }
+    internal MenuModel Menu { get; } = new();
     internal int Step { get; private set; }
 
     internal IEnumerable<int> Ids => _versions.Keys.Order();
@@ -112,8 +114,11 @@ internal sealed class ShopModel
 
     internal void Rename(string from, string to)
     {
+        var isMerge = Categories.InUse.Contains(to);
+        if (Categories.Former.Contains(to))
+            Categories.Reuse(to);
         Set(Products.Keys.Where(id => Products[id]["category"] == from), "category", _ => to);
-        _current!.IsRename = true;
+        _current!.Rename = Menu.Rename(from, to, isMerge);
         Categories.Rename(from, to);
     }
 
@@ -142,6 +147,7 @@ internal sealed class ShopModel
     internal (List<int> Kept, bool HasChanged) Undo(ModelChange change, Func<int, string?> shown)
     {
         var plans = change.Products.ConvertAll(written => (written.Id, Plan: PlanUndo(change, written, shown(written.Id))));
+        var usedBefore = Categories.InUse;
         var hasChanged = false;
         foreach (var (id, (piece, _)) in plans.Where(plan => Products.ContainsKey(plan.Id)))
         {
@@ -155,9 +161,9 @@ internal sealed class ShopModel
                 Save(id, piece);
         }
 
-        if (change.IsRename && _current is { Products: [var first, ..] })
+        if (change.Rename is { } rename && _current is { Products: [var first, ..] })
         {
-            _current.IsRename = true;
+            _current.Rename = Menu.Undo(rename, first.After["category"], usedBefore, Categories.InUse);
             Categories.Rename(first.Before!["category"], first.After["category"]);
         }
 

@@ -129,7 +129,10 @@ public sealed class TypedAttributeTests
             shop = shop with { Attributes = new AttributeOrder(shop, used).Rename($"N{renamed}", "N59") };
 
             Assert.InRange(shop.Attributes.Count, 1, AttributeSettings.MaxCount);
-            Assert.Equal(expected, Describe(shop, used));
+            Assert.Equal(
+                expected,
+                Describe(shop with { Attributes = AttributeSettings.Swap(shop.Attributes, "N59", $"N{renamed}") }, used)
+            );
             Assert.Equal(
                 expected.Select(row => row.Name == $"N{renamed}" ? ("N59", row.IsFilter) : row),
                 Describe(shop, await UseAsync(before.With($"N{renamed}").With("N59", "x")))

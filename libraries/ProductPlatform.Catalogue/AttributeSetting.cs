@@ -25,6 +25,10 @@ public static class AttributeSettings
         }
     }
 
+    /// <summary>Gives each of two names the place and the filter setting of the other.</summary>
+    public static List<AttributeSetting> Swap(IEnumerable<AttributeSetting> settings, string first, string second) =>
+        [.. settings.Select(setting => setting with { Name = OwnOrder.Swap(setting.Name, first, second) })];
+
     private static bool Repeat(int[] productsPerValue) =>
         productsPerValue.Where(products => products > 1).Sum() is > 0 and var shared && 2L * shared >= productsPerValue.Sum();
 }

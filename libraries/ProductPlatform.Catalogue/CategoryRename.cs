@@ -17,14 +17,23 @@ public sealed record CategoryRename(string From, string To)
                 .TakeLast(MaxCount),
         ];
 
-    /// <summary>Gives the new name the place of the old one. That stays too if there is room, because an undo brings it back.</summary>
-    public IReadOnlyList<string> ApplyToOrder(IReadOnlyList<string> order)
+    /// <summary>Takes back a change of the list. A name gets its previous target if it still has the one that the change wrote.</summary>
+    public static IReadOnlyList<CategoryRename> Undo(
+        IReadOnlyList<CategoryRename> current,
+        IReadOnlyList<CategoryRename> previous,
+        IReadOnlyList<CategoryRename> written
+    )
     {
-        if (order.Any(name => IsSame(name, To)))
-            return order;
+        if (current.SequenceEqual(written))
+            return previous;
 
-        string[] names = order.Count < ShopIdentity.MaxOrderedCategories ? [To, From] : [To];
-        return [.. order.SelectMany(name => IsSame(name, From) ? names : [name])];
+        List<CategoryRename> kept = [.. current.Where(rename => !Returns(rename))];
+        // The previous target can have been renamed since.
+        var restored = previous.Where(Returns).Select(rename => rename with { To = Find(kept, rename.To) ?? rename.To });
+        return [.. restored.Where(rename => !IsSame(rename.From, rename.To)).Concat(kept).TakeLast(MaxCount)];
+
+        bool Returns(CategoryRename rename) =>
+            Find(written, rename.From) is var target && target != Find(previous, rename.From) && target == Find(current, rename.From);
     }
 
     /// <summary>Returns the name that has replaced this one, or null. A stored rename that changes only quotation marks doesn't count.</summary>

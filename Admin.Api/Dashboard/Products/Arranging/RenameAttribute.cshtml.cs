@@ -46,6 +46,9 @@ internal sealed class RenameAttributeModel(AdminDbContext db, AttributeOperation
             return Page();
 
         var text = Counted(result.Changed, "{0} product was changed.", "{0} products were changed.");
+        if (rename.IsMerge(used))
+            text = (Value is null ? T("The two attributes became one.") : T("The two values became one.")) + " " + text;
+
         TempData.Add(
             result.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, text, result.At) with

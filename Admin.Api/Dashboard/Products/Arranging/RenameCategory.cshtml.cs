@@ -24,12 +24,15 @@ internal sealed class RenameCategoryModel(AdminDbContext db, CategoryOperations 
         if (Category.Products == 0)
             return Missing();
 
-        var (newName, errors, result) = await categories.RenameAsync(this.Actor, Category, name, cancellationToken);
+        var (newName, errors, result, isMerge) = await categories.RenameAsync(this.Actor, Category, name, cancellationToken);
         ModelState.Accept(errors);
         if (result is null)
             return Page();
 
         var text = Counted(result.Changed, "{0} product was changed.", "{0} products were changed.");
+        if (isMerge)
+            text = T("The two categories became one.") + " " + text;
+
         var oldList = QueryString.Create("category", Category.Name).Value;
         TempData.Add(
             result.Changed > 0 ? UndoChangeModel.CreateFlash(this, text, result.At, list: oldList) : Flash.Warn(T("Nothing was changed."))
