@@ -118,6 +118,11 @@ export class Draft {
     });
   }
 
+  /** Whether leaving the page loses nothing. Another tab can have discarded the draft that this one still shows. */
+  get isStored() {
+    return this.isSafe && (this.record === null || this.storage.read(this.key) !== null);
+  }
+
   /** Whether this page follows the form that has sent the draft. */
   get wasJustSent() {
     return sent.some(draft => draft.key === this.key);

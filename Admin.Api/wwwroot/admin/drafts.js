@@ -78,7 +78,7 @@ class FormDraft {
   /** Whether the drafts have all of the user's work. They can't hold files. */
   get isKept() {
     const hasFiles = [...this.form.querySelectorAll('input')].some(input => input.files?.length);
-    return this.isLasting && !this.lacksDraft && !hasFiles && this.parts.every(({ draft }) => draft.isSafe);
+    return this.isLasting && !this.lacksDraft && !hasFiles && this.parts.every(({ draft }) => draft.isStored);
   }
 
   get changed() {

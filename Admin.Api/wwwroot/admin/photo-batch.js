@@ -73,7 +73,7 @@ class PhotoBatch {
     }
     // A draft can't hold the files that aren't uploaded yet.
     addEventListener('beforeunload', event => {
-      if (!this.draft.draft.isSafe || this.cards.some(card => card.state === 'waiting')) event.preventDefault();
+      if (!this.draft.draft.isStored || this.cards.some(card => card.state === 'waiting')) event.preventDefault();
     });
     this.restore();
     this.update();

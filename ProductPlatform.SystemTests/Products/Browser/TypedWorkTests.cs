@@ -1,5 +1,6 @@
 using Admin.Data.Shop;
 using Microsoft.Playwright;
+using ProductPlatform.TestEnvironment;
 using static Microsoft.Playwright.Assertions;
 
 namespace ProductPlatform.SystemTests.Products.Browser;
@@ -44,6 +45,43 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
         await Expect(other.Locator(field)).ToHaveValueAsync(saved);
         await other.ReloadWhenLoadedAsync();
         await Expect(other.Locator(".draft")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_tab_asks_before_leaving_after_another_has_discarded_its_draft()
+    {
+        var product = await dashboard.AddAsync("Mug");
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("#id_title", _word);
+        Assert.False(await AsksBeforeLeavingAsync(tab.Page));
+
+        var other = await OpenBesideAsync(tab, tab.Page.Url);
+        await other.GetByText("Discard 1 change").ClickAsync();
+
+        await Eventually.IsTrueAsync(() => AsksBeforeLeavingAsync(tab.Page), "the first tab asks");
+        Assert.False(await AsksBeforeLeavingAsync(other));
+        await tab.Page.FillAsync("[name=description]", "Blue");
+        Assert.False(await AsksBeforeLeavingAsync(tab.Page));
+        await tab.Page.ReloadWhenLoadedAsync();
+        await Expect(tab.Page.Locator("#id_title")).ToHaveValueAsync(_word);
+    }
+
+    [Fact]
+    public async Task A_typed_name_of_a_category_is_not_dropped_without_a_question()
+    {
+        var product = await dashboard.AddAsync("Mug");
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products/{product.Id}");
+        await tab.Page.FillAsync("[name=category]", _word);
+        await tab.Button("Save").ClickAsync();
+        await Expect(tab.Message).ToContainTextAsync("was changed");
+        await tab.GoAsync($"/admin/products/category?category={_word}");
+        Assert.False(await AsksBeforeLeavingAsync(tab.Page));
+
+        await tab.Field("New name").FillAsync("Cups");
+
+        Assert.True(await AsksBeforeLeavingAsync(tab.Page));
     }
 
     [Fact]
@@ -247,6 +285,9 @@ public sealed class TypedWorkTests(BrowserFixture dashboard) : IClassFixture<Bro
 
     private static Task SignInAsync(Tab tab, string person) =>
         tab.Page.EvaluateAsync($"document.cookie = '{TestSignIn.Cookie}={person}; path=/'");
+
+    private static Task<bool> AsksBeforeLeavingAsync(IPage page) =>
+        page.EvaluateAsync<bool>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
 
     private static async Task<IPage> OpenBesideAsync(Tab tab, string address)
     {
