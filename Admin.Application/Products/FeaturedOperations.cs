@@ -42,7 +42,7 @@ public sealed class FeaturedOperations(AdminDbContext db, ProductBatches batches
         return from;
     }
 
-    public Task RemoveAsync(Actor actor, int id, CancellationToken cancellationToken)
+    public Task<BatchChange> RemoveAsync(Actor actor, int id, CancellationToken cancellationToken)
     {
         actor.Require(Permissions.ChangeProducts);
         return batches.ApplyAsync([id], product => WithPlace(product, place: null), actor.Name, cancellationToken);

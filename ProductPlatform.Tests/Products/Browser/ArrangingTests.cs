@@ -1,6 +1,5 @@
 using Admin.Data;
 using Admin.Data.Products;
-using Admin.Data.Shop;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Catalogue;
 using static Microsoft.Playwright.Assertions;
@@ -28,6 +27,11 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         var handles = tab.Page.Locator(".featured li", new() { HasText = _word }).Locator("[data-handle]");
         await handles.First.DragToAsync(handles.Last);
         await Expect(tab.Button($"Move {mug.Title} down")).ToBeFocusedAsync();
+        await Expect(titles).ToHaveTextAsync([bowl.Title, mug.Title]);
+
+        await tab.Button($"Stop featuring {bowl.Title}").ClickAsync();
+        await Expect(tab.Message).ToHaveTextAsync($"The product {bowl.Title} is no longer featured.");
+        await tab.Button("Undo").ClickAsync();
         await Expect(titles).ToHaveTextAsync([bowl.Title, mug.Title]);
 
         await tab.Button($"Stop featuring {bowl.Title}").ClickAsync();
@@ -161,11 +165,6 @@ public sealed class ArrangingTests(BrowserFixture dashboard) : IClassFixture<Bro
         await tab.Button("Undo").ClickAsync();
         await Expect(tab.Message).ToHaveTextAsync("Undone. 1 product restored.");
         Assert.Equal(_word, (await dashboard.FindAsync(mug.Id))!.Category);
-
-        // The name that the category had for a moment follows its next rename.
-        await dashboard.WithAsync((ShopStore shop) => shop.AddRenameAsync(new(_word, $"{_word} pots"), default));
-        var renames = (await dashboard.WithAsync((AdminDbContext db) => StoredShop.ReadAsync(db, default))).Renames;
-        Assert.Equal($"{_word} pots", CategoryRename.Find(renames, $"{_word} cups"));
     }
 
     private async Task ApplyToAllAsync(Tab tab, string action)

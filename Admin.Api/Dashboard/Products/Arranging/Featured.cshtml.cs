@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Products;
 
 namespace Admin.Api.Dashboard.Products.Arranging;
@@ -35,7 +36,19 @@ internal sealed class FeaturedModel(AdminDbContext db, FeaturedOperations featur
 
     public async Task<IActionResult> OnPostRemoveAsync(int id, CancellationToken cancellationToken)
     {
-        await featured.RemoveAsync(this.Actor, id, cancellationToken);
+        var removal = await featured.RemoveAsync(this.Actor, id, cancellationToken);
+        if (removal.Changed > 0)
+        {
+            var title = await db
+                .Products.Where(product => product.Id == id)
+                .Select(product => product.Title)
+                .SingleAsync(cancellationToken);
+            var undo = UndoChangeModel.GetAddress(Url, removal.At, back: UndoReturn.Featured);
+            TempData.Add(
+                Flash.Done(T("The product {0} is no longer featured."), title, Url.Page("/Products/Editing/Change", new { id }), undo)
+            );
+        }
+
         return RedirectToPage();
     }
 }

@@ -53,7 +53,7 @@ internal sealed class RenameAttributeModel(AdminDbContext db, AttributeOperation
             result.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, text, result.At) with
                 {
-                    UndoUrl = UndoChangeModel.GetAddress(Url, result.At, attributes: true),
+                    UndoUrl = UndoChangeModel.GetAddress(Url, result.At, back: UndoReturn.Attributes),
                 }
                 : Flash.Warn(T("Nothing was changed."))
         );

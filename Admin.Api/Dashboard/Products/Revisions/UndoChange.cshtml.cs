@@ -2,6 +2,13 @@ using Admin.Application.Products;
 
 namespace Admin.Api.Dashboard.Products.Revisions;
 
+/// <summary>The page to which an undo returns instead of the list.</summary>
+internal enum UndoReturn
+{
+    Attributes,
+    Featured,
+}
+
 /// <summary>Undoes a change, a bulk change or an import of this user or of a program. It deletes the products that the import has added.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [SkuInUse]
@@ -13,13 +20,12 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
     /// <param name="who">The author of the change; null for this user.</param>
     /// <param name="list">The query of the list to return to.</param>
     /// <param name="product">The ID of the product whose form replaces the list.</param>
-    /// <param name="attributes">Whether the page of attributes replaces the list.</param>
     public async Task<IActionResult> OnPostAsync(
         [FromQuery] long at,
         [FromQuery] string? who,
         [FromQuery] string? list,
         [FromQuery] int? product,
-        [FromQuery] bool? attributes,
+        [FromQuery] UndoReturn? back,
         CancellationToken cancellationToken
     )
     {
@@ -31,8 +37,8 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
         foreach (var flash in UndoReport.CreateFlashes(this, result, time, author))
             TempData.Add(flash);
 
-        if (attributes == true)
-            return RedirectToPage("/Products/Arranging/Attributes");
+        if (back is not null)
+            return RedirectToPage(back == UndoReturn.Featured ? "/Products/Arranging/Featured" : "/Products/Arranging/Attributes");
         if (product is { } id)
             return RedirectToPage("/Products/Editing/Change", new { id, list });
         return list is null
@@ -51,7 +57,7 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
         );
 
     /// <summary>Returns the URL that undoes the changes that the user made at this time.</summary>
-    internal static string? GetAddress(IUrlHelper url, DateTime at, string? list = null, int? product = null, bool? attributes = null) =>
+    internal static string? GetAddress(IUrlHelper url, DateTime at, string? list = null, int? product = null, UndoReturn? back = null) =>
         url.Page(
             "/Products/Revisions/UndoChange",
             new
@@ -59,7 +65,7 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
                 at = at.Ticks,
                 list,
                 product,
-                attributes,
+                back,
             }
         );
 }
