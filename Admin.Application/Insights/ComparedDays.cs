@@ -42,7 +42,7 @@ public sealed class ComparedDays
             days,
             today,
             await report.ByDayAsync(days with { From = days.Previous.From }, cancellationToken),
-            await report.FindFirstDaysAsync(cancellationToken)
+            await report.FindFirstDaysAsync(today, cancellationToken)
         );
 
     public Figures Sum(DayRange days) =>

@@ -27,7 +27,7 @@ public sealed record WeekInsights(
             return null;
 
         var calendar = ShopCalendar.For(shop);
-        var week = DayRange.EndingOn(calendar.GetToday(time), Days);
+        var week = DayRange.EndingToday(calendar.GetToday(time), Days);
         var report = new VisitReport(db, calendar);
         var days = await ComparedDays.ReadAsync(report, week, today: week.To, cancellationToken);
         return new WeekInsights(
@@ -36,18 +36,19 @@ public sealed record WeekInsights(
             days.Clicks,
             await db.SumSearchesAsync(week, found: false, skip: 0, Listed, cancellationToken),
             await report.FindMostViewedAsync(week, Listed, cancellationToken),
-            await FindNotableAsync(db, shop, week.To, cancellationToken)
+            await FindNotableAsync(db, shop, week, cancellationToken)
         );
     }
 
+    /// <summary>Returns what stands out in the thirty days that end with the week.</summary>
     public static async Task<List<Finding>> FindNotableAsync(
         AdminDbContext db,
         ShopIdentity shop,
-        DateOnly lastDay,
+        DayRange week,
         CancellationToken cancellationToken
     )
     {
-        var days = DayRange.EndingOn(lastDay, NotableDays);
+        var days = week with { From = week.To.AddDays(1 - NotableDays) };
         var products = await new VisitReport(db, ShopCalendar.For(shop)).ByProductAsync(days, cancellationToken);
         return Findings.Find(
             await ObservedProduct.ReadAsync(db, [.. products.Take(Findings.MaxCandidates)], shop, cancellationToken),

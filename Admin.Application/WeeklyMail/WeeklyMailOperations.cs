@@ -72,7 +72,7 @@ public sealed class WeeklyMailOperations(
     private async Task<ReportMail> CreateMailAsync(Actor actor, string dashboard, CancellationToken cancellationToken)
     {
         var today = (await ShopCalendar.ReadAsync(db, cancellationToken)).GetToday(time);
-        var week = DayRange.EndingOn(today, WeekInsights.Days);
+        var week = DayRange.EndingToday(today, WeekInsights.Days);
         var report = await WeeklyReport.ReadAsync(db, storefront.Value, week, today, cancellationToken);
         return new ReportMail(report, dashboard, (await subscriptions.FindAsync(actor.Id, cancellationToken))?.Key);
     }

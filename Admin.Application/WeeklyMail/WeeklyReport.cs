@@ -40,7 +40,7 @@ internal sealed record WeeklyReport(ShopIdentity Shop, DayRange Week, IReadOnlyL
         var products = await report.ByProductAsync(week, cancellationToken);
         var best = products.OrderByDescending(product => (product.Figures.Views, product.Figures.Likes)).Take(Listed);
         var top = await ObservedProduct.ReadAsync(db, [.. best], shop, cancellationToken);
-        var findings = await WeekInsights.FindNotableAsync(db, shop, week.To, cancellationToken);
+        var findings = await WeekInsights.FindNotableAsync(db, shop, week, cancellationToken);
         var sites = await db.SumSitesAsync(week, Listed, cancellationToken);
         var campaigns = await db.SumCampaigns(week).Take(Listed).ToListAsync(cancellationToken);
         ReportSection[] sections =

@@ -23,7 +23,7 @@ public static class Campaigns
     /// <summary>Returns the campaigns of some days as sources, the most frequent first.</summary>
     public static IQueryable<SourceSum> SumCampaigns(this AdminDbContext db, DayRange days) =>
         db
-            .Campaigns.Where(row => row.Day >= days.From && row.Day <= days.To)
+            .Campaigns.Where(row => row.Day >= days.From && row.Day <= days.LastStored)
             .GroupBy(row => row.TextKey)
             .Select(same => new
             {

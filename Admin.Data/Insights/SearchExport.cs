@@ -22,7 +22,7 @@ public static class SearchExport
             token =>
                 db.ReadRowsAsync(
                     statement,
-                    [days.From, days.To],
+                    [days.From, days.LastStored],
                     row => new Sum(row.GetInt64(0), row.GetFieldValue<DateOnly>(1), row.GetInt64(2), row.GetBoolean(3), row.GetInt64(4)),
                     token
                 ),

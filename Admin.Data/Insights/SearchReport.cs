@@ -29,7 +29,7 @@ public static class SearchReport
                     SELECT text_key, found, MAX(day) AS last_day, CAST(SUM(searches) AS SIGNED) AS total,
                         CAST(SUM(similar) AS SIGNED) AS only_similar
                     FROM searches
-                    WHERE day BETWEEN {days.From} AND {days.To} AND found IN ({found ?? false}, {found ?? true}) AND searches > 0
+                    WHERE day BETWEEN {days.From} AND {days.LastStored} AND found IN ({found ?? false}, {found ?? true}) AND searches > 0
                     GROUP BY text_key, found
                     ORDER BY total DESC, text_key, found
                     LIMIT {take} OFFSET {skip}

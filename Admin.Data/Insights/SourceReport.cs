@@ -32,7 +32,7 @@ public static class SourceReport
     /// <summary>Returns the sites from which visitors came on some days, the most frequent first.</summary>
     public static IQueryable<SourceSum> SumSources(this AdminDbContext db, DayRange days) =>
         db
-            .Arrivals.Where(row => row.Day >= days.From && row.Day <= days.To && row.Arrivals > 0)
+            .Arrivals.Where(row => row.Day >= days.From && row.Day <= days.LastStored && row.Arrivals > 0)
             .GroupBy(row => row.Source)
             .Select(same => new { Source = same.Key, Arrivals = same.Sum(row => row.Arrivals) })
             .OrderByDescending(sum => sum.Arrivals)

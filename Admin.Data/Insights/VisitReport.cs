@@ -52,7 +52,7 @@ public sealed class VisitReport(AdminDbContext db, ShopCalendar calendar, Catego
             .ToListAsync(cancellationToken);
         foreach (var day in likes.GroupBy(period => calendar.GetDay(period.Start), period => period.Likes))
             visits[day.Key] = visits.GetValueOrDefault(day.Key) with { Likes = day.Sum() };
-        return visits;
+        return visits.GroupBy(day => day.Key > days.To ? days.To : day.Key, day => day.Value).ToDictionary(day => day.Key, Figures.Sum);
     }
 
     /// <summary>Returns the existing products that have figures, the most viewed first.</summary>
@@ -139,22 +139,23 @@ public sealed class VisitReport(AdminDbContext db, ShopCalendar calendar, Catego
     /// <summary>Returns the views of a few products.</summary>
     public Task<Dictionary<int, long>> ReadViewsAsync(List<int> ids, DayRange days, CancellationToken cancellationToken) =>
         db
-            .ProductVisits.Where(row => ids.Contains(row.ProductId) && row.Day >= days.From && row.Day <= days.To)
+            .ProductVisits.Where(row => ids.Contains(row.ProductId) && row.Day >= days.From && row.Day <= days.LastStored)
             .GroupBy(row => row.ProductId)
             .Select(same => new { Id = same.Key, Views = same.Sum(row => row.Views) })
             .ToDictionaryAsync(sum => sum.Id, sum => sum.Views, cancellationToken);
 
     /// <summary>Returns when the figures of the whole shop begin.</summary>
-    public async Task<FirstDays> FindFirstDaysAsync(CancellationToken cancellationToken)
+    public async Task<FirstDays> FindFirstDaysAsync(DateOnly today, CancellationToken cancellationToken)
     {
-        var visits = await db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
+        var stored = await db.ProductVisits.MinAsync(row => (DateOnly?)row.Day, cancellationToken);
+        var visits = stored > today ? today : stored;
         var like = await db.LikePeriods.MinAsync(row => (DateTime?)row.Start, cancellationToken);
         return new FirstDays(visits, new[] { visits, like is { } start ? calendar.GetDay(start) : null }.Min());
     }
 
     private IQueryable<ProductVisits> Visits(DayRange days)
     {
-        var rows = db.ProductVisits.Where(row => row.Day >= days.From && row.Day <= days.To);
+        var rows = db.ProductVisits.Where(row => row.Day >= days.From && row.Day <= days.LastStored);
         return SelectedIds() is { } ids ? rows.Where(row => ids.Contains(row.ProductId)) : rows;
     }
 

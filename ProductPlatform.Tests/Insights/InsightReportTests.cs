@@ -128,7 +128,10 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
         var export = await catalogue.Staff.ReadAsync("/admin/likes/export?table=searches&to=2005-01-01");
 
         Assert.Contains("<bdi>&lt;b&gt;mug&lt;/b&gt;</bdi>", page, StringComparison.Ordinal);
-        Assert.Equal("text,searches,found,similar\n'=1+1,3,False,0\n<b>mug</b>,2,False,0\n,1,True,0\n", export.ReplaceLineEndings("\n"));
+        Assert.Equal(
+            "text,searches,found,similar\n'=1+1,3,False,0\n<b>mug</b>,2,False,0\n(other),1,True,0\n",
+            export.ReplaceLineEndings("\n")
+        );
         Assert.Equal(200, await catalogue.Staff.StatusAsync("/admin/likes/export?table=searches&format=xlsx&to=2005-01-01"));
     }
 
@@ -183,7 +186,7 @@ public sealed partial class InsightReportTests(CatalogueFixture catalogue) : ICl
             .Split('\n');
 
         Assert.Contains("Where visitors come from other 700 direct or unknown 5 ", page, StringComparison.Ordinal);
-        Assert.Equal(["source,arrivals", "(other),700", ",5"], export[..3]);
+        Assert.Equal(["source,arrivals", "(other),700", "(direct or unknown),5"], export[..3]);
         Assert.Equal(ArrivalCounter.MaxHostsPerDay, export[3..].Length);
 
         Task<bool> CountArrivalsAsync(CountedSource[] sources) =>

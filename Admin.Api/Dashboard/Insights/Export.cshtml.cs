@@ -8,6 +8,9 @@ namespace Admin.Api.Dashboard.Insights;
 [Authorize(Policy = Permissions.ViewProducts)]
 internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, TimeProvider time) : PageModel
 {
+    private const string Other = "(other)";
+    private const string Direct = "(direct or unknown)";
+
     private static readonly string[] ProductColumns = ["id", "title", "views", "likes", "clicks", "likes_per_view", "clicks_per_view"];
     private static readonly string[] SearchColumns = ["text", "searches", "found", "similar"];
     private static readonly string[] SourceColumns = ["source", "arrivals"];
@@ -64,12 +67,12 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, T
     private async Task<IAsyncEnumerable<object[]>> ReadSearchesAsync(InsightFilter filter, CancellationToken cancellationToken)
     {
         var searches = await SearchExport.ReadAsync(db, filter.Days, cancellationToken);
-        return searches.Select(search => new object[] { search.Text ?? "", search.Searches, search.Found, search.Similar });
+        return searches.Select(search => new object[] { search.Text ?? Other, search.Searches, search.Found, search.Similar });
     }
 
     private static async Task<IAsyncEnumerable<object[]>> ReadSourcesAsync(IQueryable<SourceSum> sums, CancellationToken cancellationToken)
     {
         var sources = await sums.ToListAsync(cancellationToken);
-        return sources.Select(sum => new object[] { sum.Source ?? "(other)", sum.Arrivals }).ToAsyncEnumerable();
+        return sources.Select(sum => new object[] { sum.Source is "" ? Direct : sum.Source ?? Other, sum.Arrivals }).ToAsyncEnumerable();
     }
 }

@@ -43,11 +43,11 @@ internal sealed record InsightFilter(ShopIdentity Shop, DayRange Days, Category?
         var from = query.Value("from", DayRange.ParseDay);
         var to = query.Value("to", DayRange.ParseDay);
         if (from is null && to is null && Spans.Contains(span))
-            return DayRange.EndingOn(today, span);
+            return DayRange.EndingToday(today, span);
 
         // The two date fields can't prevent the wrong order.
         var days = DayRange.Complete(from, to, today);
-        days = days.From <= days.To ? days : new DayRange(days.To, days.From);
+        days = days.From <= days.To ? days : new DayRange(days.To, days.From).AsOf(today);
         return days.Length <= MaxDays ? days : throw new InvalidFilterException("from");
     }
 }
