@@ -7,6 +7,10 @@ internal sealed class ActorNames(AdminDbContext db)
 {
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
+    /// <summary>Returns the actors that have a name of their own in the language of the page.</summary>
+    internal static (string Actor, string Name)[] ListOthers() =>
+        [("command line", T("Setup")), ("command line: root", T("Setup")), (DemoData.Actor, T("Sample data"))];
+
     /// <summary>Returns the name of the user or, in the language of the page, another source of the change.</summary>
     internal async Task<string> FindAsync(string actor)
     {

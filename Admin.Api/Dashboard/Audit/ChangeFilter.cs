@@ -9,11 +9,14 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
 {
     internal const string DateFormat = "yyyy-MM-dd";
 
+    private readonly (string Actor, string Name)[] _otherActors = ActorNames.ListOthers();
+    private ShownNames? _names;
+
     internal IReadOnlyList<ChangeKind> Visible => visible;
 
     internal string Search { get; } = query.Text("q");
 
-    /// <summary>The name of a user, or a part of it.</summary>
+    /// <summary>The user name or the shown name of a user, or a part of it.</summary>
     internal string Who { get; } = query.Text("who");
 
     /// <summary>The value of a <see cref="ChangeKind"/> or the name of an area; empty for all.</summary>
@@ -44,8 +47,12 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
             To is { } to ? ZoneTime.ToUtc(Clamp(to).AddDays(1).ToDateTime(TimeOnly.MinValue), context.Zone()) : DateTime.MaxValue
         );
 
+    /// <summary>Reads the names of the users once, if the filter has words to compare with them.</summary>
+    internal async Task<ShownNames> ReadNamesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        _names ??= (Who + Search).Length == 0 ? new ShownNames([]) : await ShownNames.ReadAsync(db, _otherActors, cancellationToken);
+
     /// <param name="isWholeName">Whether <see cref="Who"/> is a user name. Then other names that contain it don't match.</param>
-    internal IQueryable<ProductRevision> Apply(IQueryable<ProductRevision> history, bool isWholeName)
+    internal IQueryable<ProductRevision> Apply(IQueryable<ProductRevision> history, ShownNames names, bool isWholeName)
     {
         var revisions = history;
         var kinds = RevisionKinds;
@@ -53,16 +60,20 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
             revisions = revisions.Where(entry => kinds.Contains(entry.Kind));
         if (Product is { } product)
             revisions = revisions.Where(entry => entry.ProductId == product);
-        revisions = isWholeName
-            ? revisions.Where(entry => entry.Actor == Who)
-            : revisions.Search(Who, name => entry => entry.Actor.Contains(name));
+        revisions = isWholeName ? revisions.Where(entry => entry.Actor == Who) : revisions.Search(Who, word =>
+            {
+                var named = names.Find(word);
+                return entry => entry.Actor.Contains(word) || named.Contains(entry.Actor);
+            });
         return revisions.Search(Search, word =>
         {
             var id = Numbers.ParsePositive(word.TrimStart('#'));
+            var named = names.Find(word);
             // A change of the title is found by the previous title, too.
             return entry =>
                 entry.Title.Contains(word)
                 || entry.Actor.Contains(word)
+                || named.Contains(entry.Actor)
                 || entry.ProductId == id
                 || history.Any(before =>
                     before.ProductId == entry.ProductId && before.Version == entry.Version - 1 && before.Title.Contains(word)
@@ -70,22 +81,37 @@ internal sealed class ChangeFilter(HttpContext context, IQueryCollection query, 
         });
     }
 
-    /// <inheritdoc cref="Apply(IQueryable{ProductRevision}, bool)"/>
-    internal IQueryable<AuditEntry> Apply(IQueryable<AuditEntry> entries, bool isWholeName)
+    /// <inheritdoc cref="Apply(IQueryable{ProductRevision}, ShownNames, bool)"/>
+    internal IQueryable<AuditEntry> Apply(IQueryable<AuditEntry> entries, ShownNames names, bool isWholeName)
     {
         var kinds = AuditKinds;
         if (kinds.Count < Enum.GetValues<AuditKind>().Length)
             entries = entries.Where(entry => kinds.Contains(entry.Kind));
         entries = isWholeName
             ? entries.Where(entry => entry.Actor == Who)
-            : entries.Search(Who, name => entry => entry.Actor.Contains(name));
+            : entries.Search(
+                Who,
+                word =>
+                {
+                    var named = names.Find(word);
+                    return entry => entry.Actor.Contains(word) || named.Contains(entry.Actor);
+                },
+                StoredText.FindStored
+            );
         if (Subject.Length > 0)
             entries = entries.Where(entry => entry.Subject == Subject);
         return entries.Search(
             Search,
             word =>
-                entry =>
-                    entry.Actor.Contains(word) || entry.Subject.Contains(word) || entry.Details.Contains(word) || entry.Address == word,
+            {
+                var named = names.Find(word);
+                return entry =>
+                    entry.Actor.Contains(word)
+                    || named.Contains(entry.Actor)
+                    || entry.Subject.Contains(word)
+                    || entry.Details.Contains(word)
+                    || entry.Address == word;
+            },
             StoredText.FindStored
         );
     }

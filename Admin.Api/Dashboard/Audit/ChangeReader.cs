@@ -25,8 +25,9 @@ internal sealed class ChangeReader(AdminDbContext db)
         var (start, end) = filter.Range;
         end = before < end ? before.Value : end;
         var isWholeName = await db.Users.AnyAsync(user => user.UserName == filter.Who, cancellationToken);
-        var revisions = filter.Apply(db.ProductHistory.AsNoTracking(), isWholeName);
-        var entries = filter.Apply(db.AuditLog.AsNoTracking(), isWholeName);
+        var names = await filter.ReadNamesAsync(db, cancellationToken);
+        var revisions = filter.Apply(db.ProductHistory.AsNoTracking(), names, isWholeName);
+        var entries = filter.Apply(db.AuditLog.AsNoTracking(), names, isWholeName);
         if (!_floor.IsKnown || _floor.Time >= end)
             _floor = (await FindFloorAsync(), true);
         var floor = _floor.Time;
