@@ -31,6 +31,7 @@ static void Configure(WebApplication app)
     app.UseAuthenticationAndContent();
     app.UseRemovedPictures();
     app.UseLimitsAndPermissions();
+    app.UseViewerSettings();
 
     app.MapApiV2();
     app.MapProducts();

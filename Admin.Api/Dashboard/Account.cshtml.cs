@@ -19,9 +19,14 @@ internal sealed class AccountModel(
     internal string LanguageCode { get; private set; } = "";
     internal string ZoneId { get; private set; } = "";
 
-    /// <summary>The empty value means the browser's zone here, so UTC needs its name.</summary>
+    /// <summary>The empty value means the shop's zone here, so UTC needs its name.</summary>
     internal IEnumerable<(string Value, string Label)> Zones =>
         TimeZones.List(HttpContext.ChosenZone()?.Id).Select(zone => (zone.Label, zone.Label)).Distinct();
+
+    internal string DefaultZoneLabel =>
+        HttpContext.ShopZone() is { } zone
+            ? T("Same as the shop ({0})", Times.GetZoneName(zone))
+            : T("Same as this browser ({0})", Times.GetZoneName(HttpContext.BrowserZone()));
 
     /// <summary>Returns what a user can do, in one sentence; null for a user without these permissions.</summary>
     internal static string? DescribeRights(ClaimsPrincipal user) =>
@@ -37,9 +42,9 @@ internal sealed class AccountModel(
         Open = await sessions.ListAsync(Account, cancellationToken);
         Logins = await logins.ListAsync(Account.Id, cancellationToken);
         RecoveryCodes = await users.CountRecoveryCodesAsync(Account);
-        LanguageCode = Preference.ChosenLanguage(Request)?.Code ?? "";
-        ZoneId = HttpContext.ChosenZone()?.Id ?? "";
-        FormMerge.Show(ViewData, ListSaved());
+        LanguageCode = Account.Language ?? "";
+        ZoneId = Account.TimeZone ?? "";
+        FormMerge.Show(ViewData, ListSaved(new UserSettings(Account.Language, Account.TimeZone)));
     }
 
     /// <summary>Ends one session of the user; without an ID, all sessions except this one.</summary>
@@ -55,45 +60,37 @@ internal sealed class AccountModel(
         return RedirectToPage();
     }
 
-    /// <summary>Stores the language and the time zone. If a value is empty or unknown, the setting of the browser applies.</summary>
-    [SafeToRepeat]
-    public async Task<IActionResult> OnPostSettingsAsync(string? language, string? zone)
+    /// <summary>Stores the language and the time zone. If a value is empty or unknown, the default applies.</summary>
+    public async Task<IActionResult> OnPostSettingsAsync(string? language, string? zone, CancellationToken cancellationToken)
     {
-        var merge = FormMerge.From(this, ListSaved());
-        language = merge.GetText("language", language);
-        zone = merge.GetText("zone", zone);
-        if (merge.ReportConflicts())
+        var browserLanguage = AcceptLanguage.Choose(Request);
+        if (await own.ChangeSettingsAsync(this.Actor, Merge, browserLanguage, cancellationToken) is not { } saved)
         {
-            await OnGetAsync(HttpContext.RequestAborted);
+            await OnGetAsync(cancellationToken);
             LanguageCode = language ?? "";
             ZoneId = zone ?? "";
             return Page();
         }
 
-        var before = new UserSettings(Request.Cookies[Preference.LanguageCookie], Request.Cookies[Preference.ChosenZoneCookie]);
-        var after = new UserSettings(Language.Find(language)?.Code, Preference.FindZone(zone)?.Id);
-        if (after.Language != before.Language)
-            Preference.Store(Response, Preference.LanguageCookie, after.Language);
-        if (after.Zone != before.Zone)
-            Preference.Store(Response, Preference.ChosenZoneCookie, after.Zone);
-
-        // The message and the weekly mail are in the chosen language.
-        CultureInfo.CurrentUICulture = (Language.Find(language) ?? AcceptLanguage.Choose(Request)).Culture;
-        await own.ChangeSettingsAsync(this.Actor, before, after);
+        CultureInfo.CurrentUICulture = (Language.Find(saved.Language) ?? browserLanguage).Culture;
         TempData.Add(Flash.Done(T("Your settings were saved.")));
         return RedirectToPage();
+
+        UserSettings? Merge(UserSettings stored)
+        {
+            var merge = FormMerge.From(this, ListSaved(stored));
+            language = merge.GetText("language", language);
+            zone = merge.GetText("zone", zone);
+            return merge.ReportConflicts() ? null : new UserSettings(Language.Find(language)?.Code, Preference.FindZone(zone)?.Id);
+        }
     }
 
-    private SavedField[] ListSaved()
-    {
-        var language = Preference.ChosenLanguage(Request);
-        return
+    private static SavedField[] ListSaved(UserSettings settings) =>
         [
-            SavedField.Line("language", T("Language"), language?.Code) with
+            SavedField.Line("language", T("Language"), settings.Language) with
             {
-                Describe = code => language?.Name ?? code,
+                Describe = code => Language.Find(code)?.Name ?? code,
             },
-            SavedField.Line("zone", T("Time zone"), HttpContext.ChosenZone()?.Id),
+            SavedField.Line("zone", T("Time zone"), settings.Zone),
         ];
-    }
 }

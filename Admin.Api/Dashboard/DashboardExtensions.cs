@@ -84,10 +84,7 @@ internal static class DashboardExtensions
                 pages.Use(
                     async (context, next) =>
                     {
-                        CultureInfo.CurrentUICulture = (
-                            Preference.ChosenLanguage(context.Request) ?? AcceptLanguage.Choose(context.Request)
-                        ).Culture;
-                        PageCulture.Current = ViewerCulture.From(context.Request);
+                        ViewerCulture.Apply(context.Request);
                         await next(context);
                     }
                 );
@@ -98,6 +95,23 @@ internal static class DashboardExtensions
             }
         );
     }
+
+    /// <summary>Applies the language of the account, and reads the shop for its time zone. The user is known only after the authorization.</summary>
+    internal static void UseViewerSettings(this WebApplication app) =>
+        app.UseWhen(
+            context =>
+                context.User.Identity is { IsAuthenticated: true }
+                && context.GetEndpoint()?.Metadata.GetMetadata<PageActionDescriptor>() is not null,
+            pages =>
+                pages.Use(
+                    async (context, next) =>
+                    {
+                        ViewerCulture.Apply(context.Request);
+                        await context.RequestServices.GetRequiredService<LastSeen>().GetShopAsync(context);
+                        await next(context);
+                    }
+                )
+        );
 
     internal static void MapDashboard(this WebApplication app)
     {

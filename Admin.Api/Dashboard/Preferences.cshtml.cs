@@ -9,11 +9,11 @@ internal sealed class PreferencesModel : PageModel
     [SafeToRepeat]
     public IActionResult OnPost(string? theme, string? side, string? view, bool closePasswordNotice, bool closeNextSteps, string? back)
     {
-        if (Preference.Themes.Contains(theme))
+        if (theme is not null && Preference.Themes.Contains(theme))
             Preference.Store(Response, Preference.ThemeCookie, theme);
-        if (Preference.Sides.Contains(side))
+        if (side is not null && Preference.Sides.Contains(side))
             Preference.Store(Response, Preference.SideCookie, side);
-        if (Preference.Views.Contains(view))
+        if (view is not null && Preference.Views.Contains(view))
             Preference.Store(Response, Preference.ViewCookie, view);
         if (closePasswordNotice)
             Preference.Store(Response, Preference.PasswordNoticeCookie, "closed");

@@ -2,7 +2,8 @@ using Admin.Data.Sending;
 
 namespace Admin.Application.Users;
 
-/// <summary>The settings that a user's browser stores. Null means the default of the browser.</summary>
+/// <param name="Language">Null for the language of the browser.</param>
+/// <param name="Zone">Null for the time zone of the shop.</param>
 public sealed record UserSettings(string? Language, string? Zone);
 
 /// <summary>What users do with their own accounts. They need no permission for it.</summary>
@@ -45,27 +46,48 @@ public sealed class OwnAccountOperations(
         CancellationToken cancellationToken
     ) => logins.DisconnectAsync(actor, actor.Id, issuer, subject, currentSession, cancellationToken);
 
-    /// <summary>Records changed settings. The weekly mail gets the current language.</summary>
-    public Task ChangeSettingsAsync(Actor actor, UserSettings before, UserSettings after)
+    /// <summary>Changes the language and the time zone of the dashboard. The weekly mail gets the same language.</summary>
+    /// <param name="patch">Gets the settings of the locked account, and returns the wanted ones; null to cancel.</param>
+    /// <param name="browserLanguage">The language of the mail if the settings have none.</param>
+    /// <returns>The saved settings; null if the change was cancelled.</returns>
+    public Task<UserSettings?> ChangeSettingsAsync(
+        Actor actor,
+        Func<UserSettings, UserSettings?> patch,
+        Language browserLanguage,
+        CancellationToken cancellationToken
+    ) =>
+        db.InTransactionAsync(
+            async token =>
+            {
+                await db.LockUserAsync(actor.Id, token);
+                var row = db.Users.Where(user => user.Id == actor.Id);
+                var before = await row.Select(user => new UserSettings(user.Language, user.TimeZone)).SingleAsync(token);
+                if (patch(before) is not { } after)
+                    return null;
+
+                await row.ExecuteUpdateAsync(
+                    set => set.SetProperty(user => user.Language, after.Language).SetProperty(user => user.TimeZone, after.Zone),
+                    token
+                );
+                await subscriptions.SetLanguageAsync(actor.Id, after.Language ?? browserLanguage.Code, token);
+                if (after != before)
+                    audit.Add(actor, AuditKind.SettingsChanged, AuditText.FromUser(actor.Name), Describe(before, after));
+                await db.SaveChangesAsync(token);
+                return after;
+            },
+            cancellationToken
+        );
+
+    private static AuditText? Describe(UserSettings before, UserSettings after)
     {
         List<AuditText> changes = [];
         if (after.Language != before.Language)
-            changes.Add(Describe(AuditPhrase.Language, after.Language));
+            changes.Add(Label(AuditPhrase.Language, after.Language, AuditPhrase.BrowserDefault));
         if (after.Zone != before.Zone)
-            changes.Add(Describe(AuditPhrase.TimeZone, after.Zone));
+            changes.Add(Label(AuditPhrase.TimeZone, after.Zone, AuditPhrase.ShopDefault));
+        return AuditText.FromList(changes);
 
-        return db.InTransactionAsync(
-            async token =>
-            {
-                await subscriptions.SetLanguageAsync(actor.Id, Language.Current.Code, token);
-                if (changes.Count > 0)
-                    audit.Add(actor, AuditKind.SettingsChanged, AuditText.FromUser(actor.Name), AuditText.FromList(changes));
-                return await db.SaveChangesAsync(token);
-            },
-            CancellationToken.None
-        );
-
-        static AuditText Describe(AuditPhrase name, string? value) =>
-            AuditPhrase.Labeled.With(name, value is null ? AuditPhrase.BrowserDefault : value);
+        static AuditText Label(AuditPhrase name, string? value, AuditPhrase otherwise) =>
+            AuditPhrase.Labeled.With(name, value is null ? otherwise : value);
     }
 }

@@ -51,6 +51,7 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase Language = Define("language", "language");
     public static readonly AuditPhrase TimeZone = Define("time-zone", "time zone");
     public static readonly AuditPhrase BrowserDefault = Define("browser-default", "as the browser has it");
+    public static readonly AuditPhrase ShopDefault = Define("shop-default", "as the shop has it");
 
     // Second factors
     public static readonly AuditPhrase SecondFactorAdded = Define("second-factor-added", "two-factor authentication turned on");

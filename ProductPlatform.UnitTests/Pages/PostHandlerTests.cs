@@ -36,7 +36,6 @@ public sealed class PostHandlerTests
             "Archives.ImportModel.OnPostPieceAsync",
             "Archives.ImportModel.OnPostUnpackAsync",
             // They set or remove cookies, which a stored result doesn't have. Codes and links work once.
-            "AccountModel.OnPostSettingsAsync",
             "PreferencesModel.OnPost",
             "SecondFactor.CodeModel.OnPostAsync",
             "SignIn.LoginModel.OnPostAsync",

@@ -68,7 +68,7 @@ internal sealed class IndexModel(AdminDbContext db, LikesOverTime likes, IOption
         CountsVisits = shop.CountsVisits;
         await ReadMetricsAsync(report, cancellationToken);
         if (Filter is { Span: 1, Category: null })
-            Hours = await likes.ChartAsync(days: 1, Filter.Product, HttpContext.Zone(), cancellationToken);
+            Hours = await likes.ChartAsync(days: 1, Filter.Product, Filter.Calendar.Zone, cancellationToken);
         if (Filter.Product is not null)
             return Page();
 

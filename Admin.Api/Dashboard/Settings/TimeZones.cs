@@ -15,7 +15,7 @@ internal static class TimeZones
     /// <summary>Returns the user's zone under its name in the list; null for UTC.</summary>
     internal static string? Propose(HttpContext context)
     {
-        var name = context.Zone().Id;
+        var name = (context.ChosenZone() ?? context.BrowserZone()).Id;
         var current = Source.CanonicalIdMap[name];
         return Source.Aliases[current].Prepend(current).Prepend(name).FirstOrDefault(Names.Contains);
     }

@@ -33,6 +33,8 @@ internal sealed class BrowserSignIn(DeviceCookie devices, UserManager<User> user
 
     private async Task WarnAboutRecoveryAsync(HttpContext context, User user)
     {
+        // The message appears on the next page, which has the language of the account.
+        ViewerCulture.Apply(context.Request);
         var left = await users.CountRecoveryCodesAsync(user);
         var count = Counted(left, "You have {0} recovery code left.", "You have {0} recovery codes left.");
         var advice = T("If you have lost your authenticator app, replace it now in {0}.");

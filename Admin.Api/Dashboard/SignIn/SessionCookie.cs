@@ -39,6 +39,8 @@ internal static class SessionCookie
                 new Claim(ClaimTypes.Name, user.Label),
                 new Claim(ClaimTypes.GivenName, user.Name),
                 new Claim(Viewer.SessionClaimType, session),
+                new Claim(Preference.LanguageClaimType, user.Language ?? ""),
+                new Claim(Preference.ZoneClaimType, user.TimeZone ?? ""),
             ],
             DashboardAccess.Scheme
         );

@@ -1,13 +1,15 @@
 using Admin.Importing.Spreadsheets;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Tables;
 
 internal static class Downloads
 {
-    /// <summary>Sets the headers of a file whose name contains the time.</summary>
+    /// <summary>Sets the headers of a file whose name contains the time, in the zone of the lists.</summary>
     internal static void StartDownload(this HttpResponse response, string name, string format)
     {
-        var time = response.HttpContext.UtcNow().ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
+        var context = response.HttpContext;
+        var time = ZoneTime.ToLocal(context.UtcNow(), context.Zone()).ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
         response.Headers.ContentDisposition = $"attachment; filename=\"{name}-{time}.{format}\"";
     }
 

@@ -3,15 +3,12 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Api.Dashboard.Viewers;
 
-/// <summary>Settings of the pages. They are stored in cookies, because they also apply before the sign-in.</summary>
+/// <summary>Settings of the pages. The language and the time zone belong to the account. Cookies store what depends on the device.</summary>
 internal static class Preference
 {
     internal const string ThemeCookie = "theme";
     internal const string ZoneCookie = "zone";
-    internal const string ChosenZoneCookie = "chosen-zone";
     internal const string SideCookie = "side";
-    internal const string LanguageCookie = "language";
-
     internal const string ViewCookie = "view";
 
     /// <summary>Exists if the user has closed the notice about the initial password.</summary>
@@ -20,17 +17,12 @@ internal static class Preference
     /// <summary>Is <c>viewed</c> after the user has opened the shop from the overview, and <c>closed</c> if the steps were hidden.</summary>
     internal const string NextStepsCookie = "next-steps";
 
-    internal static readonly string[] Cookies =
-    [
-        ThemeCookie,
-        ZoneCookie,
-        ChosenZoneCookie,
-        SideCookie,
-        LanguageCookie,
-        ViewCookie,
-        PasswordNoticeCookie,
-        NextStepsCookie,
-    ];
+    internal const string LanguageClaimType = "language";
+    internal const string ZoneClaimType = "zone";
+
+    private static readonly object ZoneUseKey = new();
+
+    internal static readonly string[] Cookies = [ThemeCookie, ZoneCookie, SideCookie, ViewCookie, PasswordNoticeCookie, NextStepsCookie];
 
     internal static readonly string[] Themes = ["auto", "light", "dark"];
 
@@ -58,23 +50,31 @@ internal static class Preference
         };
 
     /// <summary>The language chosen in My account; null for the browser's.</summary>
-    internal static Language? ChosenLanguage(HttpRequest request) => Language.Find(request.Cookies[LanguageCookie]);
+    internal static Language? ChosenLanguage(HttpRequest request) =>
+        Language.Find(request.HttpContext.User.FindFirstValue(LanguageClaimType));
 
-    /// <summary>The time zone that the user chose, or else the browser's, which a script stores; UTC without both.</summary>
-    internal static DateTimeZone Zone(this HttpContext context) =>
-        context.ChosenZone() ?? FindZone(context.Request.Cookies[ZoneCookie]) ?? DateTimeZone.Utc;
+    /// <summary>The time zone of lists, filters and file names. The layout names it on each page that uses it.</summary>
+    internal static DateTimeZone Zone(this HttpContext context)
+    {
+        context.Items[ZoneUseKey] = true;
+        return context.ChosenZone() ?? context.ShopZone() ?? context.BrowserZone();
+    }
 
-    internal static DateTimeZone? ChosenZone(this HttpContext context) => FindZone(context.Request.Cookies[ChosenZoneCookie]);
+    internal static bool HasUsedZone(this HttpContext context) => context.Items.ContainsKey(ZoneUseKey);
+
+    /// <summary>The time zone chosen in My account; null for the shop's.</summary>
+    internal static DateTimeZone? ChosenZone(this HttpContext context) => FindZone(context.User.FindFirstValue(ZoneClaimType));
+
+    /// <summary>Null until the owner chooses a zone.</summary>
+    internal static DateTimeZone? ShopZone(this HttpContext context) => FindZone(context.Features.Get<ShopIdentity>()?.TimeZone);
+
+    /// <summary>A script stores this zone. Without the script, it is UTC.</summary>
+    internal static DateTimeZone BrowserZone(this HttpContext context) => FindZone(context.Request.Cookies[ZoneCookie]) ?? DateTimeZone.Utc;
 
     internal static DateTimeZone? FindZone(string? name) =>
         name is { Length: > 0 and < 64 } ? ZoneTime.Find(Uri.UnescapeDataString(name)) : null;
 
-    internal static void Store(HttpResponse response, string cookie, string? value)
-    {
-        // Scripts set these cookies too, so they are not HttpOnly. They contain no secrets.
-        if (value is null)
-            response.Cookies.Delete(cookie);
-        else
-            response.Cookies.Append(cookie, value, new CookieOptions { SameSite = SameSiteMode.Lax, MaxAge = TimeSpan.FromDays(365) });
-    }
+    // Scripts set these cookies too, so they are not HttpOnly. They contain no secrets.
+    internal static void Store(HttpResponse response, string cookie, string value) =>
+        response.Cookies.Append(cookie, value, new CookieOptions { SameSite = SameSiteMode.Lax, MaxAge = TimeSpan.FromDays(365) });
 }

@@ -9,8 +9,15 @@ internal static class ViewerCulture
     internal static CultureInfo ForNames =>
         PageCulture.Current.TwoLetterISOLanguageName == Language.Current.Code ? PageCulture.Current : Cultures.Find(Language.Current.Code)!;
 
+    /// <summary>Sets the language and the formats until the calling asynchronous method returns.</summary>
+    internal static void Apply(HttpRequest request)
+    {
+        CultureInfo.CurrentUICulture = (Preference.ChosenLanguage(request) ?? AcceptLanguage.Choose(request)).Culture;
+        PageCulture.Current = From(request);
+    }
+
     /// <summary>The culture of the language that the user chose, or else of the first known language that the browser accepts.</summary>
-    internal static CultureInfo From(HttpRequest request)
+    private static CultureInfo From(HttpRequest request)
     {
         var languages = AcceptLanguage.Read(request);
         // The browser adds the region: with de-CH, German has the numbers of Switzerland.

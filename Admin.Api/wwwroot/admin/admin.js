@@ -26,7 +26,7 @@ import { T } from './texts.js';
 // This one is last, because the others show what it restores.
 import './drafts.js';
 
-// Tells the server the time zone of the browser. A time zone that is set in My account has priority.
+// Tells the server the time zone of the browser. It applies if neither the account nor the shop has one.
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 if (zone) remember('zone', zone);
 
