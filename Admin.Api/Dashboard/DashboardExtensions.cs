@@ -6,6 +6,7 @@ using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
 using Admin.Api.Dashboard.Products.Editing;
 using Admin.Api.Dashboard.SignIn;
+using Admin.Api.Dashboard.Users;
 using Admin.Application.DeadLetters;
 using Admin.Application.Mail;
 using Microsoft.AspNetCore.Mvc.ApplicationModels;
@@ -27,6 +28,8 @@ internal static class DashboardExtensions
             {
                 pages.RootDirectory = "/Dashboard";
                 pages.Conventions.AddFolderRouteModelConvention("/", Prefix);
+                pages.Conventions.AddFolderApplicationModelConvention("/Users", EndedLinksFilter.AddTo);
+                pages.Conventions.AddFolderApplicationModelConvention("/Groups", EndedLinksFilter.AddTo);
             })
             .AddRazorOptions(razor =>
             {

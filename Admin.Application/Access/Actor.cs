@@ -6,6 +6,9 @@ namespace Admin.Application.Access;
 /// <param name="Address">The IP address for the audit log.</param>
 public sealed record Actor(int Id, string Name, string? Address, UserRights Rights)
 {
+    /// <summary>Whether the user has confirmed that a change may reduce her own rights.</summary>
+    public bool AcceptsLossOfRights { get; init; }
+
     public bool Can(string permission) => Rights.Can(permission);
 
     /// <summary>A person's change is undone only by that person. A program can't open the dashboard, so staff do it instead.</summary>

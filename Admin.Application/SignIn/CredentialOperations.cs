@@ -28,6 +28,7 @@ public sealed class CredentialOperations(
     UserManager<User> users,
     Accounts accounts,
     PasswordHashing passwords,
+    PasswordVerifier verifier,
     CredentialCheck credentials,
     SecondFactors factors,
     Sessions sessions,
@@ -76,6 +77,8 @@ public sealed class CredentialOperations(
 
         if (newPassword.Check(errors) is not { } password)
             return errors;
+        if (await verifier.VerifyAsync(account, password, cancellationToken) != PasswordVerificationResult.Failed)
+            return errors.Add("password", T("This is your current password. Choose another one."));
 
         var hash = await passwords.HashAsync(password, cancellationToken);
         var result = await accounts.ApplyAsync(

@@ -43,7 +43,8 @@ public sealed class GroupOperations(AdminDbContext db, AuditLog audit)
     )
     {
         actor.Require(Permissions.ChangeGroups);
-        return db.InTransactionAsync(
+        return db.ChangeRightsAsync(
+            actor,
             async token =>
             {
                 if (await db.LockGroupForAsync(actor, id, token) is not { } group)

@@ -73,7 +73,8 @@ public sealed class UserOperations(
     public Task<OperationResult<User>> ChangeAsync(Actor actor, int id, Func<User, UserEdit?> patch, CancellationToken cancellationToken)
     {
         actor.Require(Permissions.ChangeUsers);
-        return db.InTransactionAsync(
+        return db.ChangeRightsAsync(
+            actor,
             async token =>
             {
                 if (await db.LockUserForAsync(actor, id, token) is null)

@@ -88,6 +88,24 @@ public sealed class AccountLinks(AdminDbContext db, AuditLog audit, IHostEnviron
         return found.AccountHash?.SequenceEqual(current) == true ? found : null;
     }
 
+    /// <summary>Returns the users who have a working link for a new password, each with the time at which the last one expires.</summary>
+    public async Task<Dictionary<int, DateTime>> ListOpenAsync(CancellationToken cancellationToken)
+    {
+        var now = Now;
+        var links = await db
+            .AccountLinks.AsNoTracking()
+            .Where(link => link.Kind == AccountLinkKind.NewPassword && link.ExpiresAt > now && link.User!.IsActive && link.User.IsStaff)
+            .ToListAsync(cancellationToken);
+        if (links.Count == 0)
+            return [];
+
+        var hashes = await AccountStates.ReadHashesAsync(db, links.ConvertAll(link => link.UserId), cancellationToken);
+        return links
+            .Where(link => link.AccountHash?.SequenceEqual(hashes.GetValueOrDefault(link.UserId, [])) == true)
+            .GroupBy(link => link.UserId)
+            .ToDictionary(user => user.Key, user => user.Max(link => link.ExpiresAt));
+    }
+
     /// <summary>Makes a link and the others of its user invalid. Returns false if another request has used it first.</summary>
     public async Task<bool> UseAsync(AccountLink link, CancellationToken cancellationToken)
     {

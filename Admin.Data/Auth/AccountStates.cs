@@ -46,7 +46,7 @@ public static class AccountStates
             _ => entry.Metadata.Name == UserModel.Memberships,
         };
 
-    private static async Task<Dictionary<int, byte[]>> ReadHashesAsync(
+    internal static async Task<Dictionary<int, byte[]>> ReadHashesAsync(
         AdminDbContext db,
         List<int> ids,
         CancellationToken cancellationToken

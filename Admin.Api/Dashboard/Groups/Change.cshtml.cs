@@ -18,16 +18,17 @@ internal sealed class ChangeModel(AdminDbContext db, GroupOperations groups) : G
         return Page();
     }
 
-    public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, CancellationToken cancellationToken)
+    public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, bool giveUp, CancellationToken cancellationToken)
     {
         FormMerge merge = null!;
-        var result = await groups.ChangeAsync(this.Actor, id, Merge, confirm: () => !merge.ReportConflicts(), cancellationToken);
+        var actor = this.Actor with { AcceptsLossOfRights = giveUp };
+        var result = await groups.ChangeAsync(actor, id, Merge, confirm: () => !merge.ReportConflicts(), cancellationToken);
         if (ModelState.Accept(result) is not { } changed)
             return await LoadAsync(db, id, cancellationToken) ? Page() : Missing(id);
 
         var address = Url.Page("/Groups/Change", new { id })!;
-        TempData.Add(Flash.Done(T("The role {0} was changed."), changed.Name, address));
-        return this.AfterSave(then, address, Url.Page("/Groups/Index")!);
+        TempData.Add(Flash.Done(T("The role {0} was changed."), Roles.GetLabel(changed), address));
+        return giveUp ? RedirectToPage("/Index") : this.AfterSave(then, address, Url.Page("/Groups/Index")!);
 
         GroupDetails Merge(Group stored)
         {

@@ -6,6 +6,7 @@ internal sealed class ChangeModel(
     UserOperations users,
     UserAccessOperations access,
     ILookupNormalizer normalizer,
+    AccountLinks links,
     Sessions sessions,
     SignInFailures failures,
     ProviderLogins logins
@@ -27,10 +28,13 @@ internal sealed class ChangeModel(
 
     internal IReadOnlyList<IdentityUserLogin<int>> Logins { get; private set; } = [];
 
+    /// <summary>When the user's invitation or password link expires; null if none is open.</summary>
+    internal DateTime? LinkExpiresAt { get; private set; }
+
     /// <summary>The groups that grant each permission to the user.</summary>
     internal ILookup<string, string> FromGroups =>
         Account
-            .Groups.SelectMany(group => group.Permissions, (group, grant) => (grant.Permission, group.Name))
+            .Groups.SelectMany(group => group.Permissions, (group, grant) => (grant.Permission, Name: Roles.GetLabel(group)))
             .ToLookup(pair => pair.Permission, pair => pair.Name);
 
     /// <summary>Whether the viewer can change this user, who must not have more permissions than the viewer.</summary>
@@ -47,9 +51,9 @@ internal sealed class ChangeModel(
         return Page();
     }
 
-    public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, CancellationToken cancellationToken)
+    public async Task<IActionResult> OnPostAsync([FromRoute] int id, string? then, bool giveUp, CancellationToken cancellationToken)
     {
-        var result = await users.ChangeAsync(this.Actor, id, Merge, cancellationToken);
+        var result = await users.ChangeAsync(this.Actor with { AcceptsLossOfRights = giveUp }, id, Merge, cancellationToken);
         if (ModelState.Accept(result) is not { } changed)
             return await LoadAsync(id, cancellationToken) ? Page() : Missing(id);
 
@@ -57,6 +61,8 @@ internal sealed class ChangeModel(
         TempData.Add(Flash.Done(T("The user {0} was changed."), changed.Label, address));
         if (!Rights.IsStaff && Rights.Permissions.Count + Rights.Groups.Count > 0)
             TempData.Add(Flash.Warn(T("This user has permissions but can't sign in, because Staff is off.")));
+        if (giveUp)
+            return RedirectToPage("/Index");
         return then == "stay" ? LocalRedirect(address!) : RedirectToPage("/Users/Index");
     }
 
@@ -126,6 +132,7 @@ internal sealed class ChangeModel(
             .Include(group => group.Permissions)
             .OrderBy(group => group.Name)
             .ToListAsync(cancellationToken);
+        LinkExpiresAt = (await links.ListOpenAsync(cancellationToken)).TryGetValue(id, out var end) ? end : null;
         Open = await sessions.ListAsync(user, cancellationToken);
         Logins = await logins.ListAsync(id, cancellationToken);
         SignIns = await failures.GetStateAsync(normalizer.NormalizeName(user.Label), cancellationToken);
