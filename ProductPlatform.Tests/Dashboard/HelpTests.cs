@@ -101,7 +101,9 @@ public sealed partial class HelpTests(DashboardFixture dashboard) : IClassFixtur
         using var page = await new HtmlParser().ParseDocumentAsync(await visitor.ReadAsync("/admin/help/start"));
 
         Assert.Matches(word ?? "^$", page.QuerySelector(".guide-language")?.TextContent ?? "");
-        Assert.Equal(2, page.QuerySelectorAll("h1[lang=en], article[lang=en]").Length);
+        Assert.NotNull(page.QuerySelector("article[lang=en]"));
+        Assert.Equal(language == "en", page.QuerySelector("h1")!.TextContent == "Get started");
+        Assert.Equal(language, page.QuerySelector("#open-your-shop")!.Closest("[lang]")!.GetAttribute("lang"));
     }
 
     [Fact]
@@ -115,6 +117,15 @@ public sealed partial class HelpTests(DashboardFixture dashboard) : IClassFixtur
 
         Assert.Contains(bold, word => word.TextContent == "Statistiques");
         Assert.Empty(bold.Where(word => word.GetAttribute("lang") != "fr").Select(word => word.TextContent));
+    }
+
+    [Fact]
+    public async Task The_search_of_the_dashboard_leads_to_a_task()
+    {
+        var links = await SelectAsync("[data-results] a", "/admin/search?q=QR");
+
+        Assert.Equal("/admin/help/insights#make-a-link-and-a-qr-code", GetTarget(links[0]));
+        Assert.Empty(await SelectAsync("[data-results] .empty", "/admin/search?q=QR"));
     }
 
     [Theory]

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Admin.Data.Audit;
 using Admin.Data.Users;
 using ProductPlatform.Catalogue;
+using ProductPlatform.TestEnvironment;
 using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.UnitTests.Pages;
@@ -41,8 +42,14 @@ public sealed partial class TranslationTests
         var texts = Services[service].Texts;
         var auditPhrases = AuditPhrase.All.Select(phrase => phrase.English).Where(english => english.Any(char.IsLetter));
         var labels = ProductMembers.Details.Select(member => member.Label);
+        var headingsOfHelp = Directory
+            .EnumerateFiles(Path.Combine(Repository.Root, "docs", "guide"), "*.md")
+            .SelectMany(File.ReadLines)
+            .Where(line => line.StartsWith('#'))
+            .Select(line => line.TrimStart('#', ' '));
+        IEnumerable<string> furtherTexts = service == "Admin.Api" ? [.. AccountRules(), .. auditPhrases, .. labels, .. headingsOfHelp] : [];
 
-        AssertSame(service == "Admin.Api" ? texts.Concat(AccountRules()).Concat(auditPhrases).Concat(labels) : texts, RemoveForms(pages));
+        AssertSame(texts.Concat(furtherTexts), RemoveForms(pages));
         AssertSame(Services[service].ScriptTexts, RemoveForms(scripts));
 
         // A key such as "likes|few" is a further plural form.

@@ -9,6 +9,11 @@ namespace Admin.Api.Dashboard.Help;
 
 internal sealed record GuideTask(string Title, string Url);
 
+/// <summary>A task with its words, or the beginning of a page.</summary>
+/// <param name="Labels">The bold words, in the user's language.</param>
+/// <param name="Text">All words, in English.</param>
+internal sealed record GuideSection(GuideTask Task, string EnglishTitle, string Labels, string Text);
+
 /// <param name="Html">The text without its title.</param>
 internal sealed record GuidePage(string Title, string Url, IReadOnlyList<GuideTask> Tasks, string Html);
 
@@ -32,8 +37,7 @@ internal sealed class Guide(string root)
     /// <param name="topic">One of <see cref="Topics"/>.</param>
     internal GuidePage Read(string topic)
     {
-        using var reader = new StreamReader(Open($"{topic}.md")!);
-        var document = Markdown.Parse(reader.ReadToEnd(), _pipeline);
+        var document = Parse(topic);
         foreach (var link in document.Descendants<LinkInline>())
         {
             if (link.IsImage)
@@ -45,14 +49,50 @@ internal sealed class Guide(string root)
         GuideLabels.Translate(document);
         var url = $"{root}/{topic}";
         var headings = document.OfType<HeadingBlock>().ToList();
-        var tasks = headings.Skip(1).Select(heading => new GuideTask(GetText(heading), $"{url}#{heading.GetAttributes().Id}"));
+        var tasks = headings.Skip(1).Select(heading => CreateTask(url, heading));
         document.Remove(headings[0]);
-        return new GuidePage(GetText(headings[0]), url, [.. tasks], document.ToHtml(_pipeline));
+        return new GuidePage(GuideLabels.GetText(headings[0]), url, [.. tasks], document.ToHtml(_pipeline));
     }
+
+    internal IEnumerable<GuideSection> ReadSections(string topic)
+    {
+        var translated = Parse(topic);
+        GuideLabels.Translate(translated);
+        return Split(translated)
+            .Zip(Split(Parse(topic)), (blocks, english) =>
+                new GuideSection(
+                    CreateTask($"{root}/{topic}", (HeadingBlock)blocks[0]),
+                    GuideLabels.GetText(english[0]),
+                    string.Join(' ', blocks.SelectMany(GuideLabels.FindBold).Select(GuideLabels.GetText)),
+                    string.Join(' ', english.Select(GuideLabels.GetText))
+                )
+            );
+    }
+
+    /// <summary>Returns each heading with the blocks that follow it.</summary>
+    private static List<List<Block>> Split(MarkdownDocument document)
+    {
+        List<List<Block>> sections = [];
+        foreach (var block in document.SkipWhile(block => block is not HeadingBlock))
+        {
+            if (block is HeadingBlock)
+                sections.Add([]);
+            sections[^1].Add(block);
+        }
+
+        return sections;
+    }
+
+    private static GuideTask CreateTask(string page, HeadingBlock heading) =>
+        new(GuideLabels.GetText(heading), heading.Level == 1 ? page : $"{page}#{heading.GetAttributes().Id}");
 
     private static Stream? Open(string file) => typeof(Guide).Assembly.GetManifestResourceStream($"guide/{file}");
 
-    private static string GetText(HeadingBlock heading) => string.Concat(heading.Inline!.Descendants<LiteralInline>());
+    private MarkdownDocument Parse(string topic)
+    {
+        using var reader = new StreamReader(Open($"{topic}.md")!);
+        return Markdown.Parse(reader.ReadToEnd(), _pipeline);
+    }
 
     private void ResolvePicture(LinkInline picture)
     {

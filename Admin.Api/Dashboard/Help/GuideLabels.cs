@@ -5,7 +5,7 @@ using Markdig.Syntax.Inlines;
 
 namespace Admin.Api.Dashboard.Help;
 
-/// <summary>Gives the bold words of the guide, which are labels of the dashboard, the language in which the reader sees them.</summary>
+/// <summary>Translates the headings of the guide, and its bold words, which are labels of the dashboard.</summary>
 internal static partial class GuideLabels
 {
     internal static void Translate(MarkdownDocument document)
@@ -13,16 +13,36 @@ internal static partial class GuideLabels
         if (Language.Current == Language.English)
             return;
 
-        foreach (var bold in document.Descendants<EmphasisInline>().Where(emphasis => emphasis.DelimiterCount == 2).ToList())
+        foreach (var heading in document.OfType<HeadingBlock>())
+        {
+            if (FindLabel(GetText(heading)) is { } title)
+                Replace(heading, heading.Inline!, title);
+        }
+
+        foreach (var bold in FindBold(document).ToList())
         {
             var english = string.Concat(bold.Select(part => part is LineBreakInline ? " " : $"{part}"));
-            if (Find(english) is not { } label)
-                continue;
-
-            bold.Clear();
-            bold.AppendChild(new LiteralInline(label));
-            bold.GetAttributes().AddProperty("lang", Language.Current.Code);
+            if (Find(english) is { } label)
+                Replace(bold, bold, label);
         }
+    }
+
+    internal static IEnumerable<EmphasisInline> FindBold(Block block) =>
+        GetInlines(block).OfType<EmphasisInline>().Where(emphasis => emphasis.DelimiterCount == 2);
+
+    /// <summary>Returns the words without their markup.</summary>
+    internal static string GetText(MarkdownObject part) =>
+        string.Join(' ', GetInlines(part).OfType<LiteralInline>().Select(literal => literal.ToString()));
+
+    /// <summary>Markdig finds the inlines of a paragraph or a heading only from its container.</summary>
+    private static IEnumerable<Inline> GetInlines(MarkdownObject part) =>
+        part is LeafBlock leaf ? leaf.Inline?.Descendants<Inline>() ?? [] : part.Descendants<Inline>();
+
+    private static void Replace(MarkdownObject element, ContainerInline content, string translation)
+    {
+        content.Clear();
+        content.AppendChild(new LiteralInline(translation));
+        element.GetAttributes().AddProperty("lang", Language.Current.Code);
     }
 
     /// <summary>The guide fills the placeholders of a label with examples, as in "Change 3 products".</summary>

@@ -48,9 +48,9 @@ public sealed class FindTests(BrowserFixture dashboard) : IClassFixture<BrowserF
         await tab.GoAsync("/admin");
         await tab.Page.Keyboard.PressAsync("Control+k");
         await tab.Page.Keyboard.TypeAsync("failed mes");
-        await Expect(tab.Page.Locator(".finder .found a")).ToHaveTextAsync(["Failed messages"]);
+        await Expect(tab.Page.Locator(".finder .found a").First).ToHaveTextAsync("Failed messages");
         await tab.Page.Keyboard.PressAsync("ArrowDown");
-        await Expect(tab.Page.Locator(".finder .found a")).ToBeFocusedAsync();
+        await Expect(tab.Page.Locator(".finder .found a").First).ToBeFocusedAsync();
         await tab.Page.Keyboard.PressAsync("Enter");
 
         await Expect(tab.Heading).ToHaveTextAsync("Failed messages");
