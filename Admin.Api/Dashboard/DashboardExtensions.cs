@@ -44,9 +44,11 @@ internal static class DashboardExtensions
                 mvc.Filters.Add<OutdatedFormFilter>();
                 mvc.Filters.Add<InvalidFilterHandler>();
                 mvc.Filters.Add<ForbiddenFilter>();
+                mvc.Filters.AddService<MenuCountFilter>();
             });
         builder.AddDeadLetterOperations();
         builder.Services.AddSingleton<DeadLetterLists>();
+        builder.Services.AddSingleton<MenuCountFilter>();
         builder.Services.AddScoped<OverviewHealth>();
         builder.AddSettings<StorefrontOptions>(StorefrontOptions.SectionName);
         builder.AddSettings<BackupOptions>(BackupOptions.SectionName);

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Editing;
+using Admin.Api.Dashboard.Warnings;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using ProductPlatform.Messaging.Receiving;
 
@@ -21,7 +22,7 @@ internal sealed class OverviewHealth(HealthCheckService checks, QueueAges ages, 
             StuckMessage.Describe(stuck),
             TimeSpan.Zero,
             exception: null,
-            data: null
+            data: new Dictionary<string, object> { [Warning.StuckKey] = stuck }
         );
         return new HealthReport(entries, report.TotalDuration);
     }

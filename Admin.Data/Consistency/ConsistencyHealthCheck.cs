@@ -13,13 +13,15 @@ internal sealed class ConsistencyHealthCheck(IServiceProvider services, TimeProv
         try
         {
             var state = await services.GetRequiredService<ConsistencyStore>().ReadAsync(cancellationToken);
+            Dictionary<string, object> data = new() { [ConsistencyState.HealthKey] = state ?? new ConsistencyState() };
             if ((state?.FindStall(time.GetUtcNow().UtcDateTime, started) ?? state?.Report) is { } problem)
-                return HealthCheckResult.Degraded(problem);
+                return HealthCheckResult.Degraded(problem, data: data);
 
             return HealthCheckResult.Healthy(
                 state?.ComparedAt is { } compared
                     ? $"compared at {compared.ToString("u", CultureInfo.InvariantCulture)}"
-                    : "not compared yet"
+                    : "not compared yet",
+                data
             );
         }
         catch (Exception exception) when (DatabaseFailure.IsUnusable(exception))

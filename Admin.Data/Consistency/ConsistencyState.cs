@@ -6,6 +6,9 @@ namespace Admin.Data.Consistency;
 [Table("consistency")]
 public sealed class ConsistencyState
 {
+    /// <summary>The key of the state in the data of its health check.</summary>
+    public const string HealthKey = "state";
+
     /// <summary>A restart of Main.Worker makes fewer rounds fail.</summary>
     private const int MaxFailures = 3;
 

@@ -62,6 +62,16 @@ public sealed class HiddenProductTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_newer_version_in_the_shop_is_not_shown_as_pending()
+    {
+        var product = await _platform.CreateProductAsync("lamp");
+        await _platform.WaitUntilProductsMatchAsync();
+        await _platform.MainSqlAsync($"UPDATE product SET version = version + 5");
+
+        Assert.Equal(ShopState.Ahead, (await FindPresenceAsync(product)).State);
+    }
+
+    [Fact]
     public async Task Without_an_answer_of_Main_the_page_shows_what_Admin_knows()
     {
         var product = await _platform.CreateProductAsync("lamp");

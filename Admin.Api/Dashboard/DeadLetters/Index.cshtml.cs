@@ -6,7 +6,7 @@ using ProductPlatform.Messaging.DeadLetters;
 namespace Admin.Api.Dashboard.DeadLetters;
 
 [Authorize(Policy = Permissions.ViewDeadLetters)]
-internal sealed class IndexModel(DeadLetterLists lists, QueueDepth depth, DeadLetterOperations letters) : PageModel
+internal sealed class IndexModel(AdminDbContext db, DeadLetterLists lists, QueueDepth depth, DeadLetterOperations letters) : PageModel
 {
     private const int PageSize = 50;
 
@@ -16,6 +16,7 @@ internal sealed class IndexModel(DeadLetterLists lists, QueueDepth depth, DeadLe
     internal string Search { get; private set; } = "";
 
     internal IReadOnlyList<DeadLetter> Letters { get; private set; } = [];
+    internal Dictionary<int, NamedProduct> Products { get; private set; } = [];
 
     /// <summary>The number of dead letters per queue; null if the broker is unavailable.</summary>
     internal Dictionary<string, long>? Counts { get; private set; }
@@ -41,6 +42,7 @@ internal sealed class IndexModel(DeadLetterLists lists, QueueDepth depth, DeadLe
             Total = list.Total;
             Links = PageLinks.Create(Request.Query, PageSize, Search.Length == 0 ? list.Total : found.Count, text: "");
             Letters = [.. Links.TakePage(found.AsQueryable())];
+            Products = await NamedProduct.FindAsync(db, Url, Letters.Select(letter => letter.ProductId));
         }
         catch (BrokerUnavailableException exception)
         {

@@ -8,7 +8,7 @@ using ProductPlatform.Messaging.DeadLetters;
 namespace Admin.Api.Dashboard.DeadLetters;
 
 [Authorize(Policy = Permissions.ViewDeadLetters)]
-internal sealed class LetterModel(DeadLetterStore box) : PageModel
+internal sealed class LetterModel(AdminDbContext db, DeadLetterStore box) : PageModel
 {
     private const int MaxShownBytes = 64 * 1024;
     private static readonly JsonSerializerOptions Indented = new()
@@ -19,6 +19,7 @@ internal sealed class LetterModel(DeadLetterStore box) : PageModel
 
     internal string Queue { get; private set; } = "";
     internal DeadLetterContent Whole { get; private set; } = null!;
+    internal NamedProduct? Product { get; private set; }
 
     internal bool IsCut => Whole.Body.Length > MaxShownBytes;
 
@@ -33,6 +34,7 @@ internal sealed class LetterModel(DeadLetterStore box) : PageModel
                 return NotFound();
 
             (Queue, Whole) = (queue, content);
+            Product = (await NamedProduct.FindAsync(db, Url, [content.DeadLetter.ProductId])).Values.SingleOrDefault();
             return Page();
         }
         catch (BrokerUnavailableException)

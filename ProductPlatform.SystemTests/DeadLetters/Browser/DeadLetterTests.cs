@@ -53,8 +53,8 @@ public sealed class DeadLetterTests(BrowserFixture dashboard) : IClassFixture<Br
 
         await Expect(tab.Page.Locator("main")).ToContainTextAsync(id);
         var total = (await tab.Page.Locator(".total").TextContentAsync())!.Split(' ')[0];
-        await Expect(tab.Page.Locator(".segments a")).ToHaveTextAsync(["Queue admin (0)", $"Queue main ({total})"]);
-        await Expect(tab.Page.Locator(".segments [aria-current]")).ToHaveTextAsync($"Queue main ({total})");
+        await Expect(tab.Page.Locator(".segments a")).ToHaveTextAsync(["To the dashboard (0)", $"To the shop ({total})"]);
+        await Expect(tab.Page.Locator(".segments [aria-current]")).ToHaveTextAsync($"To the shop ({total})");
         await tab.AssertAccessibleAsync();
         tab.AssertNoErrors();
     }

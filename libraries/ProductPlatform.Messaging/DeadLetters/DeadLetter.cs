@@ -24,6 +24,9 @@ public sealed record DeadLetter(
     string? OriginalRoutingKey
 )
 {
+    /// <summary>0 if the event has no product, or the body doesn't name it.</summary>
+    public int ProductId { get; private init; }
+
     /// <summary>Identifies one failure of a message. After a replay, the same message can be in the dead-letter queue again.</summary>
     internal (string Id, long Replays, DateTimeOffset? LastFailure) FailureKey => (Id, Replays, LastFailure);
 
@@ -49,13 +52,41 @@ public sealed record DeadLetter(
             GetReplays(properties),
             properties.ReadText(MessageHeaders.OriginalExchange),
             properties.ReadText(MessageHeaders.OriginalRoutingKey)
-        );
+        )
+        {
+            ProductId = FindProductId(message),
+        };
     }
 
     internal static long GetReplays(IReadOnlyBasicProperties properties) =>
         properties.Headers?.TryGetValue(MessageHeaders.Replayed, out var value) == true && value is int or long
             ? Math.Clamp(Convert.ToInt64(value, CultureInfo.InvariantCulture), 0, MaxReplays)
             : 0;
+
+    /// <summary>Reads only the ID, because another member may be the reason of the failure.</summary>
+    private static int FindProductId(DeadMessage dead)
+    {
+        if (dead.Body.Length > IncomingMessage.MaxBodyBytes)
+            return 0;
+
+        var message = new IncomingMessage(dead.Properties, dead.Body);
+        try
+        {
+            return IncomingMessage.GetEventName(dead.Properties) switch
+            {
+                EventNames.ProductDeleted or EventNames.ProductLiked => message.ReadId(),
+                EventNames.ProductCreated or EventNames.ProductUpdated or EventNames.ProductUnliked => IncomingMessage.ReadId(
+                    message.ReadObject()
+                ),
+                _ => 0,
+            };
+        }
+        // The parser accepts invalid Unicode, and throws the second exception when it is read.
+        catch (Exception exception) when (exception is InvalidMessageException or InvalidOperationException)
+        {
+            return 0;
+        }
+    }
 
     private static string GetId(DeadMessage message) =>
         message.Properties.MessageId is { Length: > 0 } messageId

@@ -11,6 +11,9 @@ internal enum ShopState
 
     /// <summary>The shop doesn't show the last change yet.</summary>
     Pending,
+
+    /// <summary>The shop has a change that Admin lacks, and can ignore Admin's changes.</summary>
+    Ahead,
 }
 
 /// <param name="HiddenBy">The change that hid the product; null if the product is visible or the history doesn't contain it.</param>
@@ -25,10 +28,14 @@ internal sealed record ShopPresence(ShopState State, ProductRevision? HiddenBy =
     internal bool IsLate(Product product, DateTime now) => State == ShopState.Pending && now - product.UpdatedAt > UsualDelay;
 }
 
+/// <param name="Deleted">Whether the product has left the shop since.</param>
+internal sealed record PublishedProduct(int Id, bool Deleted);
+
 /// <summary>Compares products with the shop's copies, which Main.Worker returns. Without its address, only Admin's data is used.</summary>
 internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ListTimeout = TimeSpan.FromSeconds(5);
 
     internal async Task<ShopPresence> FindAsync(Product product, CancellationToken cancellationToken)
     {
@@ -43,15 +50,27 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
 
         var isOutdated =
             copy.Deleted != product.IsHidden || (!product.IsHidden && AnnouncedProduct.From(product).Compare(copy) != CopyState.Current);
-        return isOutdated ? new ShopPresence(ShopState.Pending) : known;
+        if (!isOutdated)
+            return known;
+
+        // Read the product again. Otherwise, a change since the caller read it looks like one that Admin lacks.
+        var announced = await AnnouncedProduct.ReadAsync(db, [product.Id], cancellationToken);
+        return new ShopPresence(announced is [var latest] && latest.Compare(copy) == CopyState.Ahead ? ShopState.Ahead : ShopState.Pending);
     }
 
     /// <summary>Returns the messages that Main can't apply; none if Main.Worker doesn't say.</summary>
     internal async Task<List<StuckMessage>> FindStuckAsync(CancellationToken cancellationToken) =>
-        http.BaseAddress is null ? [] : await TryGetAsync<StuckMessage>("internal/queues/stuck", cancellationToken) ?? [];
+        http.BaseAddress is null ? [] : await TryGetAsync<StuckMessage>("internal/queues/stuck", Timeout, cancellationToken) ?? [];
+
+    /// <summary>Returns the products that the shop first showed at or after a UTC time, newest first; null if Main.Worker doesn't say.</summary>
+    internal async Task<List<PublishedProduct>?> FindPublishedAsync(DateTime since, CancellationToken cancellationToken)
+    {
+        var path = $"internal/products/published?since={since.ToString("s", CultureInfo.InvariantCulture)}Z";
+        return http.BaseAddress is null ? null : await TryGetAsync<PublishedProduct>(path, ListTimeout, cancellationToken);
+    }
 
     private async Task<MainProduct?> FindCopyAsync(Product product, CancellationToken cancellationToken) =>
-        await TryGetAsync<MainProduct>($"internal/products?limit=1&after={product.Id - 1}", cancellationToken) is { } rows
+        await TryGetAsync<MainProduct>($"internal/products?limit=1&after={product.Id - 1}", Timeout, cancellationToken) is { } rows
             ? rows.Find(copy => copy.Id == product.Id) ?? MainProduct.Unknown(product.Id)
             : null;
 
@@ -66,10 +85,10 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
     }
 
     /// <summary>Returns null if Main.Worker doesn't respond in time, because the page must not depend on it.</summary>
-    private async Task<List<T>?> TryGetAsync<T>(string path, CancellationToken cancellationToken)
+    private async Task<List<T>?> TryGetAsync<T>(string path, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(Timeout);
+        timeout.CancelAfter(limit);
         try
         {
             return await http.GetFromJsonAsync<List<T>>(path, timeout.Token);
