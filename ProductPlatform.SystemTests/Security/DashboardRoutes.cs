@@ -58,6 +58,7 @@ internal static class DashboardRoutes
         "/admin/weekly-mail",
         "/admin/unsubscribe",
         "/admin/share",
+        "/admin/share/send",
         "/admin/webhooks",
         "/admin/webhooks/add",
         "/admin/webhooks/{id:int}",

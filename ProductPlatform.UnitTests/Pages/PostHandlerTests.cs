@@ -29,6 +29,7 @@ public sealed class PostHandlerTests
             "Products.Importing.ImportModel.OnPostColumnsAsync",
             "Products.Importing.ImportModel.OnPostLeftAsync",
             "Products.Importing.ImportModel.OnPostWrongAsync",
+            "Sharing.SendModel.OnPostAsync",
             // A picture is named after its content.
             "Products.Uploading.PhotosModel.OnPostUploadAsync",
             // They store the pieces and photos of a ZIP, which nothing uses before the confirmation.

@@ -64,6 +64,7 @@ internal static class DashboardPages
         "/admin/groups/{group}",
         "/admin/groups/{group}/delete",
         "/admin/share?campaign=market",
+        "/admin/share/send?products={product}",
         "/admin/webhooks",
         "/admin/webhooks/add",
         "/admin/webhooks/{webhook}",
