@@ -136,7 +136,7 @@ internal sealed class ChangeModel(
         Shop = await shop.FindAsync(product, cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, id, HttpContext.Zone(), cancellationToken);
         var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
-        var recent = DayRange.EndingOn(calendar.GetToday(time), ChartDays);
+        var recent = DayRange.EndingToday(calendar.GetToday(time), ChartDays);
         var days = await new VisitReport(db, calendar, product: id).ByDayAsync(recent, cancellationToken);
         Recent = Figures.Sum(days.Values);
         return null;
