@@ -28,7 +28,7 @@ internal sealed class DeleteModel(AdminDbContext db, GroupOperations groups) : G
 
     private Task<bool> IsOwnAsync(int id, CancellationToken cancellationToken) =>
         db.Users.AnyAsync(
-            user => user.Id == User.Id() && !user.IsSuperuser && user.Groups.Any(role => role.Id == id && role.Permissions.Any()),
+            user => user.Id == User.Id() && !user.IsSuperuser && user.Groups.Any(role => role.Id == id && role.Permissions.Count > 0),
             cancellationToken
         );
 }
