@@ -23,6 +23,7 @@ public static class CatalogueExtensions
         builder.Services.AddScoped<AttributeOperations>();
         builder.Services.AddScoped<SettingOperations>();
         builder.Services.AddScoped<PageOperations>();
+        builder.Services.AddScoped<UndoOperations>();
         builder.Services.AddScoped<SampleOperations>();
         builder.Services.AddScoped<ExportOperations>();
         builder.Services.AddScoped<FilterOperations>();

@@ -47,11 +47,15 @@ public sealed class ArchiveImports(
 
                 // Only now do all products have their IDs, which links in the settings and pages need.
                 var plan = await planner.PlanAsync(archived, token);
+                var before = await ReadStateAsync(token);
                 var hasSettings = choices.ReplacesSettings && plan.HasOtherSettings;
                 if (hasSettings)
                     await SaveSettingsAsync(actor, plan, token);
 
-                return new ImportedShop(products.Created, await SavePagesAsync(actor, plan, choices, token), hasSettings);
+                var savedPages = await SavePagesAsync(actor, plan, choices, token);
+                if (hasSettings || savedPages > 0)
+                    await shop.RecordAsync(products.At, actor.Name, Compare(before, await ReadStateAsync(token)), token);
+                return new ImportedShop(products.Created, savedPages, hasSettings);
             },
             cancellationToken
         );
@@ -64,6 +68,28 @@ public sealed class ArchiveImports(
             return isConfirmed ? plan.NewProducts : null;
         }
     }
+
+    private static ShopEffects Compare(ShopState before, ShopState after) =>
+        new()
+        {
+            Settings = new(before.Shop.Identity.ToMembers(), after.Shop.Identity.ToMembers()),
+            Addresses = new(before.Shop.Renames, after.Shop.Renames),
+            Pages =
+            [
+                .. from page in after.PageVersions.Except(before.PageVersions)
+                let previous = before.PageVersions.TryGetValue(page.Key, out var version) ? version : (long?)null
+                select new SavedPage(page.Key, previous, page.Value),
+            ],
+        };
+
+    private async Task<ShopState> ReadStateAsync(CancellationToken cancellationToken) =>
+        new(
+            await StoredShop.ReadAsync(db, cancellationToken),
+            await db
+                .Pages.Where(page => page.Slug != null)
+                .Select(page => new { page.Id, page.Version })
+                .ToDictionaryAsync(page => page.Id, page => page.Version, cancellationToken)
+        );
 
     private void AddAuditEntry(Actor actor, ImportResult result)
     {
@@ -93,4 +119,6 @@ public sealed class ArchiveImports(
 
         return saved.Count;
     }
+
+    private sealed record ShopState(StoredShop Shop, Dictionary<int, long> PageVersions);
 }

@@ -1,4 +1,3 @@
-using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
@@ -16,7 +15,7 @@ public sealed record ProductEditing(ProductPatch Patch, bool? IsHidden, Predicat
 /// Adds, changes and deletes single products, for the dashboard and both APIs. The history records each change with its actor.
 /// An operation throws <see cref="SkuInUseException"/> if another product has the SKU.
 /// </summary>
-public sealed class ProductOperations(AdminDbContext db, ProductStore store, ProductCreator creator, ChangeUndo undo)
+public sealed class ProductOperations(AdminDbContext db, ProductStore store, ProductCreator creator)
 {
     /// <summary>Concurrent calls share a transaction, unless the caller has begun one.</summary>
     public Task<Product> CreateAsync(
@@ -56,14 +55,5 @@ public sealed class ProductOperations(AdminDbContext db, ProductStore store, Pro
 
         bool IsAsShown(Product current) =>
             !plan.Fields.Any(value => value.Differs(shown, current.Content)) && plan.FindExcess(current) is null;
-    }
-
-    /// <summary>Undoes the author's change of that time. Products that it has added are deleted only if the actor may delete products.</summary>
-    public Task<Reversion> UndoAsync(Actor actor, DateTime at, string author, CancellationToken cancellationToken)
-    {
-        actor.Require(Permissions.ChangeProducts);
-        return actor.MayUndoChangesOf(author)
-            ? undo.UndoAsync(at, author, actor.Name, actor.Can(Permissions.DeleteProducts), cancellationToken)
-            : throw new ForbiddenException();
     }
 }

@@ -35,7 +35,7 @@ public sealed class ShopRevision
             : null;
 }
 
-/// <summary>The parts that the change didn't write are null.</summary>
+/// <summary>The parts that the change didn't write are null or empty.</summary>
 public sealed record ShopEffects
 {
     public NameChange? Category { get; init; }
@@ -43,7 +43,15 @@ public sealed record ShopEffects
 
     /// <summary>The former names of categories.</summary>
     public Overwritten<IReadOnlyList<CategoryRename>>? Addresses { get; init; }
+
+    /// <summary>All <see cref="ShopMembers"/> before and after the import of a shop.</summary>
+    public Overwritten<JsonElement>? Settings { get; init; }
+
+    public IReadOnlyList<SavedPage> Pages { get; init; } = [];
 }
+
+/// <param name="Previous">The version that was replaced; null for an added page.</param>
+public sealed record SavedPage(int Id, long? Previous, long Written);
 
 /// <param name="IsMerge">True for a merge and for its undo. Otherwise, the two names have swapped their places in the order.</param>
 public sealed record NameChange(string From, string To, bool IsMerge);

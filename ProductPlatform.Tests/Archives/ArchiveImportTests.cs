@@ -3,6 +3,7 @@ using Admin.Data.Audit;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Database.Catalogue;
 
 namespace ProductPlatform.Tests.Archives;
 
@@ -57,6 +58,46 @@ public sealed class ArchiveImportTests : IAsyncLifetime
         Assert.Equal(["Jug", "Cup"], (await _shop.ListProductsAsync()).Select(product => product.Title));
         Assert.Equal("Pottery", (await _shop.ReadSettingsAsync()).Name);
         Assert.Equal("Since 1990", (await _shop.ListPagesAsync())["about"]);
+    }
+
+    [Theory]
+    [InlineData(false, "SEK")]
+    [InlineData(true, "EUR")]
+    public async Task Undo_restores_the_settings_and_pages_that_have_not_changed_since(bool addsPrice, string currency)
+    {
+        await _shop.ChangeAsync(shop => shop with { Name = "Mine", Tagline = "Jugs", PriceNote = "Net", Currency = "SEK" });
+        await _shop.SaveAsync(new TextPage("about", "About me", "My text"));
+        var files = Zips.CreateSmallShop()
+            .Replace("shop.json", "\"renamedCategories\":[]", """ "renamedCategories":[{"from":"Cups","to":"Mugs"}] """)
+            .Replace(
+                "shop.json",
+                "\"pages\":[",
+                """
+                "pages":[{"slug":"tips","title":"Tips","text":"Dry it","footerOnly":false,"formerSlugs":[]},
+                {"slug":"terms","title":"Terms","text":"Pay first","footerOnly":false,"formerSlugs":[]},
+                """
+            );
+        await _shop.ConfirmAsync(
+            await _shop.PreviewAsync(Zips.Pack(files)),
+            ("replacesSettings", "true"),
+            ("replacesPages", "true"),
+            ("acceptsCurrency", "true")
+        );
+        var at = Assert.Single(await _shop.ListProductsAsync()).CreatedAt;
+        await _shop.ChangeAsync(shop => shop with { Tagline = "Later" });
+        var terms = await _shop.WithAsync((AdminDbContext db) => db.Pages.SingleAsync(page => page.Slug == "terms"));
+        await _shop.SaveAsync(new TextPage("terms", "Terms", "Pay later"), terms.Id);
+        if (addsPrice)
+            await _shop.AddAsync(new ProductContent("Jug", "") { Details = new ProductDetails { Price = 5 } });
+
+        Assert.Equal(302, await _shop.Owner.PostStatusAsync($"/admin/products/undo?at={at.Ticks}"));
+
+        AssertShows(await _shop.Owner.ReadAsync("/admin/products"), "1 added product was deleted", "settings and pages were undone");
+        var stored = await _shop.WithAsync((AdminDbContext db) => StoredShop.ReadAsync(db, default));
+        var settings = stored.Identity;
+        Assert.Equal(("Mine", "Later", "Net", currency), (settings.Name, settings.Tagline, settings.PriceNote, settings.Currency));
+        Assert.Empty(stored.Renames);
+        Assert.Equal(new Dictionary<string, string> { ["about"] = "My text", ["terms"] = "Pay later" }, await _shop.ListPagesAsync());
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class OperationTests(DashboardFixture dashboard) : IClassFixture<D
             (Permissions.AddProducts, actor => Get<ProductOperations>().CreateAsync(actor, Lamp, 0, isHidden: false, default)),
             (Permissions.ChangeProducts, actor => Get<ProductOperations>().UpdateAsync(actor, 1, editing, default)),
             (Permissions.DeleteProducts, actor => Get<ProductOperations>().DeleteAsync(actor, 1, condition: null, default)),
-            (Permissions.ChangeProducts, actor => Get<ProductOperations>().UndoAsync(actor, DateTime.UnixEpoch, actor.Name, default)),
+            (Permissions.ChangeProducts, actor => Get<UndoOperations>().UndoAsync(actor, DateTime.UnixEpoch, actor.Name, default)),
             (Permissions.ChangeProducts, actor => Get<BulkOperations>().SetVisibilityAsync(actor, [1], isVisible: false, default)),
             (Permissions.DeleteProducts, actor => Get<BulkOperations>().DeleteAsync(actor, [1], default)),
             (Permissions.AddProducts, actor => Get<BulkOperations>().RestoreAsync(actor, [1], default)),
@@ -86,7 +86,7 @@ public sealed class OperationTests(DashboardFixture dashboard) : IClassFixture<D
         var seen = SeenPlan.Read(SeenPlan.Write(BulkPlan.Create([new(product.Id, product.Version, Lamp)], sale), sale), sale)!;
 
         var (saved, _) = await Get<BulkOperations>().ApplyAsync(actor, sale, seen, default);
-        await Get<ProductOperations>().UndoAsync(actor, saved.At, actor.Name, default);
+        await Get<UndoOperations>().UndoAsync(actor, saved.At, actor.Name, default);
 
         var history = Get<AdminDbContext>().ProductHistory.Where(entry => entry.ProductId == product.Id).OrderBy(entry => entry.Version);
         Assert.Equal(

@@ -29,6 +29,21 @@ public static class ShopMembers
         return all.Deserialize<ShopIdentity>(Json)!;
     }
 
+    /// <summary>Returns all members as a JSON object.</summary>
+    public static JsonElement ToMembers(this ShopIdentity shop) => JsonSerializer.SerializeToElement(shop, Json);
+
+    /// <summary>Takes back a change. A member gets its previous value if it still has the one that the change wrote.</summary>
+    public static ShopIdentity Undo(this ShopIdentity shop, JsonElement previous, JsonElement written)
+    {
+        var current = shop.ToMembers();
+        var returning = previous
+            .EnumerateObject()
+            .Where(member =>
+                current.TryGetProperty(member.Name, out var value) && JsonElement.DeepEquals(value, written.GetProperty(member.Name))
+            );
+        return shop.With(JsonSerializer.SerializeToElement(returning.ToDictionary(member => member.Name, member => member.Value)));
+    }
+
     /// <summary>Whether a member is stored outside the column <c>settings</c>. This list never grows.</summary>
     public static bool IsBasic(string name) => InIdentityColumn.Contains(name) || InOwnColumns.Contains(name);
 

@@ -1,4 +1,4 @@
-using Admin.Application.Products;
+using Admin.Application.Shop;
 
 namespace Admin.Api.Dashboard.Products.Revisions;
 
@@ -12,7 +12,7 @@ internal enum UndoReturn
 /// <summary>Undoes a change, a bulk change or an import of this user or of a program. It deletes the products that the import has added.</summary>
 [Authorize(Policy = Permissions.ChangeProducts)]
 [SkuInUse]
-internal sealed class UndoChangeModel(ProductOperations products) : PageModel
+internal sealed class UndoChangeModel(UndoOperations undo) : PageModel
 {
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
 
@@ -33,9 +33,11 @@ internal sealed class UndoChangeModel(ProductOperations products) : PageModel
             return NotFound();
 
         var author = who ?? this.Actor.Name;
-        var result = await products.UndoAsync(this.Actor, time, author, cancellationToken);
-        foreach (var flash in UndoReport.CreateFlashes(this, result, time, author))
+        var (products, settings) = await undo.UndoAsync(this.Actor, time, author, cancellationToken);
+        foreach (var flash in UndoReport.CreateFlashes(this, products, time, author))
             TempData.Add(flash);
+        if (UndoReport.CreateFlash(settings) is { } aboutSettings)
+            TempData.Add(aboutSettings);
 
         if (back is not null)
             return RedirectToPage(back == UndoReturn.Featured ? "/Products/Arranging/Featured" : "/Products/Arranging/Attributes");

@@ -1,3 +1,5 @@
+using Admin.Application.Shop;
+
 namespace Admin.Api.Dashboard.Products.Revisions;
 
 /// <summary>Describes what an undo has done, and links the products that it has left.</summary>
@@ -45,6 +47,18 @@ internal static class UndoReport
                 )
             );
         }
+    }
+
+    internal static Flash? CreateFlash(SettingsUndo result)
+    {
+        var done = T("The imported settings and pages were undone, except for those that have changed since.");
+        return result switch
+        {
+            SettingsUndo.Done => Flash.Done(done),
+            SettingsUndo.DoneExceptCurrency => Flash.Warn(done + " " + T("The currency stays, because prices were saved in it.")),
+            SettingsUndo.Forbidden => Flash.Warn(T("The imported settings and pages stay, because you aren’t allowed to change them.")),
+            _ => null,
+        };
     }
 
     private static IEnumerable<string> Describe(Reversion result)
