@@ -67,7 +67,10 @@ public sealed class HiddenProductTests : IAsyncLifetime
         var product = await _platform.CreateProductAsync("lamp");
         await _platform.WaitUntilProductsMatchAsync();
         await _platform.MainSqlAsync($"UPDATE product SET version = version + 5");
+        Assert.Equal(ShopState.Ahead, (await FindPresenceAsync(product)).State);
 
+        // Another producer deletes it without a version.
+        await _platform.MainSqlAsync($"UPDATE product SET version = version - 5, deleted_at = changed_at, admin_changed_at = NULL");
         Assert.Equal(ShopState.Ahead, (await FindPresenceAsync(product)).State);
     }
 

@@ -55,7 +55,16 @@ internal sealed class ShopLookup(HttpClient http, AdminDbContext db)
 
         // Read the product again. Otherwise, a change since the caller read it looks like one that Admin lacks.
         var announced = await AnnouncedProduct.ReadAsync(db, [product.Id], cancellationToken);
-        return new ShopPresence(announced is [var latest] && latest.Compare(copy) == CopyState.Ahead ? ShopState.Ahead : ShopState.Pending);
+        var isAhead = announced.Exists(latest =>
+            latest.Compare(copy) switch
+            {
+                CopyState.Ahead => true,
+                // The shop has applied this version, so another producer has changed its copy since.
+                CopyState.Current => latest.Version <= product.Version,
+                _ => false,
+            }
+        );
+        return new ShopPresence(isAhead ? ShopState.Ahead : ShopState.Pending);
     }
 
     /// <summary>Returns the messages that Main can't apply; none if Main.Worker doesn't say.</summary>
