@@ -126,7 +126,7 @@ public sealed class ShopFrontTests : IAsyncLifetime
         Assert.Empty((await ReadAsync("/admin", ".side .word")).Intersect(["Roles", "API tokens"]));
         Assert.Equal(["Roles", "API tokens", "Add user"], await ReadAsync("/admin/users", ".tools a"));
         Assert.Equal(
-            ["Feature", "Mark as reserved", "Mark as available", "Hide in shop", "Delete selected…"],
+            ["Share selected…", "Feature", "Mark as reserved", "Mark as available", "Hide in shop", "Delete selected…"],
             await ReadAsync("/admin/products?state=sold-out", "#bulk .drop button")
         );
     }
