@@ -1,4 +1,6 @@
 using System.Net;
+using System.Text.Encodings.Web;
+using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
 using Main.Api.Catalogue;
@@ -22,6 +24,7 @@ internal static class ProductFeed
 
     private static readonly XNamespace Media = "http://search.yahoo.com/mrss/";
     private static readonly XNamespace Atom = "http://www.w3.org/2005/Atom";
+    private static readonly HtmlEncoder Encoder = HtmlEncoder.Create(UnicodeRanges.All);
     private static readonly FileExtensionContentTypeProvider FileTypes = new();
 
     internal static void MapProductFeed(this IEndpointRouteBuilder app) =>
@@ -105,10 +108,12 @@ internal static class ProductFeed
     /// <summary>Readers take a description for HTML. It repeats the picture for those that ignore Media RSS.</summary>
     private static string Describe(Item item, ShopIdentity shop, Uri? picture)
     {
-        string?[] texts = [Encode(item.Details.Description), DescribePrice(item, shop), Encode(item.FindLabel(shop))];
-        var paragraphs = texts.OfType<string>().DefaultIfEmpty(Encode(item.Content.Title)).Select(html => $"<p>{html}</p>");
+        using var description = new StringWriter();
+        DescriptionText.Render(Clean(item.Details.Description ?? ""), shop.Country).WriteTo(description, Encoder);
+        string?[] facts = [DescribePrice(item, shop), Encode(item.FindLabel(shop))];
+        var text = description + string.Concat(facts.OfType<string>().Select(html => $"<p>{html}</p>"));
         var image = picture is null ? "" : $"""<p><img src="{WebUtility.HtmlEncode(picture.AbsoluteUri)}" alt="" width="400"></p>""";
-        return image + string.Concat(paragraphs);
+        return image + (text.Length > 0 ? text : $"<p>{Encode(item.Content.Title)}</p>");
     }
 
     /// <summary>The former price has a label, because newsletters can drop its markup.</summary>

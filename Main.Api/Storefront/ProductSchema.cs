@@ -36,7 +36,7 @@ internal static class ProductSchema
             ["@type"] = "Product",
             ["name"] = item.Content.Title,
             ["image"] = DescribePictures(item, request),
-            ["description"] = item.Details.Description,
+            ["description"] = DescriptionText.ToPlain(item.Details.Description),
             ["sku"] = item.Details.Sku is { } sku ? RemoveWhiteSpace(sku) : null,
             ["category"] = item.Details.Category,
             ["additionalProperty"] = DescribeAttributes(item, shop),

@@ -4,7 +4,9 @@ using Markdig.Extensions.Tables;
 using Markdig.Parsers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 using Microsoft.AspNetCore.Html;
+using ProductPlatform.Text.Languages;
 
 namespace ProductPlatform.Web.Texts;
 
@@ -50,6 +52,8 @@ public static class PageMarkdown
             NestHeadings(document);
             KeepNumbers(document);
             AlignTables(document);
+            if (TextDirection.HasRightToLeft(text))
+                SetDirections(document);
             return new HtmlString(document.ToHtml(pipeline));
         }
         catch (ArgumentException)
@@ -106,6 +110,17 @@ public static class PageMarkdown
             }
 
             table.ColumnDefinitions.Clear();
+        }
+    }
+
+    /// <summary>A page can have its text in two languages. A list and a table have one direction for all their parts.</summary>
+    private static void SetDirections(MarkdownDocument document)
+    {
+        foreach (var block in document)
+        {
+            var literals = block is LeafBlock leaf ? leaf.Inline?.Descendants<LiteralInline>() : block.Descendants<LiteralInline>();
+            if (TextDirection.Find(string.Join(' ', literals?.Select(literal => literal.Content) ?? [])) is { } direction)
+                block.GetAttributes().AddProperty("dir", direction);
         }
     }
 
