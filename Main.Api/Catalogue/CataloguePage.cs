@@ -11,6 +11,12 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
     /// <summary>The list of which this is a page; null for a list of likes, which has no filter.</summary>
     internal FilteredList? List { get; init; }
 
+    /// <summary>The IDs of all pages, in their order. They are read on demand.</summary>
+    internal IEnumerable<int> Ids { get; init; } = [];
+
+    /// <summary>The number of products that a shared list names, but the shop doesn't show.</summary>
+    internal int Missing => Query.Shared is { } shared ? shared.Ids.Count - Total : 0;
+
     internal int Pages => CountPages(Query, Total);
 
     /// <summary>Returns the pages to link: the first, the last and those next to the current one. Null represents omitted pages.</summary>
@@ -26,6 +32,9 @@ internal sealed record CataloguePage(CatalogueQuery Query, int Total, IReadOnlyL
             yield return before = page;
         }
     }
+
+    /// <summary>Returns the products of all pages, or as many of them as an address can have.</summary>
+    internal SharedList Share() => new(Ids);
 
     internal static int CountPages(CatalogueQuery query, int total) => Math.Max(1, (total + query.PageSize - 1) / query.PageSize);
 }

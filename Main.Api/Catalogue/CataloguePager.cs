@@ -12,11 +12,11 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         if (query.Category is { } name)
             query = query with { Category = catalogue.Categories.Find(name).Name };
         var identity = (await shop.GetAsync(version)).Identity;
-        var (list, exact, similar) = FoundProducts.Find(state, identity, query, query.Sort.ForPages(identity));
+        var (list, exact, similar) = FoundProducts.Find(state, identity, query, query.Order.ForPages(identity));
         var page = similar is null
             ? await ReadPageAsync(catalogue, query, exact, cancellationToken)
             : await ReadWithSimilarAsync(catalogue, query, exact, similar, cancellationToken);
-        return page with { List = list };
+        return page with { List = list, Ids = exact.SelectMany(group => group.From(0).Take(group.Count)) };
     }
 
     /// <summary>Returns a page of these products. They keep their order unless the query has one.</summary>
@@ -31,7 +31,8 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
             query.Sort == CatalogueQuery.DefaultSort
                 ? products.Select(product => product.Id)
                 : CatalogueSnapshot.Sort(products, await FindOrderAsync(query)).From(0);
-        return await ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
+        var page = await ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
+        return page with { Ids = ids };
     }
 
     private async Task<CataloguePage> ReadWithSimilarAsync(

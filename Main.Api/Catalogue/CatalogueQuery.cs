@@ -17,16 +17,22 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
 
     internal ProductFilter Filter { get; init; } = ProductFilter.None;
 
+    /// <summary>The first day of a list of new products.</summary>
+    internal DateOnly? Since { get; init; }
+
     /// <summary>Whether the list has only the products that the visitor likes, or those of <see cref="Shared"/>.</summary>
     internal bool IsMyLikes { get; init; }
 
-    /// <summary>The likes that another visitor has shared.</summary>
+    /// <summary>The products that the owner or another visitor has selected.</summary>
     internal SharedList? Shared { get; init; }
 
     /// <summary>Whether the list is for printing, with far more products on a page.</summary>
     internal bool IsPriceList { get; init; }
 
     internal int PageSize => IsPriceList ? CataloguePage.PriceListSize : CataloguePage.PageSize;
+
+    /// <summary>The order of the list. That of new products doesn't begin with the featured ones.</summary>
+    internal Sorting Order => Sort == DefaultSort && Since is not null && Search.Length == 0 ? Sorting.Newest : Sort;
 
     internal string SortKey => Sort == DefaultSort ? "" : Sort.ToKey();
 
@@ -40,31 +46,35 @@ internal sealed record CatalogueQuery(string Search, Sorting Sort, int Page)
 
     internal static CatalogueQuery From(string category) => All with { Category = category };
 
+    internal static CatalogueQuery From(SharedList list) => MyLikes(list, sort: null, page: 1);
+
     internal static CatalogueQuery FromValue(string name, string value) =>
         All with
         {
             Filter = new ProductFilter(AttributeFilter.None.With(name, value), minPrice: null, maxPrice: null, onlyAvailable: false),
         };
 
-    internal static CatalogueQuery MyLikes(string? shared, string? sort, int page) =>
+    internal static CatalogueQuery MyLikes(SharedList? shared, string? sort, int page) =>
         From(search: null, category: null, sort, page) with
         {
             IsMyLikes = true,
-            Shared = SharedList.Parse(shared),
+            Shared = shared,
         };
 
     /// <summary>Returns the URL of this page, optionally with a fragment for a product.</summary>
     internal string GetUrl(int? product = null)
     {
-        var path = IsPriceList ? "/price-list" : "/";
-        return (IsMyLikes ? "/likes" : path) + GetArguments().ToQueryString() + (product is { } id ? $"#p{id}" : "");
+        var path = IsMyLikes ? "/likes" : "/";
+        return (IsPriceList ? "/price-list" : path) + GetArguments().ToQueryString() + (product is { } id ? $"#p{id}" : "");
     }
 
     internal QueryBuilder GetArguments()
     {
         var query = new QueryBuilder();
         if (Shared is not null)
-            query.Add("products", Shared.ToString());
+            query.Add(SharedList.Argument, Shared.ToString());
+        if (Since is { } day)
+            query.Add(Arrivals.Argument, Arrivals.Format(day));
         if (Search.Length > 0)
             query.Add("q", Search);
         if (Category is not null)

@@ -22,6 +22,11 @@ internal sealed class FilteredList(
     IReadOnlyList<TitleMatches>? found = null
 )
 {
+    /// <summary>The first day of a list of new products; null for all products.</summary>
+    internal DateOnly? Since { get; init; }
+
+    private bool IsUnfiltered => filter.IsEmpty && Since is null;
+
     private FilterBlocks Index => field ??= catalogue.GetFilterBlocks();
 
     /// <summary>The products that pass everything but the attributes.</summary>
@@ -36,7 +41,7 @@ internal sealed class FilteredList(
     /// <param name="matches">One of the results of the search; null for a list without a search.</param>
     internal Selection Select(Sorting sort, TitleMatches? matches = null)
     {
-        if (filter.IsEmpty)
+        if (IsUnfiltered)
             return catalogue.Select(sort, category, matches);
 
         var isWholeList = matches is null || found is [_];
@@ -49,7 +54,7 @@ internal sealed class FilteredList(
     private AttributeCounts CountValues(ShopAttribute attribute)
     {
         // The totals of the whole shop are known.
-        var counts = filter.IsEmpty && category is null && found is null ? null : FindWithout(attribute).CountValues(attribute);
+        var counts = IsUnfiltered && category is null && found is null ? null : FindWithout(attribute).CountValues(attribute);
         var chosen = filter.Attributes.Chosen.GetValues(attribute.Name).ToLookup(text => attribute.Find(Category.GetKey(text))?.Number);
         List<int> numbers = [.. chosen.Select(group => group.Key).OfType<int>()];
         List<ValueCount> values = [];
@@ -74,6 +79,12 @@ internal sealed class FilteredList(
     {
         var categoryKey = category is null ? null : Category.GetKey(category);
         var products = ProductSet.From(Index, block => FindCandidates(block, categoryKey));
+        if (Since is { } day)
+        {
+            var count = catalogue.CountPublishedSince(ShopCalendar.For(shop).GetStart(day));
+            products = products.Intersect(ProductSet.From(Index, catalogue.Select(Sorting.Published).From(0).Take(count)));
+        }
+
         return found is null ? products : products.Intersect(ProductSet.From(Index, found.SelectMany(matches => matches.Ascending())));
     }
 

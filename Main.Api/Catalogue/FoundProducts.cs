@@ -26,12 +26,15 @@ internal sealed record FoundProducts(FilteredList List, List<Selection> Exact, S
     {
         if (query.Search.Length == 0)
         {
-            var whole = new FilteredList(state.Snapshot, shop, query.Filter, query.Category);
+            var whole = new FilteredList(state.Snapshot, shop, query.Filter, query.Category) { Since = query.Since };
             return new FoundProducts(whole, [whole.Select(order)], Similar: null);
         }
 
         var (exact, similar) = Search(state, query, isRanked: order == BestFirst);
-        var list = new FilteredList(state.Snapshot, shop, query.Filter, query.Category, similar is null ? exact : [.. exact, similar]);
+        var list = new FilteredList(state.Snapshot, shop, query.Filter, query.Category, similar is null ? exact : [.. exact, similar])
+        {
+            Since = query.Since,
+        };
         return new FoundProducts(
             list,
             exact.ConvertAll(matches => list.Select(order, matches)),

@@ -1,10 +1,12 @@
+using Main.Api.Catalogue;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Main.Api.Likes;
 
 /// <param name="Stamp">The value of the cookie that confirms the cached hearts; null if the browser is no visitor.</param>
-/// <param name="Count">The number of those products that are in the shop.</param>
-internal sealed record CachedHearts(string? Stamp, IReadOnlyCollection<int> Products, int Count);
+/// <param name="Products">The liked products that are in the shop.</param>
+/// <param name="Catalogue">The fingerprint of the shop's products, which each page has too.</param>
+internal sealed record CachedHearts(string? Stamp, IReadOnlyCollection<int> Products, string Catalogue);
 
 /// <summary>Provides the hearts that a browser adds to the shared pages.</summary>
 internal static class HeartEndpoints
@@ -15,17 +17,16 @@ internal static class HeartEndpoints
         app.MapGetAndHead("/hearts.css", GetStylesAsync).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<CachedHearts>> GetCopyAsync(HttpContext context, Hearts hearts)
+    private static async Task<Ok<CachedHearts>> GetCopyAsync(HttpContext context, Hearts hearts, CatalogueReader catalogue)
     {
+        // If a product is hidden between both reads, the older fingerprint makes the browser ask again.
+        var fingerprint = await catalogue.GetFingerprintAsync(context.RequestAborted);
         var products = await ReadAsync(context, hearts);
         if (HeartCookies.MayHaveLikes(context))
-        {
-            var inShop = await hearts.ListAsync(context);
-            return TypedResults.Ok(new CachedHearts(HeartCookies.MarkCopy(context.Response), products, inShop.Count));
-        }
+            return TypedResults.Ok(new CachedHearts(HeartCookies.MarkCopy(context.Response), products, fingerprint));
 
         HeartCookies.DiscardCopy(context);
-        return TypedResults.Ok(new CachedHearts(null, products, 0));
+        return TypedResults.Ok(new CachedHearts(null, products, fingerprint));
     }
 
     /// <summary>For a visitor who has turned off JavaScript: fills the hearts of this shared page, and makes the server render the next ones.</summary>
@@ -38,10 +39,10 @@ internal static class HeartEndpoints
         return TypedResults.Text(string.Join('\n', rules), "text/css");
     }
 
-    private static Task<HashSet<int>> ReadAsync(HttpContext context, Hearts hearts)
+    private static Task<List<int>> ReadAsync(HttpContext context, Hearts hearts)
     {
         // Another origin could otherwise load the styles and find out which products they match.
         context.Response.Headers["Cross-Origin-Resource-Policy"] = "same-origin";
-        return hearts.FindAllAsync(context);
+        return hearts.ListAsync(context);
     }
 }

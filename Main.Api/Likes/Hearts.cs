@@ -11,9 +11,6 @@ internal sealed class Hearts(VisitorCookie cookie, CatalogueReader catalogue, He
     internal async Task<HashSet<int>> FindAsync(HttpContext context, IEnumerable<int> products) =>
         [.. (await ReadAsync(context)).Intersect(products)];
 
-    /// <summary>Returns all products that the visitor likes, including hidden ones, which can return to the shop.</summary>
-    internal async Task<HashSet<int>> FindAllAsync(HttpContext context) => [.. await ReadAsync(context)];
-
     /// <summary>Returns all products in the shop that the visitor likes, the latest like first.</summary>
     internal async Task<List<int>> ListAsync(HttpContext context) =>
         await catalogue.FindInShopAsync((await ReadAsync(context)).Distinct(), context.RequestAborted);

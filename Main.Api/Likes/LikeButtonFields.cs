@@ -15,6 +15,9 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
     /// <summary>The <see cref="ProductFilter.Text"/> of the list that contains the button.</summary>
     internal string? Filter { get; private init; }
 
+    /// <summary>The first day of the list of new products that contains the button.</summary>
+    internal DateOnly? Since { get; private init; }
+
     /// <summary>The other product on whose page the button is.</summary>
     internal int? Beside { get; private init; }
 
@@ -46,6 +49,7 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
         {
             Products = Read("products"),
             Filter = Read("filter"),
+            Since = Arrivals.Parse(Read(Arrivals.Argument)),
             Beside = int.TryParse(Read("beside"), NumberStyles.None, CultureInfo.InvariantCulture, out var beside) ? beside : null,
             ChecksCookie = IsTrue("check"),
         };
@@ -61,8 +65,11 @@ internal sealed record LikeButtonFields(string? Q, string? Category, string? Sor
             return Beside is { } other ? $"/products/{other}#p{product}" : $"/products/{product}";
 
         var list = Mine
-            ? CatalogueQuery.MyLikes(Products, Sort, Page)
-            : CatalogueQuery.From(Q, Category, Sort, Page, ProductFilter.Parse(Filter));
+            ? CatalogueQuery.MyLikes(SharedList.Parse(Products), Sort, Page)
+            : CatalogueQuery.From(Q, Category, Sort, Page, ProductFilter.Parse(Filter)) with
+            {
+                Since = Since,
+            };
         return list.GetUrl(product);
     }
 }

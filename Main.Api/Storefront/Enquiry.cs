@@ -1,89 +1,70 @@
 using Main.Api.Catalogue;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Text.Links;
 
 namespace Main.Api.Storefront;
 
-/// <summary>A link with which a visitor writes to the shop or calls it. The page also shows its address, because not every device opens it.</summary>
-/// <param name="Link">A mailto or tel address.</param>
-internal sealed record Enquiry(string Link)
+/// <summary>A link with which a visitor writes to the shop or calls it. Titles repeat, so a message has the address of each product.</summary>
+/// <param name="Page">The absolute address of the product or the list. The visitor pastes it if the link can't carry a text.</param>
+internal sealed record Enquiry(Contact Contact, string Link, string Page)
 {
-    private const string MailScheme = "mailto:";
-
     /// <summary>Some mail programs ignore a longer link.</summary>
     private const int MaxLinkLength = 1900;
 
-    internal bool IsMail => Link.StartsWith(MailScheme, StringComparison.Ordinal);
+    internal bool IsWhatsApp => Contact.Kind == ContactKind.WhatsApp;
 
-    private string Target => Link.Split('?')[0];
-
-    /// <summary>Returns the email address, or the phone number as the shop's country writes it.</summary>
-    internal string GetAddress(ShopIdentity shop)
+    /// <summary>Returns the ways to ask about a product, beginning with that of its button. Empty if that opens a web page, or is missing.</summary>
+    internal static List<Enquiry> ForProduct(Item item, ShopIdentity shop, HttpRequest request)
     {
-        var address = Uri.UnescapeDataString(Target[(Target.IndexOf(':') + 1)..]);
-        return IsMail ? address : PhoneLinks.Format(address, shop.Country);
+        var own = Contact.From(shop.GetLink(item.Content with { Display = ProductDisplay.None }), shop);
+        if (own is null && !item.IsSoldOut)
+            return [];
+
+        var general = Contact.List(shop, []);
+        var title = item.Content.Title;
+        var page = AbsoluteUrl.Create(request, item.Address);
+        return Choose(own is null ? general : [own, .. general])
+            .ConvertAll(contact =>
+            {
+                var written = contact.Kind == ContactKind.Mail ? $"{contact.Subject ?? title} {contact.Text}" : contact.Text;
+                var isNamed = written?.Contains(title, StringComparison.Ordinal) == true;
+                return new Enquiry(contact, contact.GetLink(title, [isNamed ? page : CreateLine(item, request)]), page);
+            });
     }
 
-    /// <summary>Returns the way to ask about a product; null if it has none, or if its button opens a web page.</summary>
-    internal static Enquiry? ForProduct(Item item, ShopIdentity shop, HttpRequest request)
+    /// <summary>Returns the ways to ask about a list. A message has a line for each product. If they don't fit, it ends with the list's address.</summary>
+    internal static List<Enquiry> ForList(CataloguePage list, ShopIdentity shop, HttpRequest request)
     {
-        var enquiry = item.IsSoldOut ? ForSoldOut(item, shop) : From(shop.GetLink(item.Content));
-        // Titles repeat, so the subject alone doesn't tell the owner which product a mail is about.
-        return enquiry is { IsMail: true }
-            ? enquiry.WithDefault("subject", item.Content.Title).WithDefault("body", AbsoluteUrl.Create(request, item.Address))
-            : enquiry;
+        var shared = list.Share();
+        var page = AbsoluteUrl.Create(request, CatalogueQuery.From(shared).GetUrl());
+        var subject = list.Query is { IsMyLikes: true, Shared: null } ? T("My likes") : T("Enquiry");
+        var lines = list.Items.Where(item => shared.Ids.Contains(item.Id)).Select(item => CreateLine(item, request)).ToList();
+        return Choose(Contact.List(shop, list.Items.Select(item => item.Content)))
+            .ConvertAll(contact => new Enquiry(contact, Fit(contact), page));
+
+        string Fit(Contact contact)
+        {
+            if (lines.Count == shared.Ids.Count && contact.GetLink(subject, lines) is { Length: <= MaxLinkLength } complete)
+                return complete;
+
+            // The products matter more than the owner's text.
+            if (Shorten(contact, 0).Length > MaxLinkLength)
+                contact = contact with { Subject = null, Text = null };
+
+            var count = 0;
+            while (count < lines.Count && Shorten(contact, count + 1).Length <= MaxLinkLength)
+                count++;
+            return Shorten(contact, count);
+        }
+
+        string Shorten(Contact contact, int count) => contact.GetLink(subject, [.. lines.Take(count), "…", page]);
     }
 
-    /// <summary>Returns a mail that has a line for each product. If they don't fit, it ends with the address of the whole list.</summary>
-    /// <param name="listUrl">The relative address of the whole list.</param>
-    internal static Enquiry? ForList(CataloguePage list, string listUrl, ShopIdentity shop, HttpRequest request)
-    {
-        if (From(shop.FindContact(list.Items.Select(item => item.Content))) is not { } contact)
-            return null;
+    /// <summary>Returns the first contact, and the first one of each other way to write. WhatsApp and mail then stand side by side.</summary>
+    private static List<Contact> Choose(List<Contact> contacts) =>
+        contacts is [{ Kind: ContactKind.Phone } phone, ..]
+            ? [phone, .. contacts.Where(contact => contact.Kind == ContactKind.WhatsApp).Take(1)]
+            : [.. contacts.Where(contact => contact.Kind != ContactKind.Phone).DistinctBy(contact => contact.Kind)];
 
-        var subject = T("My likes");
-        var lines = list.Items.Select(item => $"{item.Content.Title}: {AbsoluteUrl.Create(request, item.Address)}").ToList();
-        var complete = contact.WithMail(subject, lines);
-        if (lines.Count == list.Total && complete.Link.Length <= MaxLinkLength)
-            return complete;
-
-        var whole = AbsoluteUrl.Create(request, listUrl);
-        while (lines.Count > 0 && contact.WithMail(subject, [.. lines, "…", whole]).Link.Length > MaxLinkLength)
-            lines.RemoveAt(lines.Count - 1);
-
-        return contact.WithMail(subject, [.. lines, "…", whole]);
-    }
-
-    /// <summary>Returns the email addresses and phone numbers of the shop, or else one of the products.</summary>
-    internal static IEnumerable<string> ListContacts(ShopIdentity shop, IEnumerable<Item> items) =>
-        shop
-            .FooterLinks.Select(link => link.Address)
-            .Prepend(shop.FindContact([]) ?? shop.FindContact(items.Select(item => item.Content)))
-            .Append(shop.DefaultLink)
-            .Select(link => From(link)?.GetAddress(shop))
-            .OfType<string>()
-            .Where(address => address.Length > 0)
-            .Distinct();
-
-    private static Enquiry? From(string? link) => ProductDetails.IsContactLink(link) ? new Enquiry(link!) : null;
-
-    private static Enquiry? ForSoldOut(Item item, ShopIdentity shop) =>
-        From(shop.GetLink(item.Content with { Display = ProductDisplay.None })) ?? From(shop.FindContact([]))?.WithMail(item.Content.Title);
-
-    /// <summary>Adds a field of the mail, unless the owner's link has it.</summary>
-    private Enquiry WithDefault(string name, string value)
-    {
-        // A number sign in a typed subject would end the link before the body.
-        var query = Link[Target.Length..].TrimStart('?').Replace("#", "%23", StringComparison.Ordinal);
-        var fields = query.Split('&', StringSplitOptions.RemoveEmptyEntries);
-        return fields.Any(field => field.StartsWith(name + "=", StringComparison.OrdinalIgnoreCase))
-            ? this
-            : new Enquiry($"{Target}?{string.Join('&', fields.Append($"{name}={Uri.EscapeDataString(value)}"))}");
-    }
-
-    private Enquiry WithMail(string subject, List<string>? lines = null)
-    {
-        var body = lines is null ? "" : "&body=" + Uri.EscapeDataString(string.Join("\r\n", lines));
-        return IsMail ? new Enquiry($"{Target}?subject={Uri.EscapeDataString(subject)}{body}") : this;
-    }
+    private static string CreateLine(Item item, HttpRequest request) =>
+        $"{item.Content.Title.ReplaceLineEndings(" ")}: {AbsoluteUrl.Create(request, item.Address)}";
 }

@@ -32,10 +32,15 @@ internal sealed record FilterChoice(string Text, ProductFilter Without)
         return choices;
     }
 
-    /// <summary>Returns the search, the category and the choices of a list in one line, for a title.</summary>
+    /// <summary>Returns the search, the first day, the category and the choices of a list in one line, for a title.</summary>
     internal static string Describe(CatalogueQuery query, IEnumerable<FilterChoice> choices) =>
         string.Join(
             " · ",
-            choices.Select(choice => choice.Text).Prepend(query.Category).Prepend(query.Search).Where(part => part is not (null or ""))
+            choices
+                .Select(choice => choice.Text)
+                .Prepend(query.Category)
+                .Prepend(query.Since is { } day ? Arrivals.Describe(day) : null)
+                .Prepend(query.Search)
+                .Where(part => part is not (null or ""))
         );
 }

@@ -12,17 +12,29 @@ internal sealed class IndexModel(
     Hearts hearts,
     RenamedCategories renamed,
     CurrentShop shop,
-    RequestVersion version
+    RequestVersion version,
+    TimeProvider time
 ) : ListPage
 {
     /// <summary>Null if there is nothing to narrow.</summary>
     internal FilterForm? Form { get; private set; }
 
-    /// <summary>The category that limits a search. The heading names only the words.</summary>
-    internal string? SearchedCategory => Catalogue.Query is { Search.Length: > 0 } query ? query.Category : null;
+    /// <summary>The first day of the menu's entry "New"; null if the menu has none.</summary>
+    internal DateOnly? NewSince { get; private set; }
 
-    /// <summary>Whether a category or a filter limits the list.</summary>
-    internal bool IsNarrowed => Catalogue.Query is not { Category: null, Filter.IsEmpty: true };
+    internal bool HasInvalidDay { get; private set; }
+
+    /// <summary>The category that limits a search or the new products. The heading doesn't name it then.</summary>
+    internal string? ChosenCategory => Catalogue.Query is { Search.Length: > 0 } or { Since: not null } ? Catalogue.Query.Category : null;
+
+    /// <summary>The day that limits a search.</summary>
+    internal DateOnly? ChosenDay => Catalogue.Query is { Search.Length: > 0 } query ? query.Since : null;
+
+    /// <summary>Whether this is the list of new products, which visitors can ask about.</summary>
+    internal bool IsArrivals => Catalogue.Query is { Search.Length: 0, Since: not null };
+
+    /// <summary>Whether a category, a day or a filter limits the list.</summary>
+    internal bool IsNarrowed => Catalogue.Query is not { Category: null, Since: null, Filter.IsEmpty: true };
 
     internal bool IsFound => Catalogue.Items.Count > Catalogue.Similar;
 
@@ -35,6 +47,7 @@ internal sealed class IndexModel(
         string? category,
         string? sort,
         string? expand,
+        string? since,
         [FromQuery(Name = "page")] int page = 1,
         CancellationToken cancellationToken = default
     )
@@ -43,12 +56,16 @@ internal sealed class IndexModel(
             return StatusCode(StatusCodes.Status414UriTooLong);
 
         var state = await catalogue.GetWithIndexesAsync(HttpContext);
-        var filter = ProductFilter.Parse(Request.Query, Currencies.GetDecimals((await shop.GetAsync(version)).Identity.Currency));
+        var identity = (await shop.GetAsync(version)).Identity;
+        var filter = ProductFilter.Parse(Request.Query, Currencies.GetDecimals(identity.Currency));
+        var query = CatalogueQuery.From(q, category, sort, page, filter) with { Since = Arrivals.Parse(since) };
         Snapshot = state.Snapshot;
         if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
-            return this.RedirectWithCampaign(CatalogueQuery.From(q, newName, sort, page, filter).GetUrl());
+            return this.RedirectWithCampaign((query with { Category = newName }).GetUrl());
 
-        Catalogue = await pager.FindAsync(state, CatalogueQuery.From(q, category, sort, page, filter), cancellationToken);
+        Catalogue = await pager.FindAsync(state, query, cancellationToken);
+        NewSince = query.Since ?? Arrivals.FindRecent(Snapshot, identity, time);
+        HasInvalidDay = since is not null && query.Since is null;
         Form = FilterForm.Create(Catalogue, Snapshot, expand);
         Liked = await hearts.FindAsync(HttpContext, Catalogue.Items.Select(item => item.Id));
         Message = LikeMessage.Take(this);

@@ -24,11 +24,23 @@ internal abstract class ListPage : PageModel
     /// <summary>What the visitor has chosen in the filter.</summary>
     internal List<FilterChoice> Choices => field ??= FilterChoice.List(Catalogue.Query.Filter, Snapshot.Attributes, ViewData.Shop());
 
+    internal string PrintText => Snapshot.HasPrices ? T("Print price list") : T("Print list");
+
+    /// <summary>The address that prints all pages. The page for printing is the same for all visitors, so it gets their likes as a list.</summary>
+    internal string PrintUrl
+    {
+        get
+        {
+            var list = Catalogue.Query is { IsMyLikes: true, Shared: null } ? CatalogueQuery.From(Catalogue.Share()) : Catalogue.Query;
+            return (list with { IsPriceList = true, Page = 1 }).GetUrl() + "#print";
+        }
+    }
+
     internal List<OrderLink> ListOrders()
     {
         var query = Catalogue.Query;
         List<(Sorting Sort, string Text)> orders = [(CatalogueQuery.DefaultSort, NameDefaultOrder())];
-        if (query.IsMyLikes || query.Search.Length > 0 || Snapshot.HasFeatured)
+        if (query.IsMyLikes || query.Search.Length > 0 || (Snapshot.HasFeatured && query.Since is null))
             orders.Add((Sorting.Newest, T("Newest")));
         orders.Add((Sorting.MostLiked, T("Most liked")));
         if (Snapshot.HasPrices || query.Sort is Sorting.LowestPrice or Sorting.HighestPrice)
@@ -46,9 +58,9 @@ internal abstract class ListPage : PageModel
     private string NameDefaultOrder()
     {
         if (Catalogue.Query.IsMyLikes)
-            return T("Last liked");
+            return Catalogue.Query.Shared is null ? T("Last liked") : T("As selected");
         if (Catalogue.Query.Search.Length > 0)
             return T("Best match");
-        return Snapshot.HasFeatured ? T("Featured") : T("Newest");
+        return Snapshot.HasFeatured && Catalogue.Query.Since is null ? T("Featured") : T("Newest");
     }
 }

@@ -21,14 +21,14 @@ internal sealed record PageHead(string? Title, string? Address = null, string? P
     internal static PageHead From(Item item, ShopIdentity shop) =>
         new(item.Content.Title, item.Address, FindPreview([item]))
         {
-            Description = Summarize(item.Details.Description ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
+            Description = Summarize(DescriptionText.ToPlain(item.Details.Description) ?? T("{0} at {1}.", item.Content.Title, shop.Name)),
         };
 
     internal static PageHead From(CataloguePage list, List<FilterChoice> choices, ShopIdentity shop)
     {
         // All orders have the same products, so search engines need only one.
         var query = list.Query with { Sort = CatalogueQuery.DefaultSort };
-        if (query.Search.Length > 0 || !query.Filter.IsEmpty)
+        if (query.Search.Length > 0 || !query.Filter.IsEmpty || query.Since is not null)
             return new PageHead(FilterChoice.Describe(query, choices), Picture: FindPreview(list.Items)) { SharedAddress = query.GetUrl() };
 
         var page = query.Page > 1 ? T("Page {0}", query.Page) : null;

@@ -8,7 +8,7 @@ namespace Main.Api.Storefront;
 [SharedList]
 internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager pager) : ListPage
 {
-    /// <summary>The search, the category and the filter; null for the whole shop.</summary>
+    /// <summary>The search, the first day, the category and the filter; null for the whole shop and for a shared list.</summary>
     internal string? Selection => FilterChoice.Describe(Catalogue.Query, Choices) is { Length: > 0 } text ? text : null;
 
     // Bind from the query string explicitly, because Razor Pages use a route value named page.
@@ -16,6 +16,7 @@ internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager p
         string? q,
         string? category,
         string? sort,
+        string? since,
         [FromQuery(Name = "page")] int page = 1,
         CancellationToken cancellationToken = default
     )
@@ -25,14 +26,15 @@ internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager p
 
         var state = await catalogue.GetWithIndexesAsync(HttpContext);
         Snapshot = state.Snapshot;
-        Catalogue = await pager.FindAsync(
-            state,
-            CatalogueQuery.From(q, category, sort, page, ProductFilter.Parse(Request.Query)) with
-            {
-                IsPriceList = true,
-            },
-            cancellationToken
-        );
+        if (SharedList.From(Request.Query) is { } shared)
+        {
+            var selected = CatalogueQuery.MyLikes(shared, sort, page) with { IsPriceList = true };
+            Catalogue = await pager.ListAsync(Snapshot, [.. Snapshot.Find(shared.Ids)], selected, cancellationToken);
+            return Page();
+        }
+
+        var query = CatalogueQuery.From(q, category, sort, page, ProductFilter.Parse(Request.Query));
+        Catalogue = await pager.FindAsync(state, query with { Since = Arrivals.Parse(since), IsPriceList = true }, cancellationToken);
         return Page();
     }
 }

@@ -13,7 +13,7 @@ namespace Main.Api.StorefrontApi;
 /// <param name="Tagline">The heading of the home page.</param>
 /// <param name="HidesName">Whether the header shows only the logo, because the logo contains the name.</param>
 /// <param name="Accent">The color of buttons and links, as #rrggbb.</param>
-/// <param name="Contact">The mailto or tel address for a question about several products.</param>
+/// <param name="Contact">The mailto, WhatsApp or tel address for a question about several products.</param>
 /// <param name="OpeningText">The sentences with which the home page begins.</param>
 /// <param name="TileShape">The shape of the pictures in lists: square, portrait, landscape, or whole for uncropped ones.</param>
 /// <param name="SinglePieces">Whether each product is a single piece. The shop then says "Sold", and shows no counts of likes.</param>
@@ -59,7 +59,7 @@ internal sealed record ShopResponse(
             shop.HidesName,
             shop.Accent,
             [.. shop.FooterLinks.Select(link => new LinkResponse(link.Address, link.Text))],
-            shop.FindContact([]),
+            Storefront.Contact.List(shop, []).FirstOrDefault()?.Target,
             ShopPictureResponse.From(shop.OpeningPicture),
             shop.OpeningText,
             shop.GetShape(),

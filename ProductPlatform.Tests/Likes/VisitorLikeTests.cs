@@ -65,6 +65,7 @@ public sealed class VisitorLikeTests(MainApiFixture main) : IClassFixture<MainAp
     [Theory]
     [InlineData("alone=true", "/products/{id}")]
     [InlineData("mine=True&page=2", "/likes?page=2#p{id}")]
+    [InlineData("since=2027-01-01&page=2", "/?since=2027-01-01&page=2#p{id}")]
     [InlineData("mine=true&products=3-x-1&sort=price", "/likes?products=3-1&sort=price#p{id}")]
     [InlineData("q=a%26b&category=K%C3%BCche&sort=-price&page=3", "/?q=a%26b&category=K%C3%BCche&sort=-price&page=3#p{id}")]
     [InlineData("sort=unknown&page=x&alone=maybe", "/#p{id}")]

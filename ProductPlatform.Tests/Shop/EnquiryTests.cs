@@ -26,17 +26,24 @@ public sealed class EnquiryTests : IAsyncLifetime
     )]
     [InlineData(
         "mailto:kai@ton.example?subject=Nr.#4",
-        "mailto:kai@ton.example?subject=Nr.%234&" + Body,
+        "mailto:kai@ton.example?subject=Nr.%234&body=Mug%20%26%20jug%3A%20{page}",
         "Ask about this",
         "kai@ton.example"
     )]
     [InlineData(
         "mailto:kai@ton.example?Body=Hallo",
-        "mailto:kai@ton.example?Body=Hallo&subject=Mug%20%26%20jug",
+        "mailto:kai@ton.example?subject=Mug%20%26%20jug&body=Hallo%0D%0A{page}",
         "Ask about this",
         "kai@ton.example"
     )]
     [InlineData("tel:+442079460000", "tel:+442079460000", "Ask about this", "+44 20 7946 0000")]
+    [InlineData(
+        "https://wa.me/32470123456?text=About {title}",
+        "https://wa.me/32470123456?text=About%20Mug%20%26%20jug%0A{page}",
+        "Ask on WhatsApp",
+        "+32 470 12 34 56"
+    )]
+    [InlineData("https://chat.whatsapp.com/Abc", "https://chat.whatsapp.com/Abc", "Open WhatsApp", null)]
     [InlineData("https://shop.example/", "https://shop.example/", "Buy", null)]
     public async Task A_button_for_a_mail_or_a_call_also_shows_its_address(string defaultLink, string link, string text, string? address)
     {
@@ -54,6 +61,8 @@ public sealed class EnquiryTests : IAsyncLifetime
     [Theory]
     [InlineData("mailto:own@example.org", "mailto:shop@example.org", null, "mailto:own@example.org?subject=Mug&" + Body)]
     [InlineData("https://shop.example/mug", "mailto:shop@example.org?subject={title}", null, "mailto:shop@example.org?subject=Mug&" + Body)]
+    [InlineData(null, "https://wa.me/32470123456", null, "https://wa.me/32470123456?text=Mug%3A%20{page}")]
+    [InlineData(null, null, "https://wa.me/32470123456?text=Newsletter", "https://wa.me/32470123456?text=Mug%3A%20{page}")]
     [InlineData(null, "https://shop.example/", "tel:+442079460000", "tel:+442079460000")]
     [InlineData("https://shop.example/mug", null, "https://social.example/", null)]
     public async Task A_sold_out_product_keeps_a_quiet_way_to_ask(string? own, string? defaultLink, string? footerLink, string? expected)
@@ -72,6 +81,60 @@ public sealed class EnquiryTests : IAsyncLifetime
 
         Assert.Null(page.QuerySelector(".buy"));
         Assert.Equal(InsertPage(expected), page.QuerySelector(".ask")?.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task WhatsApp_stands_beside_the_mail_and_a_short_link_comes_with_the_address_to_paste()
+    {
+        const string chat = "https://wa.me/message/4XK2ABCDE7PQ1";
+        await _main.SetIdentityAsync(
+            ShopIdentity.Default with
+            {
+                DefaultLink = "mailto:kai@ton.example",
+                FooterLinks = [new("Chat", chat)],
+            }
+        );
+        await _main.AddProductAsync("Mug", display: new() { Reserved = true }, id: 7);
+
+        foreach (var path in (string[])["products/7", "likes?products=7"])
+        {
+            var page = await ReadAsync(path);
+
+            var links = page.QuerySelectorAll("a[data-enquiry]");
+            Assert.StartsWith("mailto:kai@ton.example?", links[0].GetAttribute("href"), StringComparison.Ordinal);
+            Assert.Equal((chat, "Ask on WhatsApp"), (links[1].GetAttribute("href"), links[1].TextContent));
+            Assert.Equal(
+                ["kai@ton.example", _main.Http.BaseAddress + path],
+                page.QuerySelectorAll(".contact bdi").Select(text => text.TextContent)
+            );
+        }
+    }
+
+    [Theory]
+    [InlineData("mailto:kai@ton.example?body=Hello:", "Hello:")]
+    [InlineData("https://wa.me/32470123456?text=Hello:", "Hello:")]
+    [InlineData("https://wa.me/32470123456?text=About {title}", null)]
+    public async Task The_receiver_of_a_selection_asks_about_and_prints_what_is_still_shown(string defaultLink, string? greeting)
+    {
+        await _main.SetIdentityAsync(ShopIdentity.Default with { DefaultLink = defaultLink });
+        await _main.AddProductAsync("Mug", details: new() { Price = 5 }, id: 1);
+        await _main.AddProductAsync("Hidden", deletedAt: DateTime.UtcNow, id: 2);
+        await _main.AddProductAsync("Jug", id: 3);
+        await _main.AddProductAsync("Not selected", id: 4);
+
+        var page = await ReadAsync("/likes?products=1-2-3.");
+        var printed = await ReadAsync(page.QuerySelector(".print")!.GetAttribute("href")!);
+
+        var message = Uri.UnescapeDataString(page.QuerySelector("a[data-enquiry]")!.GetAttribute("href")!.Split('=')[^1]);
+        string?[] lines = [greeting, $"Mug: {_main.Http.BaseAddress}products/1", $"Jug: {_main.Http.BaseAddress}products/3"];
+        Assert.Equal(lines.OfType<string>(), message.Split(["\r\n", "\n"], StringSplitOptions.None));
+        Assert.Equal("Selected for you", page.QuerySelector("h1")!.TextContent);
+        Assert.All([page, printed], list =>
+        {
+            Assert.Equal(["Mug", "Jug"], list.QuerySelectorAll(".products h2").Select(title => title.TextContent));
+            Assert.Equal("1 product of this list is no longer shown.", list.QuerySelector(".notice")?.TextContent);
+        });
+        Assert.Equal("Nothing found", (await ReadAsync("/likes?products=")).QuerySelector(".empty h2")!.TextContent);
     }
 
     [Fact]

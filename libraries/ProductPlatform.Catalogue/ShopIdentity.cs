@@ -110,21 +110,6 @@ public sealed record ShopIdentity(string Name, string Currency)
     /// <summary>Returns the address of a product's button, or null if it has no button.</summary>
     public string? GetLink(ProductContent product) => product.Display.SoldOut ? null : product.Details.Link ?? FillDefaultLink(product);
 
-    /// <summary>Returns a mailto or tel link for a question about these products, or null. Links of the whole shop come first.</summary>
-    public string? FindContact(IEnumerable<ProductContent> products)
-    {
-        IEnumerable<string?> links =
-        [
-            DefaultLink,
-            .. FooterLinks.Select(link => link.Address),
-            .. products.Select(product => product.Details.Link),
-        ];
-        return links
-            .Where(ProductDetails.IsContactLink)
-            .OrderBy(link => link!.StartsWith("tel:", StringComparison.Ordinal))
-            .FirstOrDefault();
-    }
-
     public static bool IsColor(string text) => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit);
 
     /// <summary>Whether a text has the form of an ISO 4217 code.</summary>

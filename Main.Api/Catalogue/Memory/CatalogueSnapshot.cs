@@ -27,6 +27,9 @@ internal sealed class CatalogueSnapshot
     /// <summary>The memory for <see cref="Listing.Content"/>.</summary>
     internal long ContentBytes { get; private init; }
 
+    /// <summary>Changes when a product enters or leaves the shop, and is equal in all replicas.</summary>
+    internal long Fingerprint { get; private init; }
+
     internal CategoryDirectory Categories { get; private init; } = CategoryDirectory.Empty;
 
     internal ShopAttributes Attributes { get; private init; } = ShopAttributes.Empty;
@@ -81,6 +84,11 @@ internal sealed class CatalogueSnapshot
             : new Selection(list.Sort(sort, id => Find(id)!.Value), products.Contains, products.Count);
     }
 
+    /// <summary>Counts the products that the shop first showed at a UTC time or later. They begin the order <see cref="Sorting.Published"/>.</summary>
+    internal int CountPublishedSince(DateTime start) =>
+        All.Sort(Sorting.Published, id => Find(id)!.Value)
+            .CountUpTo(Rank.From(new Listing { Id = 0, PublishedAt = start }, Sorting.Published));
+
     internal FilterBlocks GetFilterBlocks() => Filters.GetBlocks(number => new FilterBlock(FindInBlock(number), Attributes));
 
     internal static Selection Sort(IEnumerable<Listing> products, Sorting sort) =>
@@ -112,11 +120,15 @@ internal sealed class CatalogueSnapshot
             AvailableCount = AvailableCount + (int)SumChange(product => product.IsAvailable ? 1 : 0),
             PricedCount = PricedCount + (int)SumChange(product => product.Price is null ? 0 : 1),
             FeaturedCount = FeaturedCount + (int)SumChange(product => product.Featured is null ? 0 : 1),
+            Fingerprint = Fingerprint + SumChange(product => Scatter(product.Id)),
             ContentBytes = ContentBytes + SumChange(product => PackedContent.GetSize(product.Content)),
         };
 
         long SumChange(Func<Listing, long> value) => stored.Sum(value) - old.Sum(value);
     }
+
+    /// <summary>A plain sum of IDs would stay the same if 2 and 3 replaced 5. <see cref="HashCode"/> differs between processes.</summary>
+    private static uint Scatter(int id) => unchecked((uint)(((ulong)id * (ulong)id * 0x9E3779B97F4A7C15) >> 32));
 
     private SortedProducts FindList(string? category) =>
         category is null ? All : ByCategory.GetValueOrDefault(Category.GetKey(category), NoProducts);

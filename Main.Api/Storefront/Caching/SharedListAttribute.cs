@@ -9,7 +9,7 @@ namespace Main.Api.Storefront.Caching;
 internal sealed class SharedListAttribute : SharedResponseAttribute
 {
     public SharedListAttribute()
-        : base("q", "category", "sort", "page", "expand") => TakesFilter = true;
+        : base("q", "category", "sort", "page", "expand", Arrivals.Argument, SharedList.Argument) => TakesFilter = true;
 
     /// <summary>The page reads only the first value. A value that it refuses stays as it is, so it never finds a stored response.</summary>
     private protected override StringValues Parse(string name, StringValues values) =>
@@ -17,6 +17,7 @@ internal sealed class SharedListAttribute : SharedResponseAttribute
         {
             ("q", { Length: <= SearchText.MaxLength } text) => Omit(text.Trim(), ""),
             ("category", var text) => Omit(text, ""),
+            (Arrivals.Argument, var text) when Arrivals.Parse(text) is { } day => Arrivals.Format(day),
             ("sort", var key) => ProductOrder.Parse(key) is null ? null : Omit(key, CatalogueQuery.DefaultSort.ToKey()),
             ("page", var text) when int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var page) => Omit(
                 Math.Max(1, page).ToString(CultureInfo.InvariantCulture),

@@ -4,9 +4,11 @@
 /** @typedef {{ liked: boolean, likes: number }} State */
 /** @typedef {{ kind: string, text: string, state?: State }} Answer The state is missing if the request failed. */
 /** @typedef {{ address: string, state: State, total: number }} Change A like or its removal, and the visitor's number of likes after it. */
+/** @typedef {{ address: string, liked: boolean, until: number }} Sent A like or its removal that has no answer yet. */
 /**
- * The liked products, valid while a cookie has the stamp. The count omits hidden products. The change is for the other tabs.
- * @typedef {{ stamp: string | null, products: number[], count?: number, at?: number, change?: Change }} Copy
+ * The liked products in the shop, valid while a cookie has the stamp and pages have the catalogue's fingerprint. The change is for the
+ * other tabs.
+ * @typedef {{ stamp: string | null, products: number[], catalogue?: string, at?: number, change?: Change, sent?: Sent }} Copy
  */
 
 /** After a like, the visitor gets pages of their own for this time, until the counts of the shared pages include it. */
@@ -14,6 +16,7 @@ const sharedPageMilliseconds = 3000;
 /** Likes can change without this browser's knowledge, for example in a restore, so the copy expires. */
 const maxCopyMilliseconds = 30 * 60_000;
 const timeoutMilliseconds = 20_000;
+const pollMilliseconds = 400;
 const { lang, dataset } = document.documentElement;
 
 /** @type {Record<string, string>} */
@@ -57,7 +60,7 @@ let lastRequest = Promise.resolve();
  * @param {() => Promise<void>} request
  */
 function enqueue(request) {
-  lastRequest = lastRequest.then(() => navigator.locks?.request('hearts', request).catch(request) ?? request());
+  lastRequest = lastRequest.then(() => navigator.locks?.request('hearts', () => request()).catch(() => request()) ?? request());
 }
 
 /**
@@ -103,20 +106,35 @@ function storeCopy(copy) {
   }
 }
 
-/** @param {Copy} copy */
-function showCopy({ products, count = products.length }) {
-  const addresses = new Set(products.map(id => `/products/${id}`));
-  for (const heart of hearts) heart.fill(addresses.has(heart.address));
-  showTotal(count);
+/** @param {number | string} id */
+const getAddress = id => `/products/${id}`;
+
+/** On My likes, the products of all its pages. */
+const ownList = document.querySelector('[data-own-list]')?.getAttribute('data-own-list')?.split(' ').filter(Boolean).map(getAddress);
+
+/** @type {(address: string, liked: boolean) => void} Reloads My likes after a change for which this page has no heart. */
+function followOnList(address, liked) {
+  if (ownList?.includes(address) === !liked && !hearts.some(heart => heart.address === address)) location.reload();
 }
 
-async function renewCopy() {
+/** @param {Copy} copy */
+function showCopy({ products }) {
+  const addresses = new Set(products.map(getAddress));
+  for (const heart of hearts) heart.fill(addresses.has(heart.address));
+  showTotal(addresses.size);
+  if (ownList) for (const address of new Set([...ownList, ...addresses])) followOnList(address, addresses.has(address));
+}
+
+/** @param {Sent} [sent] The request of the previous page. Until the server has it, this page keeps asking. */
+async function renewCopy(sent) {
   try {
     const response = await fetch('/hearts', { signal: AbortSignal.timeout?.(timeoutMilliseconds) });
     if (!response.ok) return;
     /** @type {Copy} */
     const copy = await response.json();
-    storeCopy(copy.stamp ? { ...copy, at: Date.now() } : null);
+    const isAwaited = sent && Date.now() < sent.until && copy.products.map(getAddress).includes(sent.address) !== sent.liked;
+    if (isAwaited) setTimeout(() => enqueue(() => renewCopy(sent)), pollMilliseconds);
+    else storeCopy(copy.stamp ? { ...copy, at: Date.now() } : null);
     if (copy.stamp) showCopy(copy);
   } catch {
     // The next page tries again.
@@ -137,14 +155,17 @@ function renewCopyLater() {
 function addHearts(areIncluded) {
   const copy = readCopy();
   const isCurrent = copy?.stamp && document.cookie.includes(copy.stamp);
-  if (areIncluded) {
-    if (!isCurrent) renewCopyLater();
+  if (copy?.sent) {
+    enqueue(() => renewCopy(copy.sent));
   } else if (isCurrent) {
-    showCopy(copy);
-    if (Date.now() - (copy.at ?? 0) > maxCopyMilliseconds) enqueue(renewCopy);
+    if (!areIncluded) showCopy(copy);
+    const isOld = Date.now() - (copy.at ?? 0) > maxCopyMilliseconds;
+    if (isOld || copy.catalogue !== dataset.catalogue || copy.products.length !== getTotal()) enqueue(renewCopy);
+  } else if (areIncluded) {
+    renewCopyLater();
   } else if (copy || document.cookie.includes('hearts-shop')) {
     enqueue(renewCopy);
-    // A like of the previous page can still be on its way.
+    // Without a storage, the page can't know whether a like of the previous one is still on its way.
     renewCopyLater();
   }
 }
@@ -187,7 +208,7 @@ function connect(form) {
 
     const isLike = wanted;
     // The copy is outdated even if the answer gets lost.
-    storeCopy({ stamp: null, products: [] });
+    storeCopy({ stamp: null, products: [], sent: { address, liked: isLike, until: Date.now() + timeoutMilliseconds } });
     const { kind, text, state } = await post(`${address}/${isLike ? 'like' : 'unlike'}`);
     renewCopyLater();
     // The server answers a removal with this kind only if the request had no cookie.
@@ -231,7 +252,9 @@ function connect(form) {
 }
 
 const hearts = [...document.forms].filter(form => form.dataset.like).map(connect);
-addHearts(dataset.hearts === 'included');
+const [arrival] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+// After Back, the browser can show a page from its cache without asking the server.
+addHearts((dataset.hearts === 'included' || ownList !== undefined) && arrival?.type !== 'back_forward');
 addEventListener('pageshow', event => {
   isRestored = event.persisted;
   if (isRestored) addHearts(false);
@@ -241,8 +264,10 @@ addEventListener('pageshow', event => {
 addEventListener('storage', event => {
   /** @type {Copy | null} */
   const copy = event.key === 'hearts' ? JSON.parse(event.newValue ?? 'null') : null;
+  if (copy?.stamp) showCopy(copy);
   const change = copy?.change;
   if (!change) return;
   hearts.find(heart => heart.address === change.address)?.replace(change.state);
   showTotal(change.total);
+  followOnList(change.address, change.state.liked);
 });

@@ -4,14 +4,8 @@ const button = /** @type {HTMLElement | null} */ (document.querySelector('.share
 const message = /** @type {HTMLElement} */ (document.querySelector('.shared'));
 
 function getUrl() {
-  if (!(button instanceof HTMLAnchorElement)) return /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=canonical]')).href;
-
-  // The visitor can have removed likes since the page was loaded.
-  const removed = [...document.querySelectorAll('.products [aria-pressed=false]')].map(heart => heart.closest('li')?.id);
-  const url = new URL(button.href);
-  const ids = (url.searchParams.get('products') ?? '').split('-').filter(id => !removed.includes(`p${id}`));
-  url.searchParams.set('products', ids.join('-'));
-  return url.href;
+  if (button instanceof HTMLAnchorElement) return button.href;
+  return /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=canonical]')).href;
 }
 
 /** @param {string} url */

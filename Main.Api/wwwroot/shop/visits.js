@@ -74,11 +74,12 @@ function reportPage() {
   else report({ search, found: findData('found') === 'true' });
 }
 
-/** The page of a product asks about that product, and My likes about those that have a heart. */
+/** The page of a product asks about that product, My likes about those that have a heart, and another list about all. */
 function findAskedProducts() {
   const view = findData('view');
-  const liked = [...document.querySelectorAll('.products [aria-pressed=true]')].map(heart => heart.closest('li')?.id.slice(1));
-  return (view ? [view] : liked).map(Number);
+  const hearts = document.querySelectorAll(findData('own-list') ? '.products [aria-pressed=true]' : '.products [aria-pressed]');
+  const listed = [...hearts].map(heart => heart.closest('li')?.id.slice(1));
+  return (view ? [view] : listed).map(Number);
 }
 
 function watchClicks() {

@@ -185,7 +185,7 @@ public sealed partial class PhoneJourneyTests : IDisposable
         await Expect(visitor.Page.Locator(".opening img[srcset]")).ToBeVisibleAsync();
         await Expect(visitor.Page.Locator(".products li").First).ToBeInViewportAsync(new() { Ratio = 0.99f });
         await Expect(visitor.Page.Locator(".categories a")).ToHaveTextAsync(["Alle", "Wohnen", "Geschirr"]);
-        await Expect(visitor.Page.Locator("footer a")).ToHaveTextAsync(["Über mich", "Datenschutz"]);
+        await Expect(visitor.Page.Locator("footer a")).ToHaveTextAsync(["Über mich", "Datenschutz", "Neue Produkte (RSS)"]);
         await visitor.CheckNewPageAsync("shop-home");
 
         await visitor.Page.ClickAsync(".page-menu summary");

@@ -74,7 +74,7 @@ public sealed class StorefrontLikeTests(StorefrontFixture storefront) : IClassFi
         Assert.Empty(await friend.Page.Context.CookiesAsync());
         await friend.Button($"Like {word} dear").ClickAsync();
         await Expect(friend.Page.Locator(".count")).ToHaveTextAsync(["1 like", "2 likes"]);
-        await Expect(friend.Heading).ToHaveTextAsync("Shared list");
+        await Expect(friend.Heading).ToHaveTextAsync("Selected for you");
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public static partial class PhoneLinks
         return withPlus.Contains('+') ? FindValid(withPlus, country: null) : null;
     }
 
-    private static string? FindValid(string number, string? country) =>
+    internal static string? FindValid(string number, string? country) =>
         Parse(number, country) is { } parsed ? PhoneNumberUtil.GetInstance().Format(parsed, PhoneNumberFormat.E164) : null;
 
     /// <returns>Null unless the number is valid.</returns>

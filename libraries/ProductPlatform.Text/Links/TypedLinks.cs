@@ -75,6 +75,7 @@ public static partial class TypedLinks
             { Length: > MaxLength } => input,
             var text when WholeMailAddress.IsMatch(text) => "mailto:" + PastedText.Clean(text),
             var text when PhoneLinks.Create(text, country) is { } link => link,
+            var text when WhatsAppLink.FromAppLink(text) is { } link => link,
             // The keyboard of a phone begins with a capital letter.
             var text when text.StartsWith("mailto:", StringComparison.OrdinalIgnoreCase) => "mailto:"
                 + PastedText.Clean(text["mailto:".Length..]),

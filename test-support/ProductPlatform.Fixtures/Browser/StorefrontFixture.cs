@@ -35,6 +35,13 @@ public sealed class StorefrontFixture : IAsyncLifetime
         ProductDisplay? display = null
     ) => _main.AddProductAsync(title, image, details: details, display: display);
 
+    public Task HideAsync(int id) =>
+        _main.WithDatabaseAsync(async db =>
+        {
+            (await db.Products.FindAsync(id))!.DeletedAt = DateTime.UtcNow;
+            await db.SaveChangesAsync();
+        });
+
     public Task SetIdentityAsync(ShopIdentity identity) => _main.SetIdentityAsync(identity);
 
     /// <summary>Replaces the text pages.</summary>
