@@ -13,6 +13,7 @@ public static class CatalogueExtensions
     public static void AddCatalogueOperations(this IHostApplicationBuilder builder)
     {
         builder.Services.AddScoped<ProductOperations>();
+        builder.Services.AddScoped<PrivateOperations>();
         builder.Services.AddScoped<BulkOperations>();
         builder.Services.AddScoped<FeaturedOperations>();
         builder.Services.AddScoped<KnownProductsReader>();

@@ -26,6 +26,7 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<ProductCreator>();
         builder.Services.AddScoped<ProductBatches>();
         builder.Services.AddScoped<ProductUndo>();
+        builder.Services.AddScoped<PrivateStore>();
         builder.Services.AddScoped<ProductImporter>();
         builder.Services.AddScoped<StoredUploads>();
         builder.Services.AddScoped<ImportChoiceStore>();
@@ -44,6 +45,7 @@ public static class AdminDataExtensions
         builder.Services.AddSingleton<ProductTitles>();
         builder.Services.AddSingleton<TitlesWithoutDetails>();
         builder.Services.AddSingleton<DeletedTitles>();
+        builder.Services.AddSingleton<NotedTitles>();
         builder.Services.AddSingleton<ProductDescriptions>();
         builder.Services.AddSingleton<UsedAttributes>();
     }

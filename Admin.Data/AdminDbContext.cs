@@ -20,6 +20,7 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : C
 {
     public DbSet<Product> Products => Set<Product>();
     public DbSet<ProductRevision> ProductHistory => Set<ProductRevision>();
+    public DbSet<PrivateEntry> PrivateEntries => Set<PrivateEntry>();
     public DbSet<ProductHandle> ProductHandles => Set<ProductHandle>();
     public DbSet<LikePeriod> LikePeriods => Set<LikePeriod>();
     public DbSet<ProductVisits> ProductVisits => Set<ProductVisits>();

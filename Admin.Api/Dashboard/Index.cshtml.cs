@@ -3,6 +3,7 @@ using Admin.Api.Dashboard.Backups;
 using Admin.Api.Dashboard.Installation;
 using Admin.Api.Dashboard.Likes;
 using Admin.Api.Dashboard.Products;
+using Admin.Api.Dashboard.Products.Deals;
 using Admin.Application.Insights;
 using Admin.Data.Insights;
 using Admin.Data.Seeding;
@@ -59,6 +60,9 @@ internal sealed class IndexModel(
 
     /// <summary>Null if the broker is unavailable.</summary>
     internal IReadOnlyList<QueueState>? Queues { get; private set; }
+
+    /// <summary>Null unless the shop has single pieces. It then takes the place of today's likes.</summary>
+    internal DealOverview? Deals { get; private set; }
     internal long LikesToday { get; private set; }
     internal int ProductCount { get; private set; }
     internal IReadOnlyList<Change> Recent { get; private set; } = [];
@@ -111,9 +115,13 @@ internal sealed class IndexModel(
             return;
 
         // The figures lead to Insights, so they have its days once the shop has a time zone.
-        var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);
+        var shop = await HttpContext.ReadShopAsync();
+        var calendar = ShopCalendar.For(shop);
         var zone = calendar == ShopCalendar.Utc ? HttpContext.Zone() : calendar.Zone;
-        LikesToday = await likes.TodayAsync(zone, cancellationToken);
+        if (shop.SinglePieces)
+            Deals = await DealOverview.ReadAsync(db, shop, time, cancellationToken);
+        else
+            LikesToday = await likes.TodayAsync(zone, cancellationToken);
         ProductCount = await products.CountAsync(cancellationToken);
         Steps = await NextSteps.FindAsync(HttpContext, db, OffersSampleRemoval);
         Week = await WeekInsights.ReadAsync(db, time, cancellationToken);

@@ -95,8 +95,15 @@ public sealed class ArchiveDownloads(
         await photo.CopyToAsync(content, cancellationToken);
     }
 
-    private Task<ExportColumns> FindColumnsAsync(ShopDocument document, CancellationToken cancellationToken) =>
-        ExportColumns.FindAsync(db.Products.ListAttributesAsync(cancellationToken), document.Settings, cancellationToken);
+    private async Task<ExportColumns> FindColumnsAsync(ShopDocument document, CancellationToken cancellationToken)
+    {
+        var columns = await ExportColumns.FindAsync(
+            db.Products.ListAttributesAsync(cancellationToken),
+            document.Settings,
+            cancellationToken
+        );
+        return columns.WithPrivateValues(document.Settings, await db.CurrentNotes().AnyAsync(cancellationToken));
+    }
 
     private async Task<ShopDocument> ReadDocumentAsync(CancellationToken cancellationToken)
     {
@@ -121,10 +128,11 @@ public sealed class ArchiveDownloads(
         foreach (var ids in (await db.ListLatestPublishedFirstAsync(cancellationToken)).Chunk(ProductsPerQuery))
         {
             var products = await db.Products.AsNoTracking().Where(product => ids.Contains(product.Id)).ToListAsync(cancellationToken);
+            var notes = await db.ReadNotesAsync(ids, cancellationToken);
             foreach (var product in products.OrderBy(product => Array.IndexOf(ids, product.Id)))
             {
                 photos.UnionWith(ShopPictures.FindNames(product.Content.GetPictures()));
-                yield return product.ToSnapshot();
+                yield return product.ToSnapshot(notes.GetValueOrDefault(product.Id));
             }
         }
     }

@@ -47,6 +47,7 @@ public sealed class ArchivePlanner(AdminDbContext db, StoredPictures pictures, I
             {
                 IsHidden = product.IsHidden,
                 Handle = product.Handle,
+                Private = product.Private,
                 NewId = keepsIds ? product.Id : null,
             };
         }

@@ -10,6 +10,8 @@ namespace Admin.Application.Archives;
 /// <param name="Revision">See <see cref="RevisionField"/>.</param>
 internal sealed record ArchivedProduct(int Id, string Revision, ProductContent Content, bool IsHidden, ulong Likes)
 {
+    internal PrivateValues Private { get; init; } = PrivateValues.None;
+
     /// <summary>Names the product among those of all shops. The mark of a revision comes from the time at which the product was created.</summary>
     internal string Handle => string.Create(CultureInfo.InvariantCulture, $"productplatform:{Id}:{Revision.Split('-')[^1]}");
 }
@@ -28,11 +30,11 @@ internal static class ArchivedProducts
 
     /// <summary>Returns the products in the order of the rows. Columns that this release doesn't know are ignored.</summary>
     /// <exception cref="ArchiveException">The file has an invalid value, or too many products.</exception>
-    internal static List<ArchivedProduct> Read(byte[] file, CancellationToken cancellationToken)
+    internal static List<ArchivedProduct> Read(byte[] file, ShopCalendar calendar, CancellationToken cancellationToken)
     {
         try
         {
-            return Read(new TextFile(new DecodedText(file, Encoding.UTF8), cancellationToken));
+            return Read(new TextFile(new DecodedText(file, Encoding.UTF8), cancellationToken), calendar);
         }
         catch (SpreadsheetException exception)
         {
@@ -40,7 +42,7 @@ internal static class ArchivedProducts
         }
     }
 
-    private static List<ArchivedProduct> Read(TextFile file)
+    private static List<ArchivedProduct> Read(TextFile file, ShopCalendar calendar)
     {
         if (file.Decoded.InvalidLine is { } line)
             throw Invalid(T("Line {0}: {1}", line, T("The text is not UTF-8.")));
@@ -52,6 +54,10 @@ internal static class ArchivedProducts
             throw Invalid(T("The column “{0}” is missing.", missing.Name));
 
         var attributes = headings.ToDictionary(cell => cell.Column, cell => AttributeField.FromName(Csv.Unescape(cell.Text)));
+        var privateColumns = PrivateField.All.ToDictionary(
+            field => field,
+            field => Array.Find(headings, cell => cell.Text == field.Name)?.Column
+        );
         OrderedDictionary<int, ArchivedProduct> products = [];
         foreach (var row in rows.Skip(1))
         {
@@ -60,6 +66,8 @@ internal static class ArchivedProducts
 
             List<string> errors = [];
             var product = ReadRow(field => Csv.Unescape(row[columns[field]].Text), ReadAttributes(row, attributes, errors), errors);
+            foreach (var (field, column) in privateColumns.Where(pair => pair.Key.AppliesTo(product.Content)))
+                product = product with { Private = field.Parse(Csv.Unescape(row[column].Text), product.Private, calendar, errors) };
             if (product.Id == 0 || product.Revision == "" || !products.TryAdd(product.Id, product))
                 errors.Add(T("Each product needs a revision and an ID of its own."));
             if (errors is [var error, ..])

@@ -4,6 +4,7 @@ using Admin.Data.Pictures;
 using Admin.Data.Uploads;
 using Admin.Importing.Spreadsheets;
 using Admin.Languages;
+using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Archives;
 
@@ -69,14 +70,14 @@ internal sealed class ShopArchive : IDisposable
     }
 
     /// <exception cref="ArchiveException">A file is missing, damaged, invalid or too large.</exception>
-    internal async Task<ArchivedShop> ReadShopAsync(CancellationToken cancellationToken) =>
-        new(
-            ShopDocument.Read(await ReadRequiredAsync(ArchiveFormat.ShopFile, ArchiveFormat.MaxShopFileBytes, cancellationToken)),
-            ArchivedProducts.Read(
-                await ReadRequiredAsync(ArchiveFormat.ProductsFile, ArchiveFormat.MaxProductsFileBytes, cancellationToken),
-                cancellationToken
-            )
+    internal async Task<ArchivedShop> ReadShopAsync(CancellationToken cancellationToken)
+    {
+        var document = ShopDocument.Read(
+            await ReadRequiredAsync(ArchiveFormat.ShopFile, ArchiveFormat.MaxShopFileBytes, cancellationToken)
         );
+        var products = await ReadRequiredAsync(ArchiveFormat.ProductsFile, ArchiveFormat.MaxProductsFileBytes, cancellationToken);
+        return new ArchivedShop(document, ArchivedProducts.Read(products, ShopCalendar.For(document.Settings), cancellationToken));
+    }
 
     /// <summary>Returns null if the file is missing or damaged, or isn't what its name says.</summary>
     internal async Task<ConvertedFile?> ReadPhotoAsync(string file, CancellationToken cancellationToken) =>

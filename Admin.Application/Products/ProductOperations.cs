@@ -9,6 +9,9 @@ public sealed record ProductEditing(ProductPatch Patch, bool? IsHidden, Predicat
 {
     /// <inheritdoc cref="ProductUpdate.SkipsUnchanged"/>
     public bool SkipsUnchanged { get; init; }
+
+    /// <inheritdoc cref="ProductUpdate.EarlierDeal"/>
+    public Deal? EarlierDeal { get; init; }
 }
 
 /// <summary>
@@ -36,7 +39,12 @@ public sealed class ProductOperations(AdminDbContext db, ProductStore store, Pro
     public Task<ProductChange> UpdateAsync(Actor actor, ProductKey key, ProductEditing editing, CancellationToken cancellationToken)
     {
         actor.Require(Permissions.ChangeProducts);
-        var update = new ProductUpdate(editing.Patch, actor.Name) { IsHidden = editing.IsHidden, SkipsUnchanged = editing.SkipsUnchanged };
+        var update = new ProductUpdate(editing.Patch, actor.Name)
+        {
+            IsHidden = editing.IsHidden,
+            SkipsUnchanged = editing.SkipsUnchanged,
+            EarlierDeal = editing.EarlierDeal,
+        };
         return store.UpdateAsync(key, update, editing.Condition, cancellationToken);
     }
 
@@ -50,7 +58,10 @@ public sealed class ProductOperations(AdminDbContext db, ProductStore store, Pro
     /// <summary>Gives the fields of the plan their earlier values, unless one of them differs from what the actor has seen.</summary>
     public Task<ProductChange> RevertAsync(Actor actor, RevertPlan plan, ProductContent shown, CancellationToken cancellationToken)
     {
-        var editing = new ProductEditing(ProductValue.CreatePatch(plan.Fields, plan.Target), IsHidden: null, IsAsShown);
+        var editing = new ProductEditing(ProductValue.CreatePatch(plan.Fields, plan.Target), IsHidden: null, IsAsShown)
+        {
+            EarlierDeal = plan.Entry.Deal,
+        };
         return UpdateAsync(actor, plan.Product.Id, editing, cancellationToken);
 
         bool IsAsShown(Product current) =>

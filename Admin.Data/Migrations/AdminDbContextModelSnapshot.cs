@@ -913,6 +913,60 @@ namespace Admin.Data.Migrations
                     b.ToTable("product_feed", (string)null);
                 });
 
+            modelBuilder.Entity("Admin.Data.Products.PrivateEntry", b =>
+                {
+                    b.Property<long>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("bigint")
+                        .HasColumnName("id");
+
+                    MySqlPropertyBuilderExtensions.UseMySqlIdentityColumn(b.Property<long>("Id"));
+
+                    b.Property<string>("Actor")
+                        .IsRequired()
+                        .HasMaxLength(150)
+                        .HasColumnType("varchar(150)")
+                        .HasColumnName("actor");
+
+                    b.Property<string>("Availability")
+                        .IsRequired()
+                        .HasMaxLength(20)
+                        .HasColumnType("varchar(20)")
+                        .HasColumnName("availability");
+
+                    b.Property<DateTime>("ChangedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("changed_at");
+
+                    b.Property<decimal?>("DealPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("deal_price");
+
+                    b.Property<string>("Note")
+                        .HasMaxLength(2000)
+                        .HasColumnType("varchar(2000)")
+                        .HasColumnName("note");
+
+                    b.Property<int>("ProductId")
+                        .HasColumnType("int")
+                        .HasColumnName("product_id");
+
+                    b.Property<DateTime?>("Since")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("since");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ChangedAt")
+                        .HasDatabaseName("ix_private_entries_changed_at");
+
+                    b.HasIndex("ProductId")
+                        .HasDatabaseName("ix_private_entries_product_id");
+
+                    b.ToTable("private_entries", (string)null);
+                });
+
             modelBuilder.Entity("Admin.Data.Products.Product", b =>
                 {
                     b.Property<int>("Id")
@@ -938,6 +992,11 @@ namespace Admin.Data.Migrations
                     b.Property<DateTime>("CreatedAt")
                         .HasColumnType("datetime(6)")
                         .HasColumnName("created_at");
+
+                    b.Property<decimal?>("DealPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("deal_price");
 
                     b.Property<string>("Description")
                         .HasColumnType("text")
@@ -1000,6 +1059,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("reserved");
 
+                    b.Property<DateTime?>("ReservedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("reserved_at");
+
                     b.Property<decimal?>("SaleFormerPrice")
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
@@ -1022,6 +1085,10 @@ namespace Admin.Data.Migrations
                         .UseCollation("ascii_bin");
 
                     MySqlPropertyBuilderExtensions.HasCharSet(b.Property<string>("SkuKey"), "ascii");
+
+                    b.Property<DateTime?>("SoldAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("sold_at");
 
                     b.Property<bool>("SoldOut")
                         .HasColumnType("tinyint(1)")
@@ -1071,6 +1138,9 @@ namespace Admin.Data.Migrations
 
                     b.HasIndex("UpdatedAt")
                         .HasDatabaseName("ix_product_updated_at");
+
+                    b.HasIndex("SoldOut", "Reserved", "SoldAt")
+                        .HasDatabaseName("ix_product_deals");
 
                     b.ToTable("product", (string)null);
                 });
@@ -1130,6 +1200,11 @@ namespace Admin.Data.Migrations
                     b.Property<string>("ContactLink")
                         .HasColumnType("text")
                         .HasColumnName("contact_link");
+
+                    b.Property<decimal?>("DealPrice")
+                        .HasPrecision(15, 4)
+                        .HasColumnType("decimal(15,4)")
+                        .HasColumnName("deal_price");
 
                     b.Property<string>("Description")
                         .HasColumnType("text")
@@ -1212,6 +1287,10 @@ namespace Admin.Data.Migrations
                         .HasColumnType("tinyint(1)")
                         .HasColumnName("reserved");
 
+                    b.Property<DateTime?>("ReservedAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("reserved_at");
+
                     b.Property<decimal?>("SaleFormerPrice")
                         .HasPrecision(15, 4)
                         .HasColumnType("decimal(15,4)")
@@ -1226,6 +1305,10 @@ namespace Admin.Data.Migrations
                         .HasMaxLength(100)
                         .HasColumnType("varchar(100)")
                         .HasColumnName("sku");
+
+                    b.Property<DateTime?>("SoldAt")
+                        .HasColumnType("datetime(6)")
+                        .HasColumnName("sold_at");
 
                     b.Property<bool>("SoldOut")
                         .HasColumnType("tinyint(1)")

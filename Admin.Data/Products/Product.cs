@@ -34,6 +34,14 @@ public sealed class Product : RecordedColumns
 
     public ProductSnapshot ToSnapshot() => new(Id, Content, IsHidden, Likes) { Version = Version, CreatedAt = CreatedAt };
 
+    public ProductSnapshot ToSnapshot(string? note) =>
+        new(Id, Content, IsHidden, Likes)
+        {
+            Version = Version,
+            CreatedAt = CreatedAt,
+            Private = new PrivateValues(note, Deal),
+        };
+
     internal static Product Create(ProductContent content, ulong initialLikes, DateTime now, bool isHidden = false, int id = 0)
     {
         var product = new Product
@@ -44,6 +52,8 @@ public sealed class Product : RecordedColumns
             HiddenAt = isHidden ? now : null,
             CreatedAt = now,
             UpdatedAt = now,
+            // A product that is added as sold wasn't sold now.
+            DealPrice = content.Display.SoldOut ? content.Details.Price : null,
         };
         product.SetContent(content);
         return product;
@@ -64,6 +74,7 @@ public sealed class Product : RecordedColumns
             Version = ProductVersions.Next(deletion.Version),
             CreatedAt = history.FirstOrDefault(entry => entry.Kind == RevisionKind.Created)?.ChangedAt ?? now,
             UpdatedAt = now,
+            Deal = deletion.Deal,
         };
         product.SetContent(deletion.Content);
         return product;
@@ -84,8 +95,11 @@ public sealed class Product : RecordedColumns
 
     internal void AddMembers(MemberSet members) => Members = Members.Union(members).WithRequired();
 
-    internal void Change(ProductContent content, bool isHidden, DateTime now)
+    /// <param name="earlier">The deal that returns if the availability changes; null to begin a new one.</param>
+    internal void Change(ProductContent content, bool isHidden, DateTime now, Deal? earlier)
     {
+        if (content.Display.GetAvailability() != Content.Display.GetAvailability())
+            Deal = earlier ?? Deal.Follow(Content, content, now);
         SetContent(content);
         Version = ProductVersions.Next(Version);
         UpdatedAt = now;

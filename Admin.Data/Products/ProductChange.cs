@@ -9,6 +9,9 @@ public sealed record ProductUpdate(ProductPatch Patch, string Actor)
 
     /// <summary>Whether an update that changes no value makes no version, history entry and event.</summary>
     public bool SkipsUnchanged { get; init; }
+
+    /// <summary>The deal of an earlier version, which returns if the availability changes.</summary>
+    public Deal? EarlierDeal { get; init; }
 }
 
 public enum ProductChangeOutcome

@@ -53,7 +53,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
             async token =>
             {
                 var now = ProductJournal.GetNow(time);
-                var added = await InsertAsync([.. drafts], new ProductJournal(db, actor, now), now, token);
+                var added = await InsertAsync([.. drafts], actor, now, token);
                 return await FinishAsync(new ImportResult(drafts.Count, 0, 0, now) { AddedIds = added }, record, token);
             },
             cancellationToken
@@ -94,7 +94,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         List<int> added = [];
         foreach (var chunk in additions.Chunk(ChunkSize))
         {
-            added.AddRange(await InsertAsync(chunk, journal, now, cancellationToken));
+            added.AddRange(await InsertAsync(chunk, actor, now, cancellationToken));
             progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
         }
 
@@ -122,16 +122,9 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         return changed.Count;
     }
 
-    private async Task<int[]> InsertAsync(
-        ImportedProduct[] drafts,
-        ProductJournal journal,
-        DateTime now,
-        CancellationToken cancellationToken
-    )
+    private async Task<int[]> InsertAsync(ImportedProduct[] drafts, string actor, DateTime now, CancellationToken cancellationToken)
     {
-        var products = Array.ConvertAll(drafts, draft =>
-            Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false, draft.NewId ?? 0)
-        );
+        var products = Array.ConvertAll(drafts, draft => Create(draft, now));
         var hasId = products.ToLookup(product => product.Id > 0);
         await db.InsertAsync([.. hasId[false]], cancellationToken);
         db.Products.AddRange(hasId[true]);
@@ -139,10 +132,23 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
 
         // Only an empty change tracker lists the events in the order of their addition, which the shop shows.
         db.ChangeTracker.Clear();
-        Array.ForEach(products, journal.AddCreated);
+        Array.ForEach(products, new ProductJournal(db, actor, now).AddCreated);
         await ProductJournal.SaveAsync(db, cancellationToken);
+        var noted = products.Zip(drafts).Where(pair => pair.Second.Private.Note is not null);
+        await db.InsertAsync(
+            [.. noted.Select(pair => PrivateEntry.From(pair.First, pair.Second.Private.Note, actor, now))],
+            cancellationToken
+        );
         await db.SaveHandlesAsync(products.Zip(drafts, (product, draft) => (product.Id, draft.Handle)), cancellationToken);
         db.ChangeTracker.Clear();
         return Array.ConvertAll(products, product => product.Id);
+    }
+
+    private static Product Create(ImportedProduct draft, DateTime now)
+    {
+        var product = Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden ?? false, draft.NewId ?? 0);
+        if (draft.Private.Deal != Deal.None)
+            product.Deal = draft.Private.Deal.Limit(draft.Content.Display.GetAvailability());
+        return product;
     }
 }

@@ -55,10 +55,11 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
     }
 
     /// <param name="isHidden">Null to keep the visibility.</param>
-    internal void Update(Product product, ProductContent content, bool? isHidden = null)
+    /// <param name="earlier">The deal of the version that an undo or a revert brings back.</param>
+    internal void Update(Product product, ProductContent content, bool? isHidden = null, Deal? earlier = null)
     {
         var wasHidden = product.IsHidden;
-        product.Change(content, isHidden ?? wasHidden, now);
+        product.Change(content, isHidden ?? wasHidden, now, earlier);
         if (wasHidden)
             AnnounceCreated(product);
         else if (product.IsHidden)
@@ -102,6 +103,7 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             // After a rollback, the product can have members of a later version, whose values this entry lacks.
             Members = product.Members.Intersect(MemberSet.Known),
             Hidden = product.IsHidden,
+            Deal = product.Deal,
             Likes = product.Likes,
             InitialLikes = product.InitialLikes,
             Actor = actor,

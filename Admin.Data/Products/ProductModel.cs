@@ -24,6 +24,14 @@ internal sealed class ProductModel
         product.HasIndex(p => p.Title).HasDatabaseName("ix_product_title");
         product.HasIndex(p => p.Likes).HasDatabaseName("ix_product_likes");
         product.HasIndex(p => p.UpdatedAt).HasDatabaseName("ix_product_updated_at");
+        product
+            .HasIndex(p => new
+            {
+                p.SoldOut,
+                p.Reserved,
+                p.SoldAt,
+            })
+            .HasDatabaseName("ix_product_deals");
     }
 
     public void Configure(EntityTypeBuilder<ProductRevision> revision)

@@ -53,7 +53,7 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 var isHidden = update.IsHidden ?? product.IsHidden;
                 var differs = content != product.Content || isHidden != product.IsHidden;
                 if (differs || !update.SkipsUnchanged)
-                    new ProductJournal(db, update.Actor, Now).Update(product, content, isHidden);
+                    new ProductJournal(db, update.Actor, Now).Update(product, content, isHidden, update.EarlierDeal);
             },
             cancellationToken
         );

@@ -4,8 +4,8 @@ using ProductPlatform.Catalogue;
 namespace Admin.Data.Products;
 
 /// <summary>
-/// Stores what only Admin knows: a product's sale, and which optional fields it has or had. Two groups of these fields have a column each,
-/// and all further fields share the third.
+/// Stores what only Admin knows: a product's deal, its price before a reduction, and which optional fields it has or had. Two groups of
+/// these fields have a column each, and all further fields share the third.
 /// </summary>
 public abstract class RecordedColumns : ProductColumns
 {
@@ -32,6 +32,25 @@ public abstract class RecordedColumns : ProductColumns
     {
         get => Members.Except(MemberSet.First).Except(MemberSet.Display).Bits;
         init => Members = Members.Union(new MemberSet(value));
+    }
+
+    public DateTime? ReservedAt { get; set; }
+
+    public DateTime? SoldAt { get; set; }
+
+    [Precision(Prices.Digits, Prices.Decimals)]
+    public decimal? DealPrice { get; set; }
+
+    [NotMapped]
+    public Deal Deal
+    {
+        get => new Deal(ReservedAt, SoldAt, DealPrice).Limit(Content.Display.GetAvailability());
+        set
+        {
+            ReservedAt = value.ReservedAt;
+            SoldAt = value.SoldAt;
+            DealPrice = value.Price;
+        }
     }
 
     [Precision(Prices.Digits, Prices.Decimals)]

@@ -77,6 +77,12 @@ public static class RetentionExtensions
                     + "AND NOT EXISTS (SELECT 1 FROM product_history WHERE product_history.product_id = foreign_likes.product_id)",
                 _ => TimeSpan.Zero
             ),
+            RetentionRule.Create<AdminDbContext>(
+                "private_entries",
+                "NOT EXISTS (SELECT 1 FROM product WHERE product.id = private_entries.product_id) "
+                    + "AND NOT EXISTS (SELECT 1 FROM product_history WHERE product_history.product_id = private_entries.product_id)",
+                _ => TimeSpan.Zero
+            ),
             RetentionRule.Create<AdminDbContext>("audit_log", "at < {0}", Option(options => options.AuditLog)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "revoked_at < {0}", Option(options => options.EndedTokens)),
             RetentionRule.Create<AdminDbContext>("api_tokens", "expires_at < {0}", Option(options => options.EndedTokens)),

@@ -48,6 +48,11 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     private static readonly Dictionary<ProductField, Destination> ByField = ProductField.All.ToDictionary(field => field, Create);
 
+    private static readonly Dictionary<PrivateField, Destination> ByPrivateField = PrivateField.All.ToDictionary(
+        field => field,
+        field => new Destination(field.Name, () => field.Label)
+    );
+
     public static readonly Destination Title = FromField(ProductField.Title);
     public static readonly Destination Price = FromField(ProductField.Price);
     public static readonly Destination Reserved = FromField(ProductField.Reserved);
@@ -56,7 +61,7 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     public static readonly IReadOnlyList<Destination> Stocks = [Quantity, InStock, Sold, State];
 
-    /// <summary>The first of the four groups from which the user can choose.</summary>
+    /// <summary>The first of the groups from which the user can choose.</summary>
     public static readonly IReadOnlyList<Destination> ForDetails =
     [
         Title,
@@ -88,6 +93,8 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     public static readonly IReadOnlyList<Destination> ForAttributes = [Attribute, AttributeList];
 
+    public static readonly IReadOnlyList<Destination> ForPrivateValues = [.. PrivateField.All.Select(FromField)];
+
     public string Name => name;
 
     public string Label => getLabel();
@@ -97,12 +104,15 @@ public sealed class Destination(string name, Func<string> getLabel)
 
     public static Destination FromField(ProductField field) => ByField[field];
 
+    public static Destination FromField(PrivateField field) => ByPrivateField[field];
+
     /// <summary>Returns null unless the user can choose a destination with this name.</summary>
     public static Destination? Find(string name) =>
         ForDetails
             .Concat(ForPrices)
             .Concat(ForStates)
             .Concat(ForAttributes)
+            .Concat(ForPrivateValues)
             .Append(Unused)
             .FirstOrDefault(destination => destination.Name == name);
 

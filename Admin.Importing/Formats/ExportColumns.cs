@@ -4,17 +4,21 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Importing.Formats;
 
-/// <summary>The columns of an export: those of the fields, and then one for each name of an attribute.</summary>
+/// <summary>The columns of an export: those of the fields, one for each name of an attribute, and then the private ones.</summary>
 public sealed class ExportColumns(IReadOnlyList<ProductField> fields, IReadOnlyList<string> attributes)
 {
     /// <summary>An import reads a file with this many, also after <see cref="ExportFormat.Reason"/> was added.</summary>
-    public static readonly int MaxAttributes = SheetLimits.MaxColumns - ProductField.All.Count - 1;
+    public static readonly int MaxAttributes = SheetLimits.MaxColumns - ProductField.All.Count - PrivateField.All.Count - 1;
 
     public static readonly ExportColumns Basic = new([ProductField.Id, ProductField.Title, ProductField.Image, ProductField.Likes], []);
 
     private readonly Dictionary<string, int> _places = attributes
         .Index()
         .ToDictionary(name => Category.GetKey(name.Item), name => name.Index);
+
+    private PrivateField[] PrivateFields { get; init; } = [];
+
+    private ShopCalendar Calendar { get; init; } = ShopCalendar.Utc;
 
     public bool CanBeImported => attributes.Count <= MaxAttributes;
 
@@ -32,13 +36,40 @@ public sealed class ExportColumns(IReadOnlyList<ProductField> fields, IReadOnlyL
         return new ExportColumns(ProductField.All, shop.OrderAttributes(names, name => name));
     }
 
-    public string[] GetHeadings() => [.. fields.Select(field => field.Name), .. attributes.Select(name => AttributeField.Prefix + name)];
+    /// <summary>Appends the private columns for a shop of single pieces, and for one that has notes.</summary>
+    public ExportColumns WithPrivateValues(ShopIdentity shop, bool hasNotes) =>
+        new(fields, attributes)
+        {
+            PrivateFields = shop.SinglePieces || hasNotes ? [.. PrivateField.All.Where(field => field.IsUsedBy(shop))] : [],
+            Calendar = ShopCalendar.For(shop),
+        };
+
+    public string[] GetHeadings() =>
+        [
+            .. fields.Select(field => field.Name),
+            .. attributes.Select(name => AttributeField.Prefix + name),
+            .. PrivateFields.Select(field => field.Name),
+        ];
 
     /// <summary>Returns the row of a workbook.</summary>
-    public object[] GetCells(ProductSnapshot product) => [.. fields.Select(field => field.Export(product)), .. GetAttributes(product)];
+    public object[] GetCells(ProductSnapshot product) =>
+        [
+            .. fields.Select(field => field.Export(product)),
+            .. GetAttributes(product),
+            .. PrivateFields.Select(field => field.Read(GetValues(field, product), Calendar) ?? ""),
+        ];
 
     /// <summary>Returns the row of a CSV file.</summary>
-    public string[] GetTexts(ProductSnapshot product) => [.. fields.Select(field => field.ExportText(product)), .. GetAttributes(product)];
+    public string[] GetTexts(ProductSnapshot product) =>
+        [
+            .. fields.Select(field => field.ExportText(product)),
+            .. GetAttributes(product),
+            .. PrivateFields.Select(field => field.Format(GetValues(field, product), Calendar)),
+        ];
+
+    /// <summary>A reservation and a sale share the stored price, but not the column.</summary>
+    private static PrivateValues GetValues(PrivateField field, ProductSnapshot product) =>
+        field.AppliesTo(product.Content) ? product.Private : PrivateValues.None;
 
     private string[] GetAttributes(ProductSnapshot product)
     {

@@ -11,6 +11,12 @@ internal sealed class ExportFormat : ImportFormat
     /// <summary>The additional column in a file of skipped rows. An import ignores it.</summary>
     internal const string Reason = "reason";
 
+    private static readonly string[] OwnNames =
+    [
+        .. ProductField.All.Select(field => field.Name),
+        .. PrivateField.All.Select(field => field.Name),
+    ];
+
     private readonly bool _hasGuards;
 
     /// <exception cref="SpreadsheetException">It isn't clear which of two columns is meant.</exception>
@@ -99,10 +105,9 @@ internal sealed class ExportFormat : ImportFormat
     private static List<string> GetNames(TableLocation table) => [.. table.Headings.Select(GetName).Where(name => name != Reason)];
 
     private static string GetName(string heading) =>
-        ProductField.All.FirstOrDefault(field => field.Name.Equals(heading, StringComparison.OrdinalIgnoreCase))?.Name
-        ?? heading.ToLowerInvariant();
+        Array.Find(OwnNames, name => name.Equals(heading, StringComparison.OrdinalIgnoreCase)) ?? heading.ToLowerInvariant();
 
-    private static bool IsOwn(string name) => IsAttribute(name) || ProductField.All.Any(field => field.Name == name);
+    private static bool IsOwn(string name) => IsAttribute(name) || OwnNames.Contains(name);
 
     private static bool IsAttribute(string name) => name.StartsWith(AttributeField.Prefix, StringComparison.Ordinal);
 

@@ -15,6 +15,8 @@ internal static class ColumnProposals
         var chosen = choices.Meanings.ToDictionary(choice => choice.Key, choice => Resolve(choice.Key, choice.Value, format.Stock));
         var uses = new ColumnUses(chosen, [.. choices.SwitchedOff]);
         uses.Propose(Destination.Attribute, format.OwnAttributeColumns);
+        foreach (var field in PrivateField.All)
+            uses.Propose(Destination.FromField(field), table.Header.Cells.FirstOrDefault(cell => cell.Text.Trim() == field.Name)?.Column);
         if (choices.Find(ImportChoices.IdsName) == ImportChoices.Own)
             uses.Propose(Destination.FromField(ProductField.Id), table.FindColumn(ProductField.Id.Headings));
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Admin.Importing.Columns;
+using Admin.Importing.Fields;
 using Admin.Importing.Formats;
 using Admin.Importing.Spreadsheets;
 

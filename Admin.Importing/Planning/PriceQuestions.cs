@@ -1,4 +1,5 @@
 using Admin.Importing.Columns;
+using Admin.Importing.Fields;
 using Admin.Importing.Formats;
 using Admin.Importing.Spreadsheets;
 

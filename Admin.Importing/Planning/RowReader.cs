@@ -22,6 +22,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
     private readonly RowPricing _pricing = new(table);
     private readonly RowStates _states = new(table.Map);
     private readonly PictureCells _pictures = new(table.Map, known);
+    private readonly PrivateCells _private = new(table.Map);
     private readonly CategoryCells _categories = new(table, known);
 
     /// <summary>The first row in which only question marks differ from a stored text.</summary>
@@ -44,9 +45,11 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
         var pricing = _pricing.Read(row, stored, notes);
         content = pricing == content.Details.GetPricing() ? content : content.With(pricing);
         content = _states.ReadStock(row, ReadGallery(row, stored, content, notes), notes);
+        content = stored is null ? _private.ReadAvailability(row.Cells, content) : content;
         return new ImportedProduct(stored?.Id, content, ReadLikes(row, stored is null, notes))
         {
             IsHidden = _states.IsHidden(row, stored, notes),
+            Private = _private.Read(row.Cells, content, stored is null, notes),
         };
     }
 
@@ -55,6 +58,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
         [
             .. Currencies.Warnings,
             _categories.FindWarning(),
+            _private.Warning,
             _rowWithLostLetters is { } number
                 ? T(
                     "Some texts have question marks in place of letters, as in line {0}. The products keep their letters. To avoid this, save the file as a workbook (.xlsx) or as CSV UTF-8.",

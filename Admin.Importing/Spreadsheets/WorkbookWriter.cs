@@ -1,12 +1,17 @@
 using SpreadCheetah;
+using SpreadCheetah.Styling;
 
 namespace Admin.Importing.Spreadsheets;
 
-/// <summary>Writes an Excel workbook with one sheet. Values are strings, Booleans or numbers; a string never becomes a formula.</summary>
+/// <summary>Writes an Excel workbook with one sheet. Values are strings, Booleans, days or numbers; a string never becomes a formula.</summary>
 public static class WorkbookWriter
 {
     /// <summary>Some readers need the address of each cell.</summary>
-    private static readonly SpreadCheetahOptions Options = new() { WriteCellReferenceAttributes = true };
+    private static readonly SpreadCheetahOptions Options = new()
+    {
+        WriteCellReferenceAttributes = true,
+        DefaultDateTimeFormat = NumberFormat.Custom("yyyy-mm-dd"),
+    };
 
     /// <summary>Writes the rows as they arrive. All writes are asynchronous, so the stream can be the body of a response.</summary>
     public static async Task WriteAsync(Stream file, string sheet, IAsyncEnumerable<object[]> rows, CancellationToken cancellationToken)
@@ -22,6 +27,7 @@ public static class WorkbookWriter
         value switch
         {
             string text => new DataCell(WorkbookText.Escape(text)),
+            DateOnly day => new DataCell(day.ToDateTime(TimeOnly.MinValue)),
             bool isTrue => new DataCell(isTrue),
             _ => new DataCell(Convert.ToDecimal(value, CultureInfo.InvariantCulture)),
         };

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Importing.Columns;
+using Admin.Importing.Fields;
 using static Admin.Importing.Columns.Destination;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;

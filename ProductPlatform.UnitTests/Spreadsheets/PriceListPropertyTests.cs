@@ -1,5 +1,6 @@
 using System.Globalization;
 using Admin.Importing.Columns;
+using Admin.Importing.Fields;
 using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;

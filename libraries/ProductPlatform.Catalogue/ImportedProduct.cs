@@ -21,6 +21,9 @@ public sealed record ImportedProduct(int? Id, ProductContent Content, ulong Init
     /// <summary>The ID for a new product in a shop that has never had one; null to get the next ID.</summary>
     public int? NewId { get; init; }
 
+    /// <summary>Only a new product gets them.</summary>
+    public PrivateValues Private { get; init; } = PrivateValues.None;
+
     public bool Changes(ProductSnapshot product) =>
         ApplyTo(product.Content) != product.Content || (IsHidden ?? product.IsHidden) != product.IsHidden;
 

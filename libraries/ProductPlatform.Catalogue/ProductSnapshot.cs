@@ -14,4 +14,7 @@ public sealed class ProductSnapshot(int id, ProductContent content, bool isHidde
     public long Version { get; init; }
 
     public DateTime CreatedAt { get; init; }
+
+    /// <summary>Only an export reads the note.</summary>
+    public PrivateValues Private { get; init; } = PrivateValues.None;
 }

@@ -21,4 +21,7 @@ public sealed class ShopCalendar(DateTimeZone zone)
 
     /// <summary>Returns the UTC time at which a day begins.</summary>
     public DateTime GetStart(DateOnly day) => ZoneTime.ToUtc(day.ToDateTime(TimeOnly.MinValue), zone);
+
+    /// <summary>Returns the UTC time that stands for a typed date. It stays on this day if the shop gets a nearby time zone.</summary>
+    public DateTime GetNoon(DateOnly day) => ZoneTime.ToUtc(day.ToDateTime(new TimeOnly(12, 0)), zone);
 }

@@ -45,11 +45,10 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, S
         }
 
         Response.StartDownload("products", format);
-        var snapshots = products.Select(product => product.ToSnapshot());
         if (format == "xlsx")
-            await Response.SendWorkbookAsync("products", table.GetHeadings(), snapshots.Select(table.GetCells));
+            await Response.SendWorkbookAsync("products", table.GetHeadings(), products.Select(table.GetCells));
         else
-            await Response.SendCsvAsync(table.GetHeadings(), snapshots.Select(table.GetTexts));
+            await Response.SendCsvAsync(table.GetHeadings(), products.Select(table.GetTexts));
         return new EmptyResult();
     }
 
@@ -58,10 +57,12 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, S
         var attributes = ids.Chunk(RowPages.Size)
             .ToAsyncEnumerable()
             .SelectMany(chunk => filter.Rows(db).Where(row => chunk.Contains(row.Id)).ListAttributesAsync(cancellationToken));
-        return await ExportColumns.FindAsync(attributes, await shop.ReadAsync(cancellationToken), cancellationToken);
+        var settings = await shop.ReadAsync(cancellationToken);
+        var columns = await ExportColumns.FindAsync(attributes, settings, cancellationToken);
+        return columns.WithPrivateValues(settings, await db.CurrentNotes().AnyAsync(cancellationToken));
     }
 
-    private async IAsyncEnumerable<Product> ReadAsync(
+    private async IAsyncEnumerable<ProductSnapshot> ReadAsync(
         ProductFilter filter,
         List<int> ids,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -70,9 +71,10 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, S
         foreach (var chunk in ids.Chunk(RowPages.Size))
         {
             var page = await RowPages.ReadPageAsync(filter.Rows(db).Where(row => chunk.Contains(row.Id)), cancellationToken);
+            var notes = await db.ReadNotesAsync(chunk, cancellationToken);
             // Products that were deleted in the meantime are left out.
             foreach (var row in page.OrderBy(row => Array.IndexOf(chunk, row.Id)))
-                yield return row;
+                yield return row.ToSnapshot(notes.GetValueOrDefault(row.Id));
         }
     }
 
@@ -85,13 +87,13 @@ internal sealed class ExportModel(AdminDbContext db, ExportOperations exports, S
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, object?>? Details
     )
     {
-        internal static JsonProduct From(Product product, bool isBasic) =>
+        internal static JsonProduct From(ProductSnapshot product, bool isBasic) =>
             new(
                 product.Id,
-                product.Title,
-                product.Image,
+                product.Content.Title,
+                product.Content.Image,
                 product.Likes,
-                Visible: isBasic ? null : product.HiddenAt is null,
+                Visible: isBasic ? null : !product.IsHidden,
                 Details: isBasic ? null : MemberSet.Known.Format(product.Content)
             );
     }

@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Lists;
+using Admin.Api.Dashboard.Products.Deals;
 using Admin.Data.Lists;
 using Admin.Languages;
 using Microsoft.AspNetCore.WebUtilities;
@@ -15,6 +16,8 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
 
     private static readonly TimeSpan MaxCountAge = TimeSpan.FromSeconds(10);
 
+    private Dictionary<int, string> _notes = [];
+
     internal ShopIdentity Shop { get; private set; } = null!;
 
     /// <summary>Whether the shop has so few products that saved filters would be in the way.</summary>
@@ -29,6 +32,9 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
     internal ProductFacets? Facets { get; private set; }
 
     internal IReadOnlyList<AttributeFacet> Attributes { get; private set; } = [];
+
+    /// <summary>Null unless the list has the sold pieces of a shop of single pieces.</summary>
+    internal Sales? Sales { get; private set; }
 
     /// <summary>The number of deleted products; counted only if there are no others.</summary>
     internal int DeletedCount { get; private set; }
@@ -54,12 +60,15 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
         var total = Facets?.Total ?? (Filter.IsActive ? await CountManyAsync(cancellationToken) : all);
         Links = Filter.CreateLinks(total, DescribeTotal(total, Filter.IsActive ? all : null));
         Rows = await Filter.ReadAsync(db, Links.RowsBefore, Links.Size, cancellationToken);
+        _notes = await db.ReadNotesAsync(Rows.Select(row => row.Id), cancellationToken);
+        if (Shop.SinglePieces)
+            Sales = await Filter.ReadSalesAsync(db, ShopCalendar.For(Shop), cancellationToken);
         if (Filter.Search.Length > 0 && !Filter.Deleted && total <= ProductFilter.PageSize)
             MatchingDeleted = await Filter.CountDeletedAsync(db, cancellationToken);
         if (total + MatchingDeleted == 0 && Filter.Search.Length > 0 && !Filter.Deleted)
             Similar = await SimilarProducts.FindAsync(db, titles, Filter.Search, cancellationToken);
         if (total == 0 && !Filter.IsActive && !Filter.Deleted)
-            DeletedCount = await ProductFilter.DeletedRows(db).CountAsync(cancellationToken);
+            DeletedCount = await db.DeletedProducts().CountAsync(cancellationToken);
     }
 
     private async Task<int> CountAllAsync(CancellationToken cancellationToken) =>
@@ -78,6 +87,7 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
             Filter.Updated,
             Filter.State,
             Filter.On,
+            Filter.Sold,
             Filter.Facts.Key,
             HttpContext.Zone().Id
         );
@@ -90,6 +100,9 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
 
     /// <summary>Whether each row has the control of its availability.</summary>
     internal bool HasSwitches => !Filter.Deleted && User.Can(Permissions.ChangeProducts);
+
+    internal ListedProduct Describe(Product row) =>
+        new(row, Shop, HasSwitches) { Note = _notes.GetValueOrDefault(row.Id), NoteUrl = HasSwitches ? Address(row.Id, "/note") : null };
 
     /// <summary>Whether the list can have a product to which an action applies. Those of its other pages are unknown.</summary>
     internal bool MayHave(Func<Product, bool> applies) => Links.Total > Rows.Count || Rows.Any(applies);
@@ -108,8 +121,8 @@ internal sealed class IndexModel(AdminDbContext db, ProductCounter products, Pro
     }
 
     /// <summary>Returns the URL of a product's form. Url.Page is too slow for each row of a list.</summary>
-    internal string Address(int id) =>
-        $"{Request.PathBase}{Addresses.Root}/products/{id}"
+    internal string Address(int id, string page = "") =>
+        $"{Request.PathBase}{Addresses.Root}/products/{id}{page}"
         + (Request.QueryString.HasValue ? QueryString.Create("list", Request.QueryString.Value!) : QueryString.Empty);
 
     private string DescribeTotal(int total, int? all) =>

@@ -1,13 +1,13 @@
 using System.Linq.Expressions;
 using Admin.Api.Dashboard.Lists;
-using Admin.Languages;
+using Admin.Api.Dashboard.Products.Deals;
 using ProductPlatform.Catalogue;
 using ProductPlatform.Database.Searching;
 
 namespace Admin.Api.Dashboard.Products;
 
 internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
-    : ListFilter<Product>(query, Columns, sort: new SortOrder("id", IsDescending: true))
+    : ListFilter<Product>(query, Columns, sort: new SortOrder(query.Raw(SaleFilter.Name) == "" ? "id" : "sold", IsDescending: true))
 {
     private static readonly Dictionary<string, Expression<Func<Product, object?>>> Columns = new()
     {
@@ -16,6 +16,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         ["price"] = row => row.Price,
         ["likes"] = row => row.Likes,
         ["updated"] = row => row.UpdatedAt,
+        ["reserved"] = row => row.ReservedAt,
+        ["sold"] = row => row.SoldAt,
     };
 
     internal static readonly (string Value, string Label, ulong From, ulong To)[] LikeRanges =
@@ -69,6 +71,8 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     internal FactFilter Facts { get; } = new(query);
 
+    internal SaleFilter? Sold { get; } = query.Value(SaleFilter.Name, SaleFilter.Parse);
+
     internal string Likes { get; } = query.Choice("likes", LikeRanges.Select(range => range.Value));
     internal string Updated { get; } = query.Choice("updated", Ages.Select(age => age.Value));
 
@@ -77,8 +81,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     internal string State { get; } =
         query.Raw("deleted").Length == 0 ? query.Choice("state", States) : throw new InvalidFilterException("deleted");
 
-    /// <summary>A number also finds the product with this ID.</summary>
-    private TitleQuery Query => field ??= new TitleQuery(Search, word => Numbers.ParsePositive(word.TrimStart('#')));
+    private ProductSearch Finder => field ??= new ProductSearch(context.RequestServices, Search);
 
     internal bool Deleted => State == DeletedState;
 
@@ -91,6 +94,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         || Likes.Length > 0
         || Updated.Length > 0
         || On is not null
+        || Sold is not null
         || State is not ("" or DeletedState);
 
     internal (ulong From, ulong To) LikeRange =>
@@ -112,7 +116,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     /// <summary>Returns the products that the search finds, regardless of the other filters; null without a search.</summary>
     internal async Task<TitleMatches?> FindMatchesAsync(CancellationToken cancellationToken) =>
-        Search.Length == 0 ? null : _matches ??= await SearchAsync(cancellationToken);
+        Search.Length == 0 ? null : _matches ??= await Finder.FindAsync(Deleted, cancellationToken);
 
     /// <summary>Returns null if the list has all categories.</summary>
     internal async Task<Category?> FindCategoryAsync(AdminDbContext db, CancellationToken cancellationToken)
@@ -130,7 +134,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     /// <summary>Returns the attributes of the existing or of the deleted products, regardless of the other filters.</summary>
     internal async Task<AttributeDirectory> FindUsedAttributesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
         _attributes ??= Deleted
-            ? await DeletedRows(db).ReadAttributesAsync(cancellationToken)
+            ? await db.DeletedProducts().ReadAttributesAsync(cancellationToken)
             : await context.RequestServices.GetRequiredService<UsedAttributes>().GetAsync(cancellationToken);
 
     /// <summary>Returns the attributes of each product that the list would have without the chosen attributes.</summary>
@@ -157,11 +161,24 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         };
     }
 
+    /// <summary>Returns the sales of the list, whichever month is chosen; null unless it is a list of sold products.</summary>
+    internal async Task<Sales?> ReadSalesAsync(AdminDbContext db, ShopCalendar calendar, CancellationToken cancellationToken)
+    {
+        if (Deleted || (State != SoldOut && Sold is null))
+            return null;
+
+        var rows = await ApplyAttributesAsync(db, await ApplyChoicesOfAllMonthsAsync(db, cancellationToken), cancellationToken);
+        var matches = await FindMatchesAsync(cancellationToken);
+        return await Sales.ReadAsync(ApplyCountedChoices(rows), id => matches?.Contains(id) != false, calendar, cancellationToken);
+    }
+
     /// <summary>Counts the deleted products that the search finds in the chosen period.</summary>
     internal async Task<int> CountDeletedAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
-        var matches = await GetTitles(deleted: true).FindAsync(Query, cancellationToken);
-        return On is null ? matches.Count : await matches.CountAsync(ApplyPeriod(DeletedRows(db)).Select(row => row.Id), cancellationToken);
+        var matches = await Finder.FindAsync(deleted: true, cancellationToken);
+        return On is null
+            ? matches.Count
+            : await matches.CountAsync(ApplyPeriod(db.DeletedProducts()).Select(row => row.Id), cancellationToken);
     }
 
     /// <summary>Returns the IDs of all products of the list, in its order.</summary>
@@ -188,16 +205,6 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         };
     }
 
-    private async Task<TitleMatches> SearchAsync(CancellationToken cancellationToken)
-    {
-        var named = await GetTitles(Deleted).FindAsync(Query, cancellationToken);
-        var descriptions = context.RequestServices.GetRequiredService<ProductDescriptions>();
-        return Deleted ? named : named.Union(await descriptions.FindAsync(Query, cancellationToken));
-    }
-
-    private TitleIndex<AdminDbContext> GetTitles(bool deleted) =>
-        deleted ? context.RequestServices.GetRequiredService<DeletedTitles>() : context.RequestServices.GetRequiredService<ProductTitles>();
-
     /// <summary>Applies everything except the search, which the database can't.</summary>
     private async Task<IQueryable<Product>> ApplyChoicesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
         ApplyCountedChoices(await ApplyUncountedChoicesAsync(db, cancellationToken));
@@ -220,14 +227,23 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     }
 
     /// <summary>Applies the choices that <see cref="ProductFacets"/> doesn't count.</summary>
-    internal async Task<IQueryable<Product>> ApplyUncountedChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
+    internal async Task<IQueryable<Product>> ApplyUncountedChoicesAsync(AdminDbContext db, CancellationToken cancellationToken) =>
+        await ApplyAttributesAsync(db, await ApplyBasicChoicesAsync(db, cancellationToken), cancellationToken);
+
+    private async Task<IQueryable<Product>> ApplyAttributesAsync(
+        AdminDbContext db,
+        IQueryable<Product> rows,
+        CancellationToken cancellationToken
+    ) => Facts.Attributes.IsEmpty ? rows : rows.Matching(Facts.Attributes, await FindUsedAttributesAsync(db, cancellationToken));
+
+    /// <summary>Applies the choices whose options show no counts: state, period, price, availability, category and month of the sale.</summary>
+    private async Task<IQueryable<Product>> ApplyBasicChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
-        var rows = await ApplyBasicChoicesAsync(db, cancellationToken);
-        return Facts.Attributes.IsEmpty ? rows : rows.Matching(Facts.Attributes, await FindUsedAttributesAsync(db, cancellationToken));
+        var rows = await ApplyChoicesOfAllMonthsAsync(db, cancellationToken);
+        return Sold is { } sold ? sold.Apply(rows, ShopCalendar.For(await context.ReadShopAsync())) : rows;
     }
 
-    /// <summary>Applies the choices whose options show no counts: state, period, price, availability and category.</summary>
-    private async Task<IQueryable<Product>> ApplyBasicChoicesAsync(AdminDbContext db, CancellationToken cancellationToken)
+    private async Task<IQueryable<Product>> ApplyChoicesOfAllMonthsAsync(AdminDbContext db, CancellationToken cancellationToken)
     {
         var rows = Facts.ApplyPriceAndAvailability(ApplyPeriod(RowsInState(db)));
         return await FindCategoryAsync(db, cancellationToken) is { } category ? rows.InCategory(category) : rows;
@@ -236,7 +252,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
     private IQueryable<Product> ApplyPeriod(IQueryable<Product> rows) =>
         On?.ToUtc(context.Zone()) is var (start, end) ? rows.Where(row => row.UpdatedAt >= start && row.UpdatedAt < end) : rows;
 
-    internal IQueryable<Product> Rows(AdminDbContext db) => Deleted ? DeletedRows(db) : db.Products.AsNoTracking();
+    internal IQueryable<Product> Rows(AdminDbContext db) => Deleted ? db.DeletedProducts() : db.Products.AsNoTracking();
 
     private IQueryable<Product> RowsInState(AdminDbContext db) =>
         State switch
@@ -252,30 +268,4 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
 
     internal DateTime GetStart(int days) =>
         days == 0 ? ZoneTime.GetStartOfDay(context.UtcNow(), context.Zone()) : context.UtcNow().AddDays(-days);
-
-    /// <summary>The products whose history ends with their deletion.</summary>
-    internal static IQueryable<Product> DeletedRows(AdminDbContext db) =>
-        db
-            .ProductHistory.AsNoTracking()
-            .Where(entry =>
-                entry.Kind == RevisionKind.Deleted
-                && !db.ProductHistory.Any(later => later.ProductId == entry.ProductId && later.Version > entry.Version)
-            )
-            .Select(entry => new Product
-            {
-                Id = entry.ProductId,
-                Content = entry.Content,
-                // A query can filter and sort only by the columns that are named here.
-                Title = entry.Title,
-                Price = entry.Price,
-                Category = entry.Category,
-                AttributesJson = entry.AttributesJson,
-                SoldOut = entry.SoldOut,
-                Reserved = entry.Reserved,
-                Featured = entry.Featured,
-                HadDetails = entry.HadDetails,
-                Likes = entry.Likes,
-                Version = entry.Version,
-                UpdatedAt = entry.ChangedAt,
-            });
 }

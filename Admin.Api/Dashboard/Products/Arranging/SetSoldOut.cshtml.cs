@@ -1,4 +1,5 @@
 using Admin.Api.Dashboard.Products.Bulk;
+using Admin.Api.Dashboard.Products.Deals;
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Products;
 using Admin.Application.Products.Bulk;
@@ -28,6 +29,9 @@ internal sealed class SetSoldOutModel(AdminDbContext db, BulkOperations bulk, Sh
         var state = new ProductDisplay { SoldOut = soldOut, Reserved = reserved }.GetAvailability();
         var identity = await shop.ReadAsync(cancellationToken);
         var ids = single is { } id ? [id] : await selection.FindAsync(db, HttpContext, cancellationToken);
+        var sold = db.Products.Where(product => ids.Contains(product.Id) && product.SoldOut);
+        var losesSales = identity.SinglePieces && state != Availability.SoldOut;
+        var soldBefore = losesSales ? await sold.CountAsync(cancellationToken) : 0;
         var (result, left) = await bulk.SetAvailabilityAsync(this.Actor, ids, state, ShownStates.Read(states), cancellationToken);
         List<string> conflicts =
         [
@@ -38,8 +42,12 @@ internal sealed class SetSoldOutModel(AdminDbContext db, BulkOperations bulk, Sh
             result.Changed == 1 && ids is [var only]
                 ? Describe(await ReadTitleAsync(only, cancellationToken), state, identity)
                 : Describe(result.Changed, state, identity);
+        if (soldBefore > 0)
+            message += DealTexts.DescribeLostSales(soldBefore - await sold.CountAsync(cancellationToken), identity);
+
+        var note = state.HasDeal(identity) && ids is [var noted] ? NoteModel.GetAddress(Url, noted, selection.Filter) : null;
         if (result.Changed > 0)
-            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?"));
+            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?") with { NoteUrl = note });
         else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
         else if (conflicts.Count == 0)

@@ -14,6 +14,9 @@ internal sealed class DeleteSelectedModel(AdminDbContext db, BulkOperations bulk
     internal int Total { get; private set; }
     internal long Likes { get; private set; }
 
+    /// <summary>The selected pieces that count in the sums of sales.</summary>
+    internal int Sold { get; private set; }
+
     internal string Back => Url.List("/Products/Index", Selection.Filter);
 
     public RedirectToPageResult OnGet() => RedirectToPage("/Products/Index");
@@ -35,6 +38,8 @@ internal sealed class DeleteSelectedModel(AdminDbContext db, BulkOperations bulk
         if (sure is null || Total > sure)
         {
             Likes = (long)await products.SumAsync(product => (decimal)product.Likes, cancellationToken);
+            if ((await HttpContext.ReadShopAsync()).SinglePieces)
+                Sold = await products.CountAsync(product => product.SoldOut, cancellationToken);
             Shown = await products.OrderBy(product => product.Id).Take(MaxShown).ToListAsync(cancellationToken);
             return Page();
         }

@@ -1,8 +1,8 @@
 using Admin.Api.Dashboard.Likes;
+using Admin.Api.Dashboard.Products.Deals;
 using Admin.Api.Dashboard.Products.Revisions;
 using Admin.Application.Products;
 using Admin.Data.Insights;
-using Admin.Data.Shop;
 using Admin.Importing.Fields;
 using ProductPlatform.Catalogue;
 
@@ -17,7 +17,6 @@ internal sealed class ChangeModel(
     PictureUploads pictures,
     LikesOverTime likes,
     ShopLookup shop,
-    ShopStore identity,
     UsedAttributes attributes,
     IOptions<StorefrontOptions> storefront,
     TimeProvider time
@@ -29,6 +28,8 @@ internal sealed class ChangeModel(
     public ProductForm Form { get; set; } = new();
 
     internal Product Product { get; private set; } = null!;
+
+    internal string? Note { get; private set; }
 
     internal bool MayChange => User.Can(Permissions.ChangeProducts);
 
@@ -71,7 +72,7 @@ internal sealed class ChangeModel(
         var patch = Form.Check(
             ModelState,
             Product.Content,
-            await identity.ReadAsync(cancellationToken),
+            await HttpContext.ReadShopAsync(),
             await attributes.GetAsync(cancellationToken)
         );
         if (!ModelState.IsValid)
@@ -104,7 +105,16 @@ internal sealed class ChangeModel(
             Product.IsHidden == change.Product.IsHidden ? T("The product {0} was changed.")
             : change.Product.IsHidden ? T("The product {0} is now hidden in the shop.")
             : T("The product {0} is now visible in the shop.");
-        TempData.Add(Flash.Done(message, change.Product.Title, address, undo));
+        var settings = await HttpContext.ReadShopAsync();
+        var state = change.Product.Content.Display.GetAvailability();
+        var hasNewDeal = state != Product.Content.Display.GetAvailability() && state.HasDeal(settings);
+        message += DealTexts.DescribeLostSales(Product.SoldOut && !change.Product.SoldOut ? 1 : 0, settings);
+        TempData.Add(
+            Flash.Done(message, change.Product.Title, address, undo) with
+            {
+                NoteUrl = hasNewDeal ? NoteModel.GetAddress(Url, id, Form.List) : null,
+            }
+        );
         Form.AddWarnings(this);
         return this.AfterSave(Form.Then, address, Url.List("/Products/Index", Form.List));
     }
@@ -133,6 +143,7 @@ internal sealed class ChangeModel(
         }
 
         Product = product;
+        Note = await db.ReadNoteAsync(id, cancellationToken);
         Shop = await shop.FindAsync(product, cancellationToken);
         Chart = await likes.ChartAsync(ChartDays, id, HttpContext.Zone(), cancellationToken);
         var calendar = await ShopCalendar.ReadAsync(db, cancellationToken);

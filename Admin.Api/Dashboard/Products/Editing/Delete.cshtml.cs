@@ -32,9 +32,15 @@ internal sealed class DeleteModel(AdminDbContext db, ProductOperations products)
         }
 
         var undo = User.Can(Permissions.AddProducts) ? Url.Page("/Products/Bulk/RestoreSelected", new { id, check = true }) : null;
+        var lost = DealTexts.DescribeLostSales(change.Product is { SoldOut: true } ? 1 : 0, await HttpContext.ReadShopAsync());
         TempData.Add(
             change.Product is { } deleted
-                ? Flash.Done(T("The product {0} was deleted."), deleted.Title, Url.Page("/Products/Revisions/History", new { id }), undo)
+                ? Flash.Done(
+                    T("The product {0} was deleted.") + lost,
+                    deleted.Title,
+                    Url.Page("/Products/Revisions/History", new { id }),
+                    undo
+                )
                 : Flash.Warn(T("This product has already been deleted."))
         );
         return LocalRedirect(Url.List("/Products/Index", List));

@@ -16,6 +16,7 @@ internal sealed class HistoryModel(AdminDbContext db, ProductOperations products
     internal int Id { get; private set; }
 
     internal IReadOnlyList<(ProductRevision Entry, ProductRevision? Before)> Entries { get; private set; } = [];
+    internal IReadOnlyList<PrivateEntry> PrivateEntries { get; private set; } = [];
     internal Product? Product { get; private set; }
 
     /// <summary>The revert that the user is asked to confirm; null if the page only shows the history.</summary>
@@ -43,6 +44,11 @@ internal sealed class HistoryModel(AdminDbContext db, ProductOperations products
         await db.CompleteDetailsAsync(entries, cancellationToken);
         _changedAtOnce = await ChangeReader.CountAsync(db, [.. entries.Select(entry => entry.ChangedAt).Distinct()], cancellationToken);
         Entries = [.. entries.Select((entry, index) => (entry, index + 1 < entries.Count ? entries[index + 1] : null))];
+        PrivateEntries = await db
+            .PrivateEntries.AsNoTracking()
+            .Where(entry => entry.ProductId == id)
+            .OrderByDescending(entry => entry.Id)
+            .ToListAsync(cancellationToken);
         if (to is { } version && Product is not null && User.Can(Permissions.ChangeProducts))
             Revert = await RevertPlan.ReadAsync(db, Product, version, cancellationToken);
         return Page();
