@@ -22,7 +22,8 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
     [
         ("edit", 3, (owner, action) => owner.EditAsync(action)),
         ("change prices", 3, (owner, action) => owner.ChangePricesAsync(action)),
-        ("sell or reserve", 2, (owner, action) => owner.SellAsync(action)),
+        ("sell or reserve", 5, (owner, action) => owner.SellAsync(action)),
+        ("write a note", 4, (owner, action) => owner.Deals.WriteAsync(action)),
         ("hide", 1, (owner, action) => owner.HideAsync(action)),
         ("rename", 2, (owner, action) => owner.RenameAsync(action)),
         ("merge", 1, (owner, action) => owner.MergeAsync(action)),
@@ -50,6 +51,8 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
             Gen.OneOf([Delivery.Once, Delivery.Once, Delivery.Once, .. Enum.GetValues<Delivery>()]),
             (name, which, what, delivery) => new OwnerAction(name, which, what, delivery)
         );
+
+    internal DealActions Deals => new(browser, model);
 
     private AttributeActions Attributes => new(browser, model, _word);
 

@@ -8,7 +8,7 @@ namespace ProductPlatform.SystemTests.Sequences;
 public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture<SequenceFixture>
 {
     private const int Count = 8;
-    private const int Length = 30;
+    private const int Length = 36;
 
     private static readonly OwnerAction[][] Sequences = OwnerActions.Generator.Array[Length].Draw(Count);
 
@@ -32,6 +32,7 @@ public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture
                 var expected = Describe(model);
                 log.AddRange(expected.Except(log).ToList());
                 AssertSame(expected, await platform.ReadAdminAsync(model.Ids.First()));
+                await owner.Deals.AssertSameAsync();
                 Assert.Equal(model.Menu.Arrange(model.Categories.InUse), await ReadOrderAsync(visitor));
                 var hasRenamed = model.Changes[^1].Rename is not null && model.Changes[^1].Step == model.Step - 1;
                 if (hasRenamed || model.Step % 10 == 0)
@@ -67,7 +68,9 @@ public sealed class OwnerSequenceTests(SequenceFixture platform) : IClassFixture
         {
             var expected = model
                 .Products.Where(product => product.Value["visible"] == "true" && (category == "" || product.Value["category"] == category))
-                .Select(product => $"#{product.Key}: {product.Value}")
+                .Select(product =>
+                    $"#{product.Key}: {(product.Value["availability"] == "sold-out" ? product.Value.With("price", "") : product.Value)}"
+                )
                 .ToList();
             await Eventually
                 .GetAsync(() => platform.ReadShopAsync(model.Ids.First(), address), expected.SequenceEqual)

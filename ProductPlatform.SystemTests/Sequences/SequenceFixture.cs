@@ -40,7 +40,17 @@ public sealed class SequenceFixture : IAsyncLifetime
             await services.GetRequiredService<ProductBatches>().DeleteAsync(ids, "test", default);
             var store = services.GetRequiredService<ShopStore>();
             var shop = await store.LockAsync(default);
-            await store.TrySaveAsync(shop.Identity with { CategoryOrder = [], Attributes = [] }, shop.Version, _ => { }, default);
+            await store.TrySaveAsync(
+                shop.Identity with
+                {
+                    CategoryOrder = [],
+                    Attributes = [],
+                    SinglePieces = true,
+                },
+                shop.Version,
+                _ => { },
+                default
+            );
         });
     }
 

@@ -43,7 +43,8 @@ internal sealed record Piece(ImmutableSortedDictionary<string, string> Fields)
 }
 
 /// <param name="Before">Null if the change has added the product.</param>
-internal sealed record Written(int Id, Piece? Before, Piece After);
+/// <param name="Version">That of <paramref name="Before"/>.</param>
+internal sealed record Written(int Id, Piece? Before, Piece After, int Version);
 
 /// <summary>A change that can be undone.</summary>
 /// <param name="Step">The number of the action that has made it.</param>
@@ -68,6 +69,7 @@ internal sealed class ShopModel
     internal List<ModelChange> Changes { get; } = [];
     internal CategoryModel Categories { get; }
     internal MenuModel Menu { get; } = new();
+    internal DealModel Deals { get; } = new();
     internal int Step { get; private set; }
 
     internal IEnumerable<int> Ids => _versions.Keys.Order();
@@ -86,12 +88,13 @@ internal sealed class ShopModel
     }
 
     /// <summary>Adds or replaces a product. Saving the same values makes a version too.</summary>
-    internal void Save(int id, Piece piece)
+    /// <param name="returnsTo">The version whose values an undo or a revert brings back.</param>
+    internal void Save(int id, Piece piece, int? returnsTo = null)
     {
         if (_current is null)
             Changes.Add(_current = new ModelChange(Step, []));
-        _current.Products.Add(new Written(id, Products.GetValueOrDefault(id), piece));
-        AddVersion(id, Products[id] = piece);
+        _current.Products.Add(new Written(id, Products.GetValueOrDefault(id), piece, _versions.GetValueOrDefault(id)?.Count ?? 0));
+        AddVersion(id, Products[id] = piece, returnsTo);
     }
 
     /// <summary>Changes the products whose field has another value.</summary>
@@ -140,7 +143,7 @@ internal sealed class ShopModel
         if (isOfferedAgain && piece.FindDifferences(current).Count > 1)
             piece = piece.With("availability", current["availability"]);
         if (piece.FindDifferences(current).Count > 0 && !IsSkuTaken(piece["sku"], id))
-            Save(id, piece);
+            Save(id, piece, returnsTo: version);
     }
 
     /// <returns>The products that keep a part of the change, and whether the undo has changed anything.</returns>
@@ -158,7 +161,7 @@ internal sealed class ShopModel
             if (piece is null)
                 Delete(id);
             else
-                Save(id, piece);
+                Save(id, piece, returnsTo: change.Products.Single(written => written.Id == id).Version);
         }
 
         if (change.Rename is { } rename && _current is { Products: [var first, ..] })
@@ -200,9 +203,10 @@ internal sealed class ShopModel
             .FindDifferences(added)
             .TrueForAll(field => field == "category" && (Categories.AreOne(added[field], piece[field]) ?? isDeleted));
 
-    private void AddVersion(int id, Piece piece)
+    private void AddVersion(int id, Piece piece, int? returnsTo = null)
     {
         _versions.TryAdd(id, []);
+        Deals.AddVersion(id, _versions[id].LastOrDefault().Piece, piece, returnsTo);
         _versions[id].Add((Step, piece));
     }
 }
