@@ -3,6 +3,8 @@ namespace ProductPlatform.SystemTests.Sequences;
 /// <summary>A move of products to another name of a category.</summary>
 internal sealed class MenuRename(string from, string to, bool isMerge)
 {
+    private bool _isUndone;
+
     internal string From => from;
     internal string To => to;
 
@@ -10,10 +12,19 @@ internal sealed class MenuRename(string from, string to, bool isMerge)
     internal bool IsMerge => isMerge;
 
     /// <summary>Whether the address of <see cref="From"/> follows this rename.</summary>
-    internal bool Counts { get; set; } = true;
+    internal bool Counts => MovesAddress && !_isUndone;
+
+    internal bool MovesAddress { get; init; } = true;
 
     /// <summary>The rename that this one has undone.</summary>
     internal MenuRename? Undone { get; init; }
+
+    /// <summary>Undoing an undo brings back the rename before it.</summary>
+    internal void SetUndone(bool isUndone)
+    {
+        _isUndone = isUndone;
+        Undone?.SetUndone(!isUndone);
+    }
 }
 
 /// <summary>What an owner expects of the order of the categories, and of their former addresses. It uses no code of the platform.</summary>
@@ -43,16 +54,13 @@ internal sealed class MenuModel
     {
         var isFormerName = returnedTo == rename.From;
         if (isFormerName)
-        {
-            rename.Counts = false;
-            rename.Undone?.Counts = true;
-        }
+            rename.SetUndone(true);
 
         var wasNewName = !rename.IsMerge || !isFormerName;
         return Add(
             new MenuRename(rename.To, returnedTo, isMerge: rename.IsMerge || !isFormerName || usedBefore.Contains(returnedTo))
             {
-                Counts = wasNewName && !usedAfter.Contains(rename.To) && FindTarget(rename.To) == rename.To,
+                MovesAddress = wasNewName && !usedAfter.Contains(rename.To) && FindTarget(rename.To) == rename.To,
                 Undone = isFormerName ? rename : null,
             }
         );

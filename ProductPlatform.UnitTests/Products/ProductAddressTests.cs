@@ -1,5 +1,6 @@
 using Admin.Api.Dashboard.Products;
 using CsCheck;
+using ProductPlatform.Fixtures.Typing;
 
 namespace ProductPlatform.UnitTests.Products;
 

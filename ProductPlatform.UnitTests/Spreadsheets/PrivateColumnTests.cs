@@ -4,6 +4,7 @@ using Admin.Importing.Planning;
 using Admin.Importing.Spreadsheets;
 using CsCheck;
 using ProductPlatform.Catalogue;
+using ProductPlatform.Fixtures.Typing;
 
 namespace ProductPlatform.UnitTests.Spreadsheets;
 
