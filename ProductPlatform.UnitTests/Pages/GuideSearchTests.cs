@@ -33,7 +33,7 @@ public sealed class GuideSearchTests
     {
         var tasks = In(language, () => Guide.Topics.SelectMany(topic => new Guide("").Read(topic).Tasks).ToArray());
 
-        Gen.OneOfConst(tasks)
+        Gen.OneOf<GuideTask>(tasks)
             .SelectMany(task => Gen.Const(task.Title).AsEntered().Select(typed => (task, typed)))
             .ForAll(sample => Assert.Contains(sample.task, In(language, () => GuideSearch.Find(sample.typed))), count: 200);
     }

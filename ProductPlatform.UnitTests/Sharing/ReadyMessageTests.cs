@@ -14,7 +14,7 @@ public sealed class ReadyMessageTests
 
     [Fact]
     public void Mail_and_WhatsApp_get_the_listed_titles_and_the_whole_link_in_a_short_address() =>
-        Gen.OneOf(Words.Any, Gen.OneOfConst("&body=", "#1", "50%", "a+b", "{0}", "🪑", "?"))
+        Gen.OneOf(Words.Any, Gen.OneOf<string>("&body=", "#1", "50%", "a+b", "{0}", "🪑", "?"))
             .Joined(" ", 1, 12)
             .Array[1, 80]
             .ForAll(
