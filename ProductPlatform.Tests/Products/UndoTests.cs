@@ -28,6 +28,22 @@ public sealed class UndoTests(CatalogueFixture catalogue) : IClassFixture<Catalo
     }
 
     [Fact]
+    public async Task The_featured_page_says_which_products_the_shop_does_not_show_at_their_place()
+    {
+        Product[] products = [await AddAsync(_word), await AddAsync(_word), await AddAsync(_word)];
+        await catalogue.SubmitAsync("/admin/products/sold-out?soldOut=true", ("product", $"{products[1].Id}"));
+        await catalogue.SubmitAsync("/admin/products/visibility", ("id", $"{products[2].Id}"), ("visible", "false"));
+
+        var page = await catalogue.SubmitAsync("/admin/products/featured", [.. products.Select(product => ("id", $"{product.Id}"))]);
+
+        var rows = products.Select(product => PageForm.Parse(page).QuerySelector($".featured li:has([href$='/{product.Id}'])")!);
+        Assert.Equal(
+            [null, "The shop shows it after the available products.", "The shop doesn’t show it."],
+            rows.Select(row => row.QuerySelector(".help")?.TextContent)
+        );
+    }
+
+    [Fact]
     public async Task Pictures_that_changed_places_return_together_or_not_at_all()
     {
         var product = await catalogue.AddAsync(("image", "/a.png"), ("gallery", "/b.png"), ("price", "5"));

@@ -26,6 +26,17 @@ public sealed class ImportPreviewTests(DashboardFixture dashboard) : IClassFixtu
     }
 
     [Fact]
+    public async Task The_preview_loads_the_upload_of_another_installation_from_there()
+    {
+        await using var shop = await TestShop.StartAsync("https://new.example");
+        var picture = $"https://old.example/pictures/{new string('a', 32)}.webp";
+
+        var page = await ImportSteps.PreviewAsync(shop.Owner, $"title,image\nLamp,{picture}\n");
+
+        Assert.Equal(picture, PageForm.Parse(page).QuerySelector(".thumbnail img")!.GetAttribute("src"));
+    }
+
+    [Fact]
     public async Task A_file_with_errors_is_imported_in_part_only_after_confirmation()
     {
         var word = Guid.NewGuid().ToString("N");
