@@ -32,7 +32,7 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
                     {
                         result.Add(step, mayDelete);
                         if (step.Action == UndoAction.Restore)
-                            journal.Update(step.Product!, step.Content, step.IsHidden);
+                            journal.Update(step.Product!, step.Content, step.IsHidden, step.Change.Previous!.Deal);
                         else if (step.Action == UndoAction.Delete && mayDelete)
                             journal.Delete(step.Product!);
                     }
