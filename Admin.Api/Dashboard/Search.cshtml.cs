@@ -7,7 +7,7 @@ namespace Admin.Api.Dashboard;
 /// <summary>Searches everything that the user can see. Ctrl+K shows the results without leaving the page.</summary>
 internal sealed class SearchModel(AdminDbContext db, ProductTitles titles) : PageModel
 {
-    internal const int MaxLength = 500;
+    internal const int MaxLength = ListQuery.MaxLength;
     private const int MaxProducts = 8;
     private const int MaxOtherResults = 5;
 

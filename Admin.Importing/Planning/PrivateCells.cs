@@ -16,8 +16,15 @@ internal sealed class PrivateCells(ColumnMap map)
         .. from field in PrivateField.All from column in map.Uses.GetColumns(Destination.FromField(field)) select (field, column),
     ];
 
+    private bool _hasSkipped;
+
     /// <summary>Null unless a row of an existing product has a private value.</summary>
-    internal string? Warning { get; private set; }
+    internal string? Warning =>
+        _hasSkipped
+            ? T(
+                "Existing products keep their private notes, and the dates and prices of their sales. Change these in the list of products."
+            )
+            : null;
 
     /// <summary>In a file without a column of states, a date says that a new product is reserved or sold.</summary>
     internal ProductContent ReadAvailability(SheetRow row, ProductContent content) =>
@@ -33,9 +40,7 @@ internal sealed class PrivateCells(ColumnMap map)
         {
             List<string> errors = [];
             if (!isNew)
-                Warning ??= T(
-                    "Existing products keep their private notes, and the dates and prices of their sales. Change these in the list of products."
-                );
+                _hasSkipped = true;
             else if (field.AppliesTo(content))
                 values = field.Parse(ReadText(field, row[column]), values, map.Format.Settings.Calendar, errors);
             else

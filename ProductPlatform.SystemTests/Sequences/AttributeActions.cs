@@ -21,7 +21,7 @@ internal sealed class AttributeActions(OwnerBrowser browser, ShopModel model, st
         else if (values.Length > 0)
             form = form.With(("new-attribute-1-name", name), ("new-attribute-1", text));
         await browser.ConfirmAsync(form);
-        model.Save(id, piece.WithValues(name, values));
+        model.Change([id], _ => piece.WithValues(name, values));
     }
 
     internal async Task ChangeSelectedAsync(OwnerAction action)

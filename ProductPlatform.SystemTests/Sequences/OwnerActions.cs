@@ -85,7 +85,7 @@ internal sealed class OwnerActions(OwnerBrowser browser, ShopModel model, Sequen
         await browser.ConfirmAsync((await browser.OpenAsync($"/admin/products/{id}", ":has([name=title])")).With(fields));
         piece = fields.Aggregate(piece, (edited, field) => edited.With(field.Name, field.Value));
         if (!model.IsSkuTaken(piece["sku"], id))
-            model.Save(id, piece);
+            model.Change([id], _ => piece);
     }
 
     private async Task ChangePricesAsync(OwnerAction action)

@@ -87,7 +87,7 @@ internal sealed class ShopModel
         return change;
     }
 
-    /// <summary>Adds or replaces a product. Saving the same values makes a version too.</summary>
+    /// <summary>Adds or replaces a product.</summary>
     /// <param name="returnsTo">The version whose values an undo or a revert brings back.</param>
     internal void Save(int id, Piece piece, int? returnsTo = null)
     {

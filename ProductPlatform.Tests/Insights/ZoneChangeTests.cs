@@ -22,10 +22,12 @@ public sealed class ZoneChangeTests(CatalogueFixture catalogue) : IClassFixture<
         await catalogue.SubmitAsync("/admin/shop/region", ("timeZone", West));
 
         foreach (var address in new[] { "/admin/likes", "/admin/likes?days=1" })
+        {
             Assert.Matches(
                 "4 views .* 1 click .* Early lamp .* blog.example 3 .* flyer 2 .* teapot 5",
                 await catalogue.ReadTextAsync(address)
             );
+        }
         Assert.Matches(@"Views in 7 days 4 .* teapot", await catalogue.ReadTextAsync("/admin"));
         Assert.Matches("Early lamp 4 views, 1 click .*flyer", await catalogue.ReadTextAsync("/admin/weekly-mail"));
 

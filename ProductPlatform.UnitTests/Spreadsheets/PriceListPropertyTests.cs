@@ -1,5 +1,4 @@
 using System.Globalization;
-using Admin.Importing.Columns;
 using Admin.Importing.Fields;
 using Admin.Importing.Planning;
 using CsCheck;

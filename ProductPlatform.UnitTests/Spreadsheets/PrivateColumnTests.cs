@@ -37,7 +37,7 @@ public sealed class PrivateColumnTests
             var elsewhere = Plans.Create(file, new KnownProducts([]), Plans.Preview);
 
             Assert.All(here.Lines, line => Assert.Equal(RowOutcome.Unchanged, line.Outcome));
-            Assert.Equal(pieces.Any(piece => piece.Values != PrivateValues.None), here.Warnings.Any());
+            Assert.Equal(pieces.Any(piece => piece.Values != PrivateValues.None), here.Warnings.Count > 0);
             Assert.Empty(here.Questions.Concat(elsewhere.Questions));
             Assert.Equal(
                 products.Select(product => (product.Content, product.Private)),
@@ -87,15 +87,13 @@ public sealed class PrivateColumnTests
             hasNotes: false
         );
         using var file = new MemoryStream();
-        if (format == "csv")
-            await Csv.WriteAsync(file, columns.GetHeadings(), products.Select(columns.GetTexts).ToAsyncEnumerable(), default);
-        else
-            await WorkbookWriter.WriteAsync(
-                file,
-                "products",
-                products.Select(columns.GetCells).Prepend([.. columns.GetHeadings()]).ToAsyncEnumerable(),
-                default
-            );
+        var rows = products.Select(columns.GetCells).Prepend([.. columns.GetHeadings()]).ToAsyncEnumerable();
+        var lines = products.Select(columns.GetTexts).ToAsyncEnumerable();
+        await (
+            format == "csv"
+                ? Csv.WriteAsync(file, columns.GetHeadings(), lines, default)
+                : WorkbookWriter.WriteAsync(file, "products", rows, default)
+        );
         return file.ToArray();
     }
 }

@@ -6,9 +6,6 @@ internal sealed record Crumb(string Text, string? Url);
 
 internal static class Heading
 {
-    /// <summary>The key for the language of a title that isn't translated.</summary>
-    internal const string LanguageKey = "TitleLanguage";
-
     private const string TitleKey = "Title";
     private const string TrailKey = "Trail";
 

@@ -8,7 +8,8 @@ namespace Admin.Api.Dashboard.Tables;
 /// </summary>
 internal static class ListQuery
 {
-    private const int MaxLength = 500;
+    /// <summary>A search can be a pasted enquiry with the addresses of many products.</summary>
+    internal const int MaxLength = 1500;
 
     /// <summary>Returns a value without validation, for arguments that don't select rows.</summary>
     internal static string Raw(this IQueryCollection query, string name) => query[name].LastOrDefault()?.Trim() ?? "";

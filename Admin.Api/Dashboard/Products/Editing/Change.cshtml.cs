@@ -84,7 +84,10 @@ internal sealed class ChangeModel(
             knowsShown
             && Form.Edit.FindConflicts(current.Content).Count == 0
             && AttributeRules.Check(patch(current.Content).Details.Attributes) is null
-        );
+        )
+        {
+            SkipsUnchanged = true,
+        };
         var change = await Form.TrySaveAsync(this, db, () => products.UpdateAsync(this.Actor, id, editing, cancellationToken));
         if (change is null)
             return Page();
@@ -94,27 +97,7 @@ internal sealed class ChangeModel(
             return await ShowConflictAsync(change.Product!, cancellationToken);
 
         var address = Url.Page("/Products/Editing/Change", new { id, list = Form.List })!;
-        var stays = Form.Then == "stay";
-        var undo = UndoChangeModel.GetAddress(
-            Url,
-            change.Product!.UpdatedAt,
-            stays ? Form.List : Form.List ?? "?",
-            product: stays ? id : null
-        );
-        var message =
-            Product.IsHidden == change.Product.IsHidden ? T("The product {0} was changed.")
-            : change.Product.IsHidden ? T("The product {0} is now hidden in the shop.")
-            : T("The product {0} is now visible in the shop.");
-        var settings = await HttpContext.ReadShopAsync();
-        var state = change.Product.Content.Display.GetAvailability();
-        var hasNewDeal = state != Product.Content.Display.GetAvailability() && state.HasDeal(settings);
-        message += DealTexts.DescribeLostSales(Product.SoldOut && !change.Product.SoldOut ? 1 : 0, settings);
-        TempData.Add(
-            Flash.Done(message, change.Product.Title, address, undo) with
-            {
-                NoteUrl = hasNewDeal ? NoteModel.GetAddress(Url, id, Form.List) : null,
-            }
-        );
+        TempData.Add(await DescribeAsync(change.Product!, address));
         Form.AddWarnings(this);
         return this.AfterSave(Form.Then, address, Url.List("/Products/Index", Form.List));
     }
@@ -131,6 +114,28 @@ internal sealed class ChangeModel(
         await ReadFormAsync();
         Form.ShowsPictures = true;
         return Page();
+    }
+
+    /// <summary>Returns the message after saving.</summary>
+    private async Task<Flash> DescribeAsync(Product saved, string address)
+    {
+        if (saved.Version == Product.Version)
+            return Flash.Done(T("The product {0} is unchanged."), saved.Title, address);
+
+        var stays = Form.Then == "stay";
+        var undo = UndoChangeModel.GetAddress(Url, saved.UpdatedAt, stays ? Form.List : Form.List ?? "?", product: stays ? saved.Id : null);
+        var message =
+            Product.IsHidden == saved.IsHidden ? T("The product {0} was changed.")
+            : saved.IsHidden ? T("The product {0} is now hidden in the shop.")
+            : T("The product {0} is now visible in the shop.");
+        var settings = await HttpContext.ReadShopAsync();
+        message += DealTexts.DescribeLostSales(Product.SoldOut && !saved.SoldOut ? 1 : 0, settings);
+        var state = saved.Content.Display.GetAvailability();
+        var hasNewDeal = state != Product.Content.Display.GetAvailability() && state.HasDeal(settings);
+        return Flash.Done(message, saved.Title, address, undo) with
+        {
+            NoteUrl = hasNewDeal ? NoteModel.GetAddress(Url, saved.Id, Form.List) : null,
+        };
     }
 
     private async Task<IActionResult?> LoadAsync(int id, CancellationToken cancellationToken)

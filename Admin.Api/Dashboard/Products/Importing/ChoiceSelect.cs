@@ -117,6 +117,7 @@ internal sealed record ChoiceSelect(string Name, string Label, ChoiceOption Curr
             .. ToOptions(Destination.ForDetails, T("Product")),
             .. ToOptions(Destination.ForPrices, T("Price")),
             .. ToOptions(Destination.ForStates, T("Availability")),
+            .. ToOptions(Destination.ForPrivateValues, T("Private")),
         ];
         foreach (var (column, values) in plan.Table.Columns.Where(column => !map.IsReason(column.Key)))
         {
