@@ -1,5 +1,5 @@
 using System.Globalization;
-using Admin.Importing.Fields;
+using Admin.Importing.Columns;
 using Admin.Importing.Planning;
 using CsCheck;
 using ProductPlatform.Catalogue;
