@@ -22,7 +22,8 @@ public sealed class ProductFieldTests(CatalogueFixture catalogue) : IClassFixtur
 
         var added = await catalogue.AddAsync(field is FormerPriceField ? [(name, first), ("price", "1")] : [(name, first)]);
         var form = await catalogue.Staff.ReadAsync($"/admin/products/{added.Id}");
-        Assert.Contains($"name=\"{name}\"", form, StringComparison.Ordinal);
+        // The place on the home page is changed on a page of its own.
+        Assert.Equal(field is not FeaturedField, form.Contains($"name=\"{name}\"", StringComparison.Ordinal));
         Assert.Contains(first, form, StringComparison.Ordinal);
         await AssertStoredAsync(first);
 
