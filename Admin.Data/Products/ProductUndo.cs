@@ -108,6 +108,7 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
             withOtherSku.Count == 0
                 ? []
                 : await Skus.FindOwnersAsync(db, withOtherSku.Select(change => change.Previous!), cancellationToken);
+        var noted = await FindNotedAsync(changes, cancellationToken);
         List<UndoStep> steps = [];
         foreach (var change in changes.OrderBy(change => change.Revision.ProductId))
         {
@@ -115,7 +116,7 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
             if (change.Revision.Kind == RevisionKind.Created)
             {
                 var added = await renames.FollowAsync(change.Revision.Content, change.Revision.ChangedAt, cancellationToken);
-                steps.Add(UndoStep.ForAdded(change, product, added));
+                steps.Add(UndoStep.ForAdded(change, product, added, noted.Contains(change.Revision.ProductId)));
             }
             else if (product is null || change.Previous is not { } previous)
             {
@@ -130,5 +131,19 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
         }
 
         return steps;
+    }
+
+    /// <summary>Returns the added products whose private values someone has saved since. That makes no version.</summary>
+    private async Task<HashSet<int>> FindNotedAsync(List<ChangedRevision> changes, CancellationToken cancellationToken)
+    {
+        var added = changes.ConvertAll(change => change.Revision).FindAll(entry => entry.Kind == RevisionKind.Created);
+        if (added is not [{ ChangedAt: var at }, ..])
+            return [];
+
+        var ids = added.ConvertAll(entry => entry.ProductId);
+        return await db
+            .PrivateEntries.Where(entry => ids.Contains(entry.ProductId) && entry.ChangedAt > at)
+            .Select(entry => entry.ProductId)
+            .ToHashSetAsync(cancellationToken);
     }
 }

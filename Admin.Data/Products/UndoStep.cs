@@ -49,13 +49,15 @@ public sealed record UndoStep(ChangedRevision Change, Product? Product)
 
     /// <summary>An added product is deleted if it has the values with which it was added. Later likes don't count.</summary>
     /// <param name="added">Those values, with the current name of their category.</param>
-    internal static UndoStep ForAdded(ChangedRevision change, Product? product, ProductContent added)
+    /// <param name="isNoted">Whether its private values were saved since.</param>
+    internal static UndoStep ForAdded(ChangedRevision change, Product? product, ProductContent added, bool isNoted)
     {
         if (product is null)
             return new UndoStep(change, null);
 
         var isUnchanged =
-            !Groups.SelectMany(group => group).Any(part => part.Differs(product.Content, added))
+            !isNoted
+            && !Groups.SelectMany(group => group).Any(part => part.Differs(product.Content, added))
             && product.Content.Details.Attributes.Equals(added.Details.Attributes)
             && product.IsHidden == change.Revision.Hidden;
         return new UndoStep(change, product) { Action = isUnchanged ? UndoAction.Delete : UndoAction.None, IsOvertaken = !isUnchanged };

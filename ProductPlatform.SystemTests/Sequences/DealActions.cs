@@ -13,6 +13,7 @@ internal sealed class DealActions(OwnerBrowser browser, ShopModel model)
     {
         var offered = model.Products.Where(product => product.Value["availability"] != "available").ToList();
         var (id, piece) = action.Choose(offered.Count > 0 && action.What % 4 > 0 ? offered : [.. model.Products]);
+        var before = Deals.Describe(id, piece);
         var note = action.What / 4 % 3 == 0 ? "" : DashboardFixture.NewName("Buyer") + "x";
         var form = (await browser.OpenAsync($"/admin/products/{id}/note")).With(("privateNote", note));
         if (piece["availability"] != "available")
@@ -26,6 +27,8 @@ internal sealed class DealActions(OwnerBrowser browser, ShopModel model)
 
         await browser.ConfirmAsync(form);
         Deals.Notes[id] = note;
+        if (Deals.Describe(id, piece) != before)
+            Deals.Noted.Add(id);
     }
 
     /// <summary>The export has each value, and the list has the sum of a month.</summary>

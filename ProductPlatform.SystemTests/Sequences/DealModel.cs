@@ -20,6 +20,9 @@ internal sealed class DealModel
     /// <summary>A note has no version, so no undo, revert, deletion or import changes it.</summary>
     internal Dictionary<int, string> Notes { get; } = [];
 
+    /// <summary>The products whose private values she has changed. Undoing their import must not delete that work.</summary>
+    internal HashSet<int> Noted { get; } = [];
+
     internal ModelDeal GetCurrent(int id) => _byVersion[id][^1];
 
     /// <param name="returnsTo">The version whose values an undo or a revert brings back.</param>

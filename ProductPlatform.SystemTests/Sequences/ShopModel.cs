@@ -179,7 +179,9 @@ internal sealed class ShopModel
         if (!Products.TryGetValue(written.Id, out var piece))
             return (null, IsKept: written.Before is not null);
         if (written.Before is null)
-            return IsAsAdded(piece, written.After, isDeleted: shown is null) ? (null, false) : (piece, true);
+            return !Deals.Noted.Contains(written.Id) && IsAsAdded(piece, written.After, isDeleted: shown is null)
+                ? (null, false)
+                : (piece, true);
 
         var isKept = false;
         foreach (var field in written.Before.FindDifferences(written.After))

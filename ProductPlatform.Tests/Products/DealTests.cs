@@ -116,6 +116,36 @@ public sealed class DealTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task No_action_takes_a_note_or_the_sums_away_in_silence()
+    {
+        var id = await AddAsync("Desk", "900");
+        var added = await _dashboard.QueryAsync(db => db.Products.MaxAsync(product => product.CreatedAt));
+        await (await OpenAsync(id)).Type("privateNote", "Jansen").SaveAsync();
+
+        await SubmitAsync($"/admin/products/undo?at={added.Ticks}");
+        Assert.Equal(["Desk"], await ReadAsync("/admin/products", "td .main"));
+
+        await MarkAsync(id, "soldOut=true");
+        var page = await SubmitAsync("/admin/shop", ("singlePieces", "false"));
+        Assert.Contains(
+            "Their dates and prices stay saved.",
+            Assert.Single(PageForm.ReadTexts(page, ".flash.warning")),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task An_unchanged_form_makes_no_version()
+    {
+        var id = await AddAsync("Desk", "900");
+
+        await (await OpenForm.OpenAsync(_owner, $"/admin/products/{id}", "title")).SaveAsync();
+
+        Assert.Equal(["The product Desk is unchanged."], await ReadAsync("/admin/products", ".flash p"));
+        Assert.Equal(1, await _dashboard.QueryAsync(db => db.ProductHistory.CountAsync()));
+    }
+
+    [Fact]
     public async Task The_search_finds_a_note_until_it_is_cleared_and_then_no_table_has_it()
     {
         var (desk, chair) = (await AddAsync("Desk", "900"), await AddAsync("Chair", "90"));

@@ -27,10 +27,15 @@ internal sealed class SettingsPage(AdminDbContext db, SettingOperations settings
     public async Task<IActionResult> OnPostAsync([FromForm] long? version, [FromForm] string? next, CancellationToken cancellationToken)
     {
         var sent = await StoreUploadsAsync();
+        var hadSales = (await StoredShop.ReadAsync(db, cancellationToken)).Identity.SinglePieces;
         if (!await settings.ChangeAsync(this.Actor, stored => MergeAsync(sent, version, stored, cancellationToken), cancellationToken))
             return Page();
 
         TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")) with { KeepsDrafts = next is not null });
+        if (hadSales && !Shop.SinglePieces && await db.Products.AnyAsync(product => product.SoldOut, cancellationToken))
+            TempData.Add(
+                Flash.Warn(T("The dashboard and its exports show sales only for single pieces. Their dates and prices stay saved."))
+            );
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
     }
 
