@@ -59,7 +59,7 @@ public sealed class SendTests(SharingFixture shop) : IClassFixture<SharingFixtur
 
         Assert.EndsWith($"={string.Join('-', ids.OrderDescending().Take(200))}", Text(page, "#link"), StringComparison.Ordinal);
         Assert.Matches("(?s)at most 200 products. The last 3 products.*102 products are left out", Text(page, "#lacking"));
-        Assert.Matches(@"(?s)shows 200 products\.\s*The message has room for 50", Text(page, "#message_help"));
+        Assert.Matches(@"(?s)shows 200 products\.\s*The message names 50", Text(page, "#message_help"));
         Assert.Contains("… en nog 150", Text(page, "#message"), StringComparison.Ordinal);
     }
 
@@ -79,6 +79,19 @@ public sealed class SendTests(SharingFixture shop) : IClassFixture<SharingFixtur
         Assert.Equal($"Nieuw bij Atelier\n\n• Later\n• First\n\n{SharingFixture.Address}/?since=2200-03-01", Text(page, "#message"));
         Assert.Equal("Withdrawn", Text(page, "#lacking ul"));
         Assert.Contains("no new products", Text(await ReadAsync($"{Send}?since=2200-03-02"), "#lacking"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_message_about_arrivals_names_no_sold_piece()
+    {
+        var day = new DateTime(2100, 6, 1, 12, 0, 0, DateTimeKind.Utc);
+        await PublishAsync("Still here", day);
+        await PublishAsync("Gone", day, isSold: true);
+
+        var message = Text(await ReadAsync($"{Send}?since=2100-06-01"), "#message");
+
+        Assert.Contains("Still here", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("Gone", message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -136,9 +149,9 @@ public sealed class SendTests(SharingFixture shop) : IClassFixture<SharingFixtur
 
     private static string? Text(IDocument page, string selector) => page.QuerySelector(selector)?.TextContent.Trim();
 
-    private async Task<int> PublishAsync(string title, DateTime time)
+    private async Task<int> PublishAsync(string title, DateTime time, bool isSold = false)
     {
-        var id = await shop.AddAsync(title);
+        var id = await shop.AddAsync(title, isSold: isSold);
         await using var main = shop.Scenario.OpenMain();
         await main.Products.Where(product => product.Id == id).ExecuteUpdateAsync(row => row.SetProperty(copy => copy.PublishedAt, time));
         return id;

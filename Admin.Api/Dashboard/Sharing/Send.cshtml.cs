@@ -56,8 +56,10 @@ internal sealed class SendModel(AdminDbContext db, ShopStore store, ShopLookup l
 
         var address = storefront.Value.Find(path)!;
         Link = string.IsNullOrWhiteSpace(Campaign) ? CheckLength(address) : AddCampaign(address);
+        // A piece that is sold is no news.
+        var named = Offer.Shown.Where(product => IsSelection || !product.SoldOut).Select(product => product.Content);
         if (Link is not null)
-            Message = ReadyMessage.Write(Shop, Offer.Shown.Select(product => product.Content), Offer.Total, Link, areNew: !IsSelection);
+            Message = ReadyMessage.Write(Shop, named, Offer.Total, Link, areNew: !IsSelection);
         return PageOrCode(format);
     }
 

@@ -2,11 +2,11 @@ import { each } from './elements.js';
 import { tabStorage } from './storage.js';
 import { T } from './texts.js';
 
-// Remembers the selected rows of other pages of a list, as long as the search and the filters stay the same.
+// Remembers the selected rows of other pages and other searches of a list, as long as the filters stay the same.
 const openSelection = () => {
   const address = new URL(location);
-  for (const name of ['page', 'sort']) address.searchParams.delete(name);
-  const key = `selected ${address.pathname}${address.search}`;
+  const filters = [...address.searchParams].filter(([name, value]) => value && !['page', 'sort', 'q'].includes(name));
+  const key = `selected ${address.pathname}?${new URLSearchParams(filters)}`;
   const read = () => new Set(tabStorage.read(key));
   return {
     read,
@@ -30,9 +30,11 @@ each('[data-selection]', list => {
 
   const selection = openSelection();
   const many = Boolean(everything);
-  const remembered = many ? selection.read() : new Set();
+  // A selection of products is often collected from several searches.
+  const remembers = many || list.hasAttribute('data-collects');
+  const remembered = remembers ? selection.read() : new Set();
   for (const box of boxes) box.checked ||= remembered.has(box.value);
-  const others = () => many ? [...selection.read()].filter(id => !boxes.some(box => box.value === id)) : [];
+  const others = () => remembers ? [...selection.read()].filter(id => !boxes.some(box => box.value === id)) : [];
   // Screen readers don't announce the number in the bar, which is hidden at first.
   const status = document.createElement('span');
   status.className = 'visually-hidden';
@@ -48,7 +50,7 @@ each('[data-selection]', list => {
     count.textContent = everything?.checked ? T('All pages selected') : T('{0} selected', selected);
     if (selected > 0 || status.textContent) status.textContent = count.textContent;
     bar.classList.toggle('open', selected > 0);
-    if (many) selection.store(boxes);
+    if (remembers) selection.store(boxes);
     for (const box of boxes) box.closest('tr, li').classList.toggle('selected', box.checked);
   };
   if (all) {

@@ -149,6 +149,23 @@ public sealed class ProductListTests(BrowserFixture dashboard) : IClassFixture<B
         );
 
     [Fact]
+    public async Task Ticks_stay_while_the_owner_searches_for_the_next_product()
+    {
+        string[] words = [BrowserFixture.Word(), BrowserFixture.Word()];
+        var products = new[] { await dashboard.AddAsync($"{words[0]} desk"), await dashboard.AddAsync($"{words[1]} lamp") };
+        await using var tab = await dashboard.OpenAsync();
+        await tab.GoAsync($"/admin/products?q={words[0]}+desk");
+        await tab.Page.CheckAsync($"[name=id][value='{products[0].Id}']");
+
+        await tab.Page.FillAsync(".filters [name=q]", $"{words[1]} lamp");
+        await tab.Page.CheckAsync($"[name=id][value='{products[1].Id}']");
+        await Expect(tab.Page.Locator("[data-selected]")).ToHaveTextAsync("2 selected");
+        await tab.Button("Delete selected…").ClickAsync();
+
+        await Expect(tab.Page.Locator(".items a")).ToHaveTextAsync(products.Select(product => product.Title));
+    }
+
+    [Fact]
     public async Task Only_selected_products_are_deleted()
     {
         var word = BrowserFixture.Word();
