@@ -36,6 +36,14 @@ public sealed class CategoryOperations(
 
         async Task<Renaming> SaveAsync(CancellationToken token)
         {
+            // A merged category keeps its spelling.
+            if (
+                !category.HasName(name)
+                && await db.Products.ReadCategoryAsync(name, token) is { Products: > 0 } other
+                && other.HasName(name)
+            )
+                name = other.Name;
+
             // This comes first, because the shop ignores it while the old category has products.
             var effects = category.HasName(name) ? null : await shop.AddRenameAsync(new CategoryRename(category.Name, name), token);
             var ids = await db.Products.InCategory(category).Select(product => product.Id).ToListAsync(token);

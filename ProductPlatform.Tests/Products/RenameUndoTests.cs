@@ -35,7 +35,7 @@ public sealed class RenameUndoTests : IAsyncLifetime
         await AddAsync(("category", "Gifts"));
         await _owner.ReadAsync("/admin/products");
 
-        var merge = await RenameAsync("Timber", "Gifts");
+        var merge = await RenameAsync("Timber", "gifts");
         Assert.StartsWith("The two categories became one.", (await ReadAsync("/admin/products", ".flash p"))[0], StringComparison.Ordinal);
         Assert.Equal(["Mugs", "Gifts"], await ReadAsync(Categories, "li .name"));
 
