@@ -2,8 +2,8 @@ using ProductPlatform.Catalogue;
 
 namespace Admin.Application.Products;
 
-/// <summary>Changes what only staff see of a product. The audit log gets no entry, because a cleared note must leave no trace.</summary>
-public sealed class PrivateOperations(AdminDbContext db, PrivateStore store)
+/// <summary>Changes what only staff see of a product. The audit log never gets these values.</summary>
+public sealed class PrivateOperations(AdminDbContext db, PrivateStore store, AuditLog audit)
 {
     /// <inheritdoc cref="PrivateStore.ChangeAsync"/>
     public Task<Product?> ChangeAsync(
@@ -14,7 +14,16 @@ public sealed class PrivateOperations(AdminDbContext db, PrivateStore store)
     )
     {
         actor.Require(Permissions.ChangeProducts);
-        return store.ChangeAsync(id, change, actor.Name, cancellationToken);
+        return store.ChangeAsync(id, Record, actor.Name, cancellationToken);
+
+        PrivateValues Record(Product product, PrivateValues saved)
+        {
+            var values = change(product, saved);
+            // A corrected sale changes a sum. The entry has a kind that the previous release can read.
+            if (product.SoldOut && values.Deal != saved.Deal)
+                audit.Add(actor, AuditKind.SettingsChanged, AuditPhrase.Product.With(id));
+            return values;
+        }
     }
 
     /// <summary>Clears the note of an existing or a deleted product, with all its earlier texts.</summary>

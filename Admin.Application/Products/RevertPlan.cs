@@ -32,7 +32,7 @@ public sealed record RevertPlan(Product Product, ProductRevision Entry, ProductC
         (Product.Content.Display.GetAvailability(), Target.Display.GetAvailability()) switch
         {
             _ when !Fields.Contains(ProductValue.State) => null,
-            _ when SellsAgain => T("This product is sold out. If you revert this field, it is for sale again."),
+            _ when SellsAgain => T("If you revert this field, the product is for sale again."),
             (Availability.Reserved, Availability.Available) => T("If you revert this field, the reservation ends."),
             _ => null,
         };

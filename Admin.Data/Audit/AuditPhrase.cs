@@ -15,6 +15,7 @@ public sealed class AuditPhrase
     public static readonly AuditPhrase UnknownUser = Define("unknown-user", "unknown user");
     public static readonly AuditPhrase Group = Define("group", "group {0}");
     public static readonly AuditPhrase Token = Define("token", "token {0}");
+    public static readonly AuditPhrase Product = Define("product", "product {0}");
     public static readonly AuditPhrase Products = Define("products", "products");
     public static readonly AuditPhrase Changes = Define("changes", "changes");
     public static readonly AuditPhrase SampleUsers = Define("sample-users", "sample users");

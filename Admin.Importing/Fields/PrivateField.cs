@@ -21,6 +21,8 @@ public sealed class PrivateField(string name, Func<string> getLabel, Availabilit
 
     public string Label => getLabel();
 
+    public Vocabulary Headings => new(name, Label);
+
     public bool IsDate => isDate;
 
     public bool IsPrice => state is not null && !isDate;

@@ -16,7 +16,7 @@ internal static class ColumnProposals
         var uses = new ColumnUses(chosen, [.. choices.SwitchedOff]);
         uses.Propose(Destination.Attribute, format.OwnAttributeColumns);
         foreach (var field in PrivateField.All)
-            uses.Propose(Destination.FromField(field), table.Header.Cells.FirstOrDefault(cell => cell.Text.Trim() == field.Name)?.Column);
+            uses.Propose(Destination.FromField(field), table.FindColumn(field.Headings));
         if (choices.Find(ImportChoices.IdsName) == ImportChoices.Own)
             uses.Propose(Destination.FromField(ProductField.Id), table.FindColumn(ProductField.Id.Headings));
 

@@ -26,7 +26,7 @@ internal sealed class PrivateCells(ColumnMap map)
             )
             : null;
 
-    /// <summary>In a file without a column of states, a date says that a new product is reserved or sold.</summary>
+    /// <summary>In a file without a column of states, a date says that the product is reserved or sold.</summary>
     internal ProductContent ReadAvailability(SheetRow row, ProductContent content) =>
         map.Stock.HasColumns ? content
         : Has(PrivateField.SoldOn, row) ? content.With(Availability.SoldOut)

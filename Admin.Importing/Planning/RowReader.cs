@@ -45,7 +45,7 @@ internal sealed class RowReader(ProductTable table, KnownProducts known, bool us
         var pricing = _pricing.Read(row, stored, notes);
         content = pricing == content.Details.GetPricing() ? content : content.With(pricing);
         content = _states.ReadStock(row, ReadGallery(row, stored, content, notes), notes);
-        content = stored is null ? _private.ReadAvailability(row.Cells, content) : content;
+        content = _private.ReadAvailability(row.Cells, content);
         return new ImportedProduct(stored?.Id, content, ReadLikes(row, stored is null, notes))
         {
             IsHidden = _states.IsHidden(row, stored, notes),

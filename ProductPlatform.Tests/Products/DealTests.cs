@@ -1,39 +1,16 @@
 using Microsoft.EntityFrameworkCore;
-using ProductPlatform.Catalogue;
-using ProductPlatform.TestEnvironment;
 
 namespace ProductPlatform.Tests.Products;
 
-/// <summary>Tests private notes, reservations and sales. Each test has an empty shop of single pieces in Auckland.</summary>
-public sealed class DealTests : IAsyncLifetime
+/// <summary>Tests private notes, reservations and sales.</summary>
+public sealed class DealTests : SinglePieceSteps
 {
-    private static readonly ShopCalendar Auckland = new(ZoneTime.Find("Pacific/Auckland")!);
-
-    private readonly DashboardFixture _dashboard = new();
-    private Visitor _owner = null!;
-
-    private static DateOnly Today => Auckland.GetToday(TimeProvider.System);
-
-    public async Task InitializeAsync()
-    {
-        await _dashboard.InitializeAsync();
-        _owner = await _dashboard.VisitAsSuperuserAsync();
-        await SubmitAsync("/admin/shop/region", ("timeZone", "Pacific/Auckland"));
-        await SubmitAsync("/admin/shop", ("singlePieces", "true"));
-    }
-
-    public async Task DisposeAsync()
-    {
-        _owner.Dispose();
-        await _dashboard.DisposeAsync();
-    }
-
     [Fact]
     public async Task A_reservation_becomes_a_sale_for_the_agreed_price()
     {
         var id = await AddAsync("Teak desk", "900");
         var link = PageForm.Parse(await MarkAsync(id, "reserved=true")).QuerySelector(".flash > a")!.GetAttribute("href")!;
-        var form = await OpenForm.OpenAsync(_owner, link, "privateNote");
+        var form = await OpenForm.OpenAsync(Owner, link, "privateNote");
 
         await form.Type("privateNote", "Mrs <b>Jansen</b>\nuntil Friday")
             .Type("agreedPrice", "850")
@@ -46,7 +23,7 @@ public sealed class DealTests : IAsyncLifetime
         await MarkAsync(id, "soldOut=true");
 
         Assert.Equal(["$850", "$0", "0"], (await ReadAsync("/admin", ".figure .value"))[..3]);
-        Assert.DoesNotContain("Likes today", await _owner.ReadAsync("/admin"), StringComparison.Ordinal);
+        Assert.DoesNotContain("Likes today", await Owner.ReadAsync("/admin"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,10 +44,10 @@ public sealed class DealTests : IAsyncLifetime
         foreach (var (id, minutes) in ids.Zip([-1, 0, 600, 600]))
         {
             var at = new DateTime(2026, 11, 30, 11, 0, 0, DateTimeKind.Utc).AddMinutes(minutes);
-            await _dashboard.QueryAsync(db => db.Database.ExecuteSqlAsync($"UPDATE product SET sold_at = {at} WHERE id = {id}"));
+            await Dashboard.QueryAsync(db => db.Database.ExecuteSqlAsync($"UPDATE product SET sold_at = {at} WHERE id = {id}"));
         }
 
-        var form = await OpenForm.OpenAsync(_owner, $"/admin/products/{ids[1]}", "title");
+        var form = await OpenForm.OpenAsync(Owner, $"/admin/products/{ids[1]}", "title");
         await form.Type("price", "1").SaveAsync();
 
         Assert.Equal(
@@ -80,15 +57,15 @@ public sealed class DealTests : IAsyncLifetime
         Assert.Equal(["Lamp", "Oak tray", "Oak table"], await ReadAsync("/admin/products?sold=2026-12", "td .main"));
         Assert.Equal(
             ["$700.50", "2 pieces sold. 1 has no price."],
-            await ReadAsync("/admin/products?sold=2026-12&q=oak", ".sales > p > *")
+            await ReadAsync("/admin/products?sold=2026-12&q=oak", ".sales > p:first-child > *")
         );
         Assert.Equal(["Added as sold"], await ReadAsync("/admin/products?sold=unknown", "td .main"));
         Assert.EndsWith(
             ",2026-11-30,100.00",
-            (await _owner.ReadAsync("/admin/products/export?format=csv&sold=2026-11")).TrimEnd(),
+            (await Owner.ReadAsync("/admin/products/export?format=csv&sold=2026-11")).TrimEnd(),
             StringComparison.Ordinal
         );
-        Assert.Equal(400, await _owner.StatusAsync("/admin/products?sold=december"));
+        Assert.Equal(400, await Owner.StatusAsync("/admin/products?sold=december"));
     }
 
     [Theory]
@@ -99,7 +76,7 @@ public sealed class DealTests : IAsyncLifetime
     {
         var id = await AddAsync("Sideboard", "900");
         await MarkAsync(id, "soldOut=true");
-        await (await OpenForm.OpenAsync(_owner, $"/admin/products/{id}", "title")).Type("title", "Teak sideboard").SaveAsync();
+        await (await OpenForm.OpenAsync(Owner, $"/admin/products/{id}", "title")).Type("title", "Teak sideboard").SaveAsync();
         await (await OpenAsync(id)).Type("soldOn", "2026-03-01").Type("soldFor", "1,200").Type("privateNote", "Peeters").SaveAsync();
         var sold = await ReadAsync("/admin/products", ".private > *");
 
@@ -109,7 +86,7 @@ public sealed class DealTests : IAsyncLifetime
         if (way == "revert")
             await SubmitAsync($"/admin/products/{id}/history", ("to", "2"), ("version", "4"), ("step", "apply"), ("field", "soldOut"));
         else
-            await PageForm.FindUndo(page).SendAsync(_owner);
+            await PageForm.FindUndo(page).SendAsync(Owner);
 
         Assert.Equal(["Sold on 1 Mar 2026 · $1,200", "Peeters"], sold);
         Assert.Equal(sold, await ReadAsync("/admin/products", ".private > *"));
@@ -119,7 +96,7 @@ public sealed class DealTests : IAsyncLifetime
     public async Task No_action_takes_a_note_or_the_sums_away_in_silence()
     {
         var id = await AddAsync("Desk", "900");
-        var added = await _dashboard.QueryAsync(db => db.Products.MaxAsync(product => product.CreatedAt));
+        var added = await Dashboard.QueryAsync(db => db.Products.MaxAsync(product => product.CreatedAt));
         await (await OpenAsync(id)).Type("privateNote", "Jansen").SaveAsync();
 
         await SubmitAsync($"/admin/products/undo?at={added.Ticks}");
@@ -139,10 +116,10 @@ public sealed class DealTests : IAsyncLifetime
     {
         var id = await AddAsync("Desk", "900");
 
-        await (await OpenForm.OpenAsync(_owner, $"/admin/products/{id}", "title")).SaveAsync();
+        await (await OpenForm.OpenAsync(Owner, $"/admin/products/{id}", "title")).SaveAsync();
 
         Assert.Equal(["The product Desk is unchanged."], await ReadAsync("/admin/products", ".flash p"));
-        Assert.Equal(1, await _dashboard.QueryAsync(db => db.ProductHistory.CountAsync()));
+        Assert.Equal(1, await Dashboard.QueryAsync(db => db.ProductHistory.CountAsync()));
     }
 
     [Fact]
@@ -160,11 +137,11 @@ public sealed class DealTests : IAsyncLifetime
 
         await (await OpenAsync(desk)).Type("privateNote", " ").SaveAsync();
         await SubmitAsync($"/admin/products/{chair}/delete", ("version", "1"));
-        var clear = await PageForm.OpenAsync(_owner, $"/admin/products/{chair}/history", "[action*='handler=Clear']");
-        await clear.SendAsync(_owner);
+        var clear = await PageForm.OpenAsync(Owner, $"/admin/products/{chair}/history", "[action*='handler=Clear']");
+        await clear.SendAsync(Owner);
 
         Assert.Empty(await ReadAsync("/admin/products?q=zwartjes", "td .main"));
-        Assert.DoesNotContain(await DatabaseImage.ReadRowsAsync(_dashboard.Database), row =>
+        Assert.DoesNotContain(await DatabaseImage.ReadRowsAsync(Dashboard.Database), row =>
             row.Contains("Zwartjes", StringComparison.Ordinal)
         );
     }
@@ -178,7 +155,7 @@ public sealed class DealTests : IAsyncLifetime
         );
 
         Assert.Equal(["$2", "$1"], await ReadAsync($"/admin/products?q={mail}", "td.number:not(.on-screen)"));
-        Assert.Contains($"/admin/products/{ids[1]}\"", await _owner.ReadAsync($"/admin/search?q={mail}"), StringComparison.Ordinal);
+        Assert.Contains($"/admin/products/{ids[1]}\"", await Owner.ReadAsync($"/admin/search?q={mail}"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -206,31 +183,12 @@ public sealed class DealTests : IAsyncLifetime
     {
         var id = await AddAsync("Desk", "900");
         await MarkAsync(id, "soldOut=true");
-        var form = await PageForm.OpenAsync(_owner, $"/admin/products/{id}/note");
+        var form = await PageForm.OpenAsync(Owner, $"/admin/products/{id}/note");
 
-        var page = await form.With(("privateNote", "Jansen"), (name, value)).FollowAsync(_owner);
+        var page = await form.With(("privateNote", "Jansen"), (name, value)).FollowAsync(Owner);
 
         Assert.Contains(error, Assert.Single(PageForm.ReadTexts(page, ".errors li")), StringComparison.Ordinal);
         Assert.Equal(["Jansen"], PageForm.ReadTexts(page, "textarea"));
-        Assert.False(await _dashboard.QueryAsync(db => db.PrivateEntries.AnyAsync()));
+        Assert.False(await Dashboard.QueryAsync(db => db.PrivateEntries.AnyAsync()));
     }
-
-    private async Task<int> AddAsync(string title, string price, params (string, string)[] fields)
-    {
-        await SubmitAsync("/admin/products/add", [("title", title), ("image", "/pictures/mug.svg"), ("price", price), .. fields]);
-        return await _dashboard.QueryAsync(db => db.Products.MaxAsync(product => product.Id));
-    }
-
-    private Task<string> MarkAsync(int id, string state) => SubmitAsync($"/admin/products/sold-out?{state}", ("product", $"{id}"));
-
-    private Task<OpenForm> OpenAsync(int id) => OpenForm.OpenAsync(_owner, $"/admin/products/{id}/note", "privateNote");
-
-    private async Task<string> SubmitAsync(string path, params (string, string)[] fields)
-    {
-        using var response = await _owner.PostAsync(path, fields);
-        Assert.NotNull(response.Headers.Location);
-        return await _owner.ReadAsync(response.Headers.Location.OriginalString);
-    }
-
-    private async Task<string[]> ReadAsync(string path, string selector) => PageForm.ReadTexts(await _owner.ReadAsync(path), selector);
 }

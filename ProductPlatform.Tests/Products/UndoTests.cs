@@ -93,7 +93,7 @@ public sealed class UndoTests(CatalogueFixture catalogue) : IClassFixture<Catalo
 
         var page = await catalogue.SubmitAsync(history, ("to", "1"), ("version", "3"));
 
-        Assert.Contains("If you revert this field, it is for sale again.", page, StringComparison.Ordinal);
+        Assert.Contains("If you revert this field, the product is for sale again.", page, StringComparison.Ordinal);
         Assert.Contains($"The category “{_word}” is now called “{_word} new”.", page, StringComparison.Ordinal);
         Assert.Equal(3, (await catalogue.ReadAsync(product.Id)).Version);
 

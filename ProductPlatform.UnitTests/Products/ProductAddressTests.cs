@@ -14,6 +14,7 @@ public sealed class ProductAddressTests
         "<{0}>",
         "({0})",
         "{0}.",
+        "{0}Next line",
         "{0}, and 3 more?",
         "Chair 1960s – {0} - 12 €",
         "椅子{0}について",

@@ -49,7 +49,7 @@ public sealed class PrivateColumnTests
     [Fact]
     public void A_date_of_a_sale_marks_a_new_piece_as_sold_and_an_unclear_one_is_not_guessed()
     {
-        var file = "Title;Price;soldOn;soldFor\nDesk;900;28.11.2026;850\nLamp;90;;\nChair;50;3/4/2026;40\nTray;20;;15";
+        var file = "Title;Price;Sold on;Sold for\nDesk;900;28.11.2026;850\nLamp;90;;\nChair;50;3/4/2026;40\nTray;20;;15";
 
         var plan = Plans.Create(Encoding.UTF8.GetBytes(file), new KnownProducts([]), Plans.Preview);
 

@@ -29,8 +29,13 @@ internal sealed record Change(DateTime At, string Actor)
 
     internal int ProductCount => Products.Sum(count => count.Count);
 
+    /// <summary>The ID of the product, if the entry is about the date or the price of its sale.</summary>
+    internal int? CorrectedSale =>
+        Entry is { Kind: AuditKind.SettingsChanged } && Entry.Subject.Split(' ') is ["product", var id] ? Numbers.ParsePositive(id) : null;
+
     internal string Action =>
         Product is { } product ? ChangeKind.From(product.Revision.Kind).Label
+        : CorrectedSale is not null ? T("Sale corrected")
         : IsBatch ? ChangeKind.DescribeMany([.. Products.Select(count => count.Kind)])
         : ChangeKind.From(Entry!.Kind).Label;
 

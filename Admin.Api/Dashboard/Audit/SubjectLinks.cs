@@ -45,6 +45,7 @@ internal sealed class SubjectLinks(IUrlHelper url, ClaimsPrincipal viewer, IRead
             { Entry.Kind: AuditKind.TokenAdded or AuditKind.TokenRevoked } when viewer.Can(Permissions.ViewTokens) => url.Page(
                 "/Tokens/Index"
             ),
+            { CorrectedSale: { } id } when viewer.Can(Permissions.ViewProducts) => url.Page("/Products/Revisions/History", new { id }),
             _ => pages.GetValueOrDefault(change.Entry!.Subject),
         };
 }

@@ -13,8 +13,8 @@ internal sealed record Flash(string Kind, string Text, string? Name = null, stri
     /// <summary>The URL of the form that adds another object like the saved one.</summary>
     public string? AddUrl { get; init; }
 
-    /// <summary>The URL of the form for the private note of a product that was just reserved or sold.</summary>
-    public string? NoteUrl { get; init; }
+    /// <summary>The step that users often take next, such as a note for a product that was just reserved.</summary>
+    public FlashLink? Next { get; init; }
 
     /// <summary>Whether unsaved forms stay in the tab, because the message isn't about a saved one.</summary>
     public bool KeepsDrafts { get; init; }
@@ -41,6 +41,8 @@ internal sealed record Flash(string Kind, string Text, string? Name = null, stri
 
     internal static Flash Fail(string text) => new("error", text);
 }
+
+internal sealed record FlashLink(string Text, string? Url);
 
 internal static class Flashes
 {

@@ -17,10 +17,6 @@ internal static partial class ProductAddresses
                 .Distinct(),
         ];
 
-    [GeneratedRegex(
-        @"/products/(?<id>[0-9]+)(?![0-9A-Za-z]|-[0-9A-Za-z])|[?&]products=((?<id>[0-9]+)-?)+",
-        RegexOptions.ExplicitCapture,
-        5000
-    )]
+    [GeneratedRegex(@"/products/(?<id>[0-9]+)(?![0-9a-z]|-[0-9a-z])|[?&]products=((?<id>[0-9]+)-?)+", RegexOptions.ExplicitCapture, 5000)]
     private static partial Regex Addresses { get; }
 }

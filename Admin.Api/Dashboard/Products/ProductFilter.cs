@@ -18,6 +18,7 @@ internal sealed class ProductFilter(HttpContext context, IQueryCollection query)
         ["updated"] = row => row.UpdatedAt,
         ["reserved"] = row => row.ReservedAt,
         ["sold"] = row => row.SoldAt,
+        ["sold-for"] = row => row.DealPrice,
     };
 
     internal static readonly (string Value, string Label, ulong From, ulong To)[] LikeRanges =

@@ -45,9 +45,9 @@ internal sealed class SetSoldOutModel(AdminDbContext db, BulkOperations bulk, Sh
         if (soldBefore > 0)
             message += DealTexts.DescribeLostSales(soldBefore - await sold.CountAsync(cancellationToken), identity);
 
-        var note = state.HasDeal(identity) && ids is [var noted] ? NoteModel.GetAddress(Url, noted, selection.Filter) : null;
+        var done = UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?");
         if (result.Changed > 0)
-            TempData.Add(UndoChangeModel.CreateFlash(this, message, result.At, list: selection.Filter ?? "?") with { NoteUrl = note });
+            TempData.Add(ids is [var noted] ? await this.OfferNoteAsync(db, done, noted, selection.Filter) : done);
         else if (!await CurrentProducts.AnyAsync(db, ids, cancellationToken))
             TempData.Add(Flash.Warn(T("No product was selected. Tick the ones to change first.")));
         else if (conflicts.Count == 0)

@@ -30,14 +30,30 @@ internal sealed class NoteModel(AdminDbContext db, PrivateOperations operations,
 
     private ShopCalendar Calendar => ShopCalendar.For(Shop);
 
-    public async Task<IActionResult> OnGetAsync(int id, CancellationToken cancellationToken)
+    /// <param name="version">The version of the product whose date and price the form proposes.</param>
+    /// <param name="entry">The earlier note that the form proposes.</param>
+    public async Task<IActionResult> OnGetAsync(int id, long? version, long? entry, CancellationToken cancellationToken)
     {
         if (await db.Products.AsNoTracking().SingleOrDefaultAsync(product => product.Id == id, cancellationToken) is not { } product)
             return this.Missing("/Products/Index", T("A product with ID {0} doesn't exist. Perhaps it was deleted.", id));
 
         Product = product;
         Shop = await HttpContext.ReadShopAsync();
-        FormMerge.Show(ViewData, Fill(new PrivateValues(await db.ReadNoteAsync(id, cancellationToken), product.Deal)));
+        var values = new PrivateValues(await db.ReadNoteAsync(id, cancellationToken), product.Deal);
+        FormMerge.Show(ViewData, Fill(values));
+        if (
+            version is { } number
+            && await db.FindVersionAsync(id, number, cancellationToken) is { } earlier
+            && DealOffers.Differs(earlier, product, Shop)
+        )
+            values = values with { Deal = earlier.Deal };
+        if (
+            entry is not null
+            && await db.PrivateEntries.FindAsync([entry], cancellationToken) is { Note: { } note } saved
+            && saved.ProductId == id
+        )
+            values = values with { Note = note };
+        Fill(values);
         return Page();
     }
 
@@ -63,8 +79,16 @@ internal sealed class NoteModel(AdminDbContext db, PrivateOperations operations,
         return RedirectToPage("/Products/Revisions/History", new { id });
     }
 
-    /// <summary>Returns the link from a message about a product that was just reserved or sold.</summary>
-    internal static string? GetAddress(IUrlHelper url, int id, string? list) => url.Page("/Products/Deals/Note", new { id, list });
+    internal static string? GetAddress(IUrlHelper url, int id, string? list, long? version = null) =>
+        url.Page(
+            "/Products/Deals/Note",
+            new
+            {
+                id,
+                list,
+                version,
+            }
+        );
 
     internal Field GetInput(PrivateField field)
     {

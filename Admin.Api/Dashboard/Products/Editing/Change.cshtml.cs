@@ -130,12 +130,18 @@ internal sealed class ChangeModel(
             : T("The product {0} is now visible in the shop.");
         var settings = await HttpContext.ReadShopAsync();
         message += DealTexts.DescribeLostSales(Product.SoldOut && !saved.SoldOut ? 1 : 0, settings);
-        var state = saved.Content.Display.GetAvailability();
-        var hasNewDeal = state != Product.Content.Display.GetAvailability() && state.HasDeal(settings);
-        return Flash.Done(message, saved.Title, address, undo) with
-        {
-            NoteUrl = hasNewDeal ? NoteModel.GetAddress(Url, saved.Id, Form.List) : null,
-        };
+        var flash = Flash.Done(message, saved.Title, address, undo);
+        if (saved.Content.Display.GetAvailability() != Product.Content.Display.GetAvailability())
+            return await this.OfferNoteAsync(db, flash, saved.Id, Form.List);
+
+        var keepsSale = settings.SinglePieces && saved.SoldOut && saved.Price != Product.Price && saved.Price != saved.DealPrice;
+        return keepsSale
+            ? flash with
+            {
+                Text = $"{message} {T("The price of its sale stays as it is.")}",
+                Next = new FlashLink(T("Change the sale"), NoteModel.GetAddress(Url, saved.Id, Form.List)),
+            }
+            : flash;
     }
 
     private async Task<IActionResult?> LoadAsync(int id, CancellationToken cancellationToken)
