@@ -36,12 +36,9 @@ public sealed class CategoryOperations(
 
         async Task<Renaming> SaveAsync(CancellationToken token)
         {
-            // A merged category keeps its spelling.
-            if (
-                !category.HasName(name)
-                && await db.Products.ReadCategoryAsync(name, token) is { Products: > 0 } other
-                && other.HasName(name)
-            )
+            // The category that it is merged into keeps its spelling.
+            var other = await db.Products.ReadCategoryAsync(name, token);
+            if (other.Products > 0 && other.HasName(name) && !category.HasName(name))
                 name = other.Name;
 
             // This comes first, because the shop ignores it while the old category has products.
