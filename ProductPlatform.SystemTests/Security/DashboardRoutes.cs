@@ -48,6 +48,8 @@ internal static class DashboardRoutes
         "/admin/products/edit",
         "/admin/products/undo",
         "/admin/products/export",
+        "/admin/products/sales",
+        "/admin/products/{id:int}/note",
         "/admin/products/import",
         "/admin/products/photos",
         "/admin/products/copies",

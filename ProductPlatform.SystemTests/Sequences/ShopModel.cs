@@ -178,10 +178,10 @@ internal sealed class ShopModel
     {
         if (!Products.TryGetValue(written.Id, out var piece))
             return (null, IsKept: written.Before is not null);
+        if (Deals.Noted.Contains(written.Id) && written.Before is null)
+            return (piece, IsKept: true);
         if (written.Before is null)
-            return !Deals.Noted.Contains(written.Id) && IsAsAdded(piece, written.After, isDeleted: shown is null)
-                ? (null, false)
-                : (piece, true);
+            return IsAsAdded(piece, written.After, isDeleted: shown is null) ? (null, false) : (piece, true);
 
         var isKept = false;
         foreach (var field in written.Before.FindDifferences(written.After))

@@ -33,9 +33,12 @@ internal sealed class SettingsPage(AdminDbContext db, SettingOperations settings
 
         TempData.Add(Flash.Done(T("The shop was changed. Visitors see it in a moment.")) with { KeepsDrafts = next is not null });
         if (hadSales && !Shop.SinglePieces && await db.Products.AnyAsync(product => product.SoldOut, cancellationToken))
+        {
             TempData.Add(
                 Flash.Warn(T("The dashboard and its exports show sales only for single pieces. Their dates and prices stay saved."))
             );
+        }
+
         return next is null ? RedirectToPage() : LocalRedirect(Addresses.OrRoot(next));
     }
 

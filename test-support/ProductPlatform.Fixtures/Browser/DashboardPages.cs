@@ -35,6 +35,7 @@ internal static class DashboardPages
         "/admin/products/copies",
         "/admin/products/{product}",
         "/admin/products/{product}/history",
+        "/admin/products/{product}/note",
         "/admin/products/{product}/delete",
         "/admin/likes",
         "/admin/likes?days=1",

@@ -41,18 +41,14 @@ internal sealed class NoteModel(AdminDbContext db, PrivateOperations operations,
         Shop = await HttpContext.ReadShopAsync();
         var values = new PrivateValues(await db.ReadNoteAsync(id, cancellationToken), product.Deal);
         FormMerge.Show(ViewData, Fill(values));
-        if (
-            version is { } number
-            && await db.FindVersionAsync(id, number, cancellationToken) is { } earlier
-            && DealOffers.Differs(earlier, product, Shop)
-        )
+        var earlier = version is { } number ? await db.FindVersionAsync(id, number, cancellationToken) : null;
+        if (earlier is not null && DealOffers.Differs(earlier, product, Shop))
             values = values with { Deal = earlier.Deal };
-        if (
-            entry is not null
-            && await db.PrivateEntries.FindAsync([entry], cancellationToken) is { Note: { } note } saved
-            && saved.ProductId == id
-        )
+
+        var saved = entry is null ? null : await db.PrivateEntries.FindAsync([entry], cancellationToken);
+        if (saved is { Note: { } note } && saved.ProductId == id)
             values = values with { Note = note };
+
         Fill(values);
         return Page();
     }
