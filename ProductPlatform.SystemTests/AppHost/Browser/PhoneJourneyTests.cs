@@ -199,7 +199,8 @@ public sealed partial class PhoneJourneyTests : IDisposable
         await visitor.CheckNewPageAsync("shop-search");
         await visitor.Link("Becher Seladon").ClickAsync();
         await Expect(visitor.Page.Locator(".thumbnails a")).ToHaveCountAsync(3);
-        await Expect(visitor.Page.Locator(".description")).ToHaveTextAsync("Steinzeug, frei gedreht. Spülmaschinenfest.");
+        await Expect(visitor.Page.Locator(".description"))
+            .ToHaveTextAsync("Steinzeug, frei gedreht. Spülmaschinenfest.", new() { UseInnerText = true });
         await Expect(visitor.Link("Anfragen")).ToHaveAttributeAsync("href", "tel:+493023125000");
         await visitor.CheckNewPageAsync("shop-product");
         await visitor.Page.RunAndWaitForRequestAsync(() => visitor.Link("Anfragen").ClickAsync(), "**/visits");
