@@ -16,7 +16,7 @@ internal sealed class SharedList(IEnumerable<int> ids)
 
     internal IReadOnlyList<int> Ids => _ids;
 
-    /// <summary>Returns null if the address has no list. An empty argument is an empty list, and not the likes of whoever opens it.</summary>
+    /// <summary>Returns null if the address has no list. An empty argument returns an empty list, not the visitor's likes.</summary>
     internal static SharedList? From(IQueryCollection query) => query[Argument] is [var text, ..] ? new(ReadIds(text ?? "")) : null;
 
     /// <summary>Returns null without a text.</summary>
