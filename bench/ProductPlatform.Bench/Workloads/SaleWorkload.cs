@@ -38,7 +38,12 @@ internal static class SaleWorkload
     private static async Task<List<Step>> MeasureStepsAsync(PlatformHost host, int products)
     {
         await host.StopAllExceptAsync();
-        var platform = await host.UseAsync(products: 1);
+        return await MeasureStepsAsync(await host.UseAsync(products: 1), products);
+    }
+
+    /// <param name="platform">A new platform, to which the products are added.</param>
+    internal static async Task<List<Step>> MeasureStepsAsync(Platform platform, int products)
+    {
         await Staff.AddAsync(platform.Scenario, "owner");
         using var owner = new Visitor(platform.AdminApi.Address);
         await owner.SignInAsync("owner", TestPassword.Text);
@@ -89,7 +94,7 @@ internal static class SaleWorkload
 
     /// <param name="Seconds">How long the owner waits.</param>
     /// <param name="CpuSeconds">The processor time of the services and servers.</param>
-    private sealed record Step(string Name, double Seconds, double CpuSeconds)
+    internal sealed record Step(string Name, double Seconds, double CpuSeconds)
     {
         public override string ToString() => FormattableString.Invariant($"{Name} {Seconds:0.0} s ({CpuSeconds:0.0} s of processor time)");
     }
