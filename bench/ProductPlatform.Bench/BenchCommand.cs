@@ -20,9 +20,13 @@ internal static class BenchCommand
             DefaultValueFactory = _ => "",
         };
         var goals = new Option<bool>("--goals") { Description = "Runs only workloads that have a goal." };
+        var against = new Option<string?>("--against")
+        {
+            Description = "Compares the services with those of a release, given as its commit. This has its own workloads and goals.",
+        };
         var seconds = new Option<double?>("--seconds")
         {
-            Description = "The duration of a round. The default is 8 for a goal, and otherwise 2.",
+            Description = "The duration of a round. The default is 3 with --against, 8 for a goal, and otherwise 2.",
         };
         var rounds = new Option<int?>("--rounds") { Description = "The number of rounds. The default is 5 for a goal, and otherwise 3." };
         var programs = new Option<string?>("--programs")
@@ -39,6 +43,7 @@ internal static class BenchCommand
             quick,
             only,
             goals,
+            against,
             seconds,
             rounds,
             programs,
@@ -53,12 +58,13 @@ internal static class BenchCommand
                 {
                     Only = parse.GetValue(only)!,
                     OnlyGoals = parse.GetValue(goals),
+                    Against = parse.GetValue(against),
                     Programs = parse.GetValue(programs) is { } folder ? Path.GetFullPath(folder) : null,
                     OnProgress = step => Console.WriteLine($"{DateTime.Now:HH:mm:ss} {step}"),
                 };
                 return await RunAsync(
                     options,
-                    CommandLine(parse, quick, only, goals, seconds, rounds),
+                    CommandLine(parse, quick, only, goals, against, seconds, rounds),
                     parse.GetRequiredValue(results),
                     cancellationToken
                 );

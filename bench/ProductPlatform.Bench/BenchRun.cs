@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ProductPlatform.Bench.Measuring;
 using ProductPlatform.Bench.Platforms;
+using ProductPlatform.Bench.Releases;
 using ProductPlatform.Bench.Results;
 using ProductPlatform.Bench.Workloads;
 
@@ -10,8 +11,7 @@ namespace ProductPlatform.Bench;
 internal static class BenchRun
 {
     internal static List<Workload> SelectWorkloads(BenchOptions options) =>
-        AllWorkloads
-            .For(options)
+        (options.Against is null ? AllWorkloads.For(options) : ReleaseWorkloads.For(options))
             .Where(workload => options.Only.Split('|').Any(part => workload.Name.Contains(part, StringComparison.OrdinalIgnoreCase)))
             .Where(workload => workload.Goal is not null || !options.OnlyGoals)
             .ToList();

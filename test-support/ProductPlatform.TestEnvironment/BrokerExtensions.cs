@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
@@ -42,28 +43,34 @@ internal static class BrokerExtensions
             $"queue {queue} is available"
         );
 
-    /// <summary>
-    /// Waits until a queue has this number of messages, including unacknowledged ones. It queries the queue process, because the numbers of
-    /// <c>list_queues</c> can be five seconds old for a quorum queue.
-    /// </summary>
+    /// <summary>Waits until a queue has this number of messages, including unacknowledged ones.</summary>
     internal static Task WaitForMessageCountAsync(this Scenario scenario, string queue, int count) =>
         Eventually.IsTrueAsync(
-            async () =>
-                (
-                    await scenario.Servers.RabbitMqCtlAsync(
-                        "eval",
-                        $$"""
-                        {ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"{{new Uri(scenario.Broker).AbsolutePath[
-                            1..
-                        ]}}">>, queue, <<"{{queue}}">>)),
-                        {ok, {_, Messages}, _} = ra:local_query(amqqueue:get_pid(Q), fun rabbit_fifo:query_messages_total/1),
-                        Messages.
-                        """
-                    )
-                ).Trim() == $"{count}",
+            async () => await scenario.CountMessagesAsync(queue) == count,
             $"all messages of {queue} but {count} are acknowledged",
             pause: TimeSpan.FromMilliseconds(500)
         );
+
+    /// <summary>
+    /// Returns the number of messages in quorum queues, including unacknowledged ones. It queries the queue processes, because the numbers
+    /// of <c>list_queues</c> can be five seconds old.
+    /// </summary>
+    internal static async Task<int> CountMessagesAsync(this Scenario scenario, params IEnumerable<string> queues)
+    {
+        var host = new Uri(scenario.Broker).AbsolutePath[1..];
+        var names = string.Join(", ", queues.Select(queue => $"<<\"{queue}\">>"));
+        var count = await scenario.Servers.RabbitMqCtlAsync(
+            "eval",
+            $$"""
+            lists:sum([begin
+                {ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"{{host}}">>, queue, Name)),
+                {ok, {_, Messages}, _} = ra:local_query(amqqueue:get_pid(Q), fun rabbit_fifo:query_messages_total/1),
+                Messages
+            end || Name <- [{{names}}]]).
+            """
+        );
+        return int.Parse(count, CultureInfo.InvariantCulture);
+    }
 
     internal static async Task<List<BasicGetResult>> TakeAsync(this Scenario scenario, string queue, int count)
     {

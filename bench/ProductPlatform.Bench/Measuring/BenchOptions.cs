@@ -15,7 +15,10 @@ internal sealed record BenchOptions(bool Quick, TimeSpan? ChosenRound, int? Chos
     /// <summary>Whether workloads without a goal are left out.</summary>
     public bool OnlyGoals { get; init; }
 
-    public TimeSpan Round => ChosenRound ?? TimeSpan.FromSeconds(Choose(quick: 1, measurement: 2, goal: 8));
+    /// <summary>The commit of a release that is the baseline; null for the usual workloads.</summary>
+    public string? Against { get; init; }
+
+    public TimeSpan Round => ChosenRound ?? TimeSpan.FromSeconds(Choose(quick: 1, measurement: 2, goal: Against is null ? 8 : 3));
 
     public int Rounds => ChosenRounds ?? Choose(quick: 1, measurement: 3, goal: 5);
 

@@ -9,6 +9,9 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
     /// <summary>Waits until the platform has finished the remaining work of a round, so that it doesn't affect the limit.</summary>
     public Func<Task>? Settle { get; init; }
 
+    /// <summary>Like <see cref="Settle"/>, for a limit that is a platform too.</summary>
+    public Func<Task>? SettleLimit { get; init; }
+
     /// <summary>How often the warm-up runs. For a like, .NET must optimize the code of three processes.</summary>
     public int WarmUps { get; init; } = 1;
 
@@ -27,6 +30,7 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
             await (Settle?.Invoke() ?? Task.CompletedTask);
             if (LimitMeter is not null)
                 await limit(options.WarmUp);
+            await (SettleLimit?.Invoke() ?? Task.CompletedTask);
         }
 
         List<Sample> samples = [];
@@ -34,7 +38,9 @@ internal sealed class Comparison(BenchOptions options, Meter meter)
         for (var round = 0; round < options.Rounds; round++)
         {
             samples.Add(await meter.MeasureAsync(() => platform(options.Round), Settle));
-            limits.Add(LimitMeter is null ? await limit(options.Round) : await LimitMeter.MeasureAsync(() => limit(options.Round)));
+            limits.Add(
+                LimitMeter is null ? await limit(options.Round) : await LimitMeter.MeasureAsync(() => limit(options.Round), SettleLimit)
+            );
         }
 
         if (samples.Sum(sample => sample.Operations) == 0)

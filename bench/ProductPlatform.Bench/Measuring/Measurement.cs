@@ -37,5 +37,5 @@ internal sealed record Measurement
 
     /// <summary>Returns the median of the figures of several rounds.</summary>
     internal static Measurement FromRounds(IReadOnlyCollection<double> figures) =>
-        new() { Figure = Spread.From(figures.Select(figure => (double?)figure))!.Median, Variation = Variation.From(figures) };
+        new() { Figure = Spread.GetMedian(figures), Variation = Variation.From(figures) };
 }

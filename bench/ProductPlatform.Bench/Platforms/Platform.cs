@@ -1,3 +1,4 @@
+using Admin.Data.Consistency;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using ProductPlatform.Bench.Measuring;
@@ -11,6 +12,7 @@ namespace ProductPlatform.Bench.Platforms;
 internal sealed class Platform : IAsyncDisposable
 {
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ComparisonTimeout = TimeSpan.FromMinutes(20);
     private static readonly TimeSpan FirstLikeTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
@@ -30,6 +32,9 @@ internal sealed class Platform : IAsyncDisposable
 
     /// <summary>The process IDs of the services by name.</summary>
     internal IReadOnlyDictionary<string, int> Services => _fleet.All.ToDictionary(service => service.Name, service => service.ProcessId);
+
+    /// <summary>The database accounts of the services.</summary>
+    internal IEnumerable<string> Accounts => _fleet.All.Select(service => service.Account);
 
     internal static async Task<Platform> StartAsync(
         Scenario scenario,
@@ -55,41 +60,41 @@ internal sealed class Platform : IAsyncDisposable
         return platform;
     }
 
+    /// <summary>Reads a figure of each service from its process ID.</summary>
+    internal Dictionary<string, double> ReadServices(Func<int, double> read) =>
+        Services.ToDictionary(service => service.Key, service => read(service.Value));
+
     /// <summary>Creates a meter of the services and both servers.</summary>
     internal Meter NewMeter() => new(Services.Concat(_servers).ToDictionary());
 
-    /// <summary>Waits until the outboxes and queues are empty and the consumers have processed all messages.</summary>
-    internal async Task SettleAsync()
+    /// <summary>Waits until the outboxes are empty and the consumers have acknowledged all messages.</summary>
+    internal Task SettleAsync() => Eventually.IsTrueAsync(IsSettledAsync, "outboxes and queues are empty", SettleTimeout, CheckInterval);
+
+    /// <summary>Waits until a comparison of Admin and Main has ended after a UTC time.</summary>
+    internal async Task WaitForComparisonAsync(DateTime after)
     {
-        long? applied = null;
+        await using var db = Scenario.OpenAdmin();
         await Eventually.IsTrueAsync(
-            async () =>
-            {
-                var before = applied;
-                applied = await IsEmptyAsync() ? await GetProgressAsync() : null;
-                return applied is not null && applied == before;
-            },
-            "outboxes and queues are empty",
-            SettleTimeout,
-            CheckInterval
+            () => db.Set<ConsistencyState>().AnyAsync(state => state.ComparedAt > after),
+            "Admin and Main are compared",
+            ComparisonTimeout,
+            TimeSpan.FromSeconds(1)
         );
     }
 
-    private async Task<bool> IsEmptyAsync()
+    private async Task<bool> IsSettledAsync()
     {
-        if (await Scenario.OutboxDepthAsync(Scenario.OpenAdmin()) + await Scenario.OutboxDepthAsync(Scenario.OpenMain()) > 0)
+        await using var admin = Scenario.OpenAdmin();
+        await using var main = Scenario.OpenMain();
+        if (await admin.Outbox.AnyAsync() || await main.Outbox.AnyAsync())
             return false;
 
         await using var channel = await Scenario.OpenIsolatedChannelAsync();
-        return await channel.CountAsync(Topology.MainQueue) + await channel.CountAsync(Topology.AdminQueue) == 0;
-    }
+        if (await channel.CountAsync(Topology.MainQueue) + await channel.CountAsync(Topology.AdminQueue) > 0)
+            return false;
 
-    /// <summary>Returns a number that increases with each processed event.</summary>
-    private async Task<long> GetProgressAsync()
-    {
-        await using var admin = await OpenAsync(Scenario.AdminDatabase);
-        await using var main = await OpenAsync(Scenario.MainDatabase);
-        return await ReadAsync(admin, "SELECT SUM(likes) FROM product") + await ReadAsync(main, "SELECT SUM(version) FROM product");
+        // This comes last, because it starts a program.
+        return await Scenario.CountMessagesAsync(new[] { Topology.MainQueue, Topology.AdminQueue }.SelectMany(Topology.WorkerQueues)) == 0;
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using ProductPlatform.Bench.Limits;
 using ProductPlatform.Bench.Measuring;
@@ -18,18 +19,22 @@ internal sealed record PlatformKind(int Products)
 
     /// <summary>Whether it has few users, and descriptions of 1,000 characters.</summary>
     public bool IsQuiet { get; init; }
+
+    /// <summary>Whether it runs the programs of <see cref="BenchOptions.Against"/>. They get today's schema, as after a rollback.</summary>
+    public bool IsReleased { get; init; }
 }
 
 /// <summary>Manages the servers, the platforms by the size of their catalogue, and the databases of the limits.</summary>
 internal sealed class PlatformHost : IAsyncDisposable
 {
     private readonly string _directory;
-    private readonly Dictionary<PlatformKind, Platform> _platforms = [];
+    private readonly ShippedPrograms? _released;
+    private readonly ConcurrentDictionary<PlatformKind, Platform> _platforms = [];
     private Scenario? _limits;
     private int _started;
 
-    private PlatformHost(ServerPair servers, string directory, BenchOptions options) =>
-        (Servers, _directory, Options) = (servers, directory, options);
+    private PlatformHost(ServerPair servers, string directory, BenchOptions options, ShippedPrograms? released) =>
+        (Servers, _directory, Options, _released) = (servers, directory, options, released);
 
     /// <summary>The options of the workload that is running.</summary>
     internal BenchOptions Options { get; set; }
@@ -47,9 +52,10 @@ internal sealed class PlatformHost : IAsyncDisposable
 
     internal static async Task<PlatformHost> StartAsync(BenchOptions options)
     {
+        var released = options.Against is { } commit ? await ShippedPrograms.UnpackReleaseAsync(commit) : null;
         options.OnProgress("Starting MySQL and RabbitMQ");
         var directory = Directory.CreateTempSubdirectory("productplatform-bench-").FullName;
-        return new PlatformHost(await ServerPair.StartAsync(directory), directory, options);
+        return new PlatformHost(await ServerPair.StartAsync(directory), directory, options, released);
     }
 
     /// <summary>
@@ -61,24 +67,42 @@ internal sealed class PlatformHost : IAsyncDisposable
     internal async Task<Platform> UseAsync(PlatformKind kind, params PlatformKind[] kept)
     {
         await StopAllExceptAsync([kind, .. kept]);
-        if (!_platforms.TryGetValue(kind, out var platform))
-        {
-            Options.OnProgress($"Starting the services with {kind.Products} products");
-            var programs = new ShippedPrograms(Options.Programs);
-            var variables = programs.GetVariables();
-            variables["OTEL_EXPORTER_OTLP_ENDPOINT"] = "";
-            variables["Pictures__Folder"] = Directory.CreateDirectory(Path.Combine(_directory, $"pictures-{++_started}")).FullName;
-            var fleet = new FleetOptions(Replicas: 1)
-            {
-                AccountSuffix = $"-{_started}",
-                Program = programs.GetPath,
-                Environment = variables,
-            };
-            platform = await Platform.StartAsync(await Scenario.CreateAsync(Servers), fleet, kind, Options.Users, ServerProcesses);
-            _platforms.Add(kind, platform);
-        }
+        return await GetOrStartAsync(kind);
+    }
 
-        return platform;
+    /// <summary>Returns today's platform and that of the release, and stops all others. They start together, so they have the same age.</summary>
+    internal async Task<(Platform Today, Platform Released)> UseBothAsync(PlatformKind kind)
+    {
+        var released = kind with { IsReleased = true };
+        await StopAllExceptAsync(kind, released);
+        var both = await Task.WhenAll(GetOrStartAsync(kind), GetOrStartAsync(released));
+        return (both[0], both[1]);
+    }
+
+    private async Task<Platform> GetOrStartAsync(PlatformKind kind)
+    {
+        if (_platforms.TryGetValue(kind, out var platform))
+            return platform;
+
+        Options.OnProgress($"Starting the services{(kind.IsReleased ? $" of {Options.Against}" : "")} with {kind.Products} products");
+        var number = ++_started;
+        var programs = kind.IsReleased ? _released! : new ShippedPrograms(Options.Programs);
+        var variables = programs.GetVariables();
+        variables["OTEL_EXPORTER_OTLP_ENDPOINT"] = "";
+        variables["Pictures__Folder"] = Directory.CreateDirectory(Path.Combine(_directory, $"pictures-{number}")).FullName;
+        var fleet = new FleetOptions(Replicas: 1)
+        {
+            AccountSuffix = $"-{number}",
+            Program = programs.GetPath,
+            Environment = variables,
+        };
+        return _platforms[kind] = await Platform.StartAsync(
+            await Scenario.CreateAsync(Servers),
+            fleet,
+            kind,
+            Options.Users,
+            ServerProcesses
+        );
     }
 
     /// <summary>Runs limit L2.</summary>
@@ -101,7 +125,7 @@ internal sealed class PlatformHost : IAsyncDisposable
     {
         foreach (var (kind, platform) in _platforms.Where(platform => !kept.Contains(platform.Key)).ToList())
         {
-            _platforms.Remove(kind);
+            _platforms.TryRemove(kind, out _);
             await platform.DisposeAsync();
         }
     }

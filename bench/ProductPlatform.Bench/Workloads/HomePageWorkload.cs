@@ -16,11 +16,14 @@ internal static class HomePageWorkload
 
     internal static Workload Rate => new("The home page, repeated", Units.Rate, "the API list", RunAsync);
 
+    internal static Wrk CreateLoad(Platform platform) => new(platform.MainApi.Address, new WrkRequest("/")) { Headers = BrowserHeaders };
+
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {
         var platform = await host.UseAsync(ListWorkload.Small);
-        var page = new Wrk(platform.MainApi.Address, new WrkRequest("/")) { Headers = BrowserHeaders };
-        var list = new Wrk(platform.MainApi.Address, new WrkRequest(ListWorkload.MainList));
-        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(page.RunAsync, list.RunAsync);
+        return await new Comparison(host.Options, platform.NewMeter()).RunAsync(
+            CreateLoad(platform).RunAsync,
+            ListWorkload.CreateLoad(platform).RunAsync
+        );
     }
 }

@@ -14,12 +14,14 @@ internal static class ListWorkload
 
     internal static Workload Rate => new($"GET {MainList}, {Small} products", Units.Rate, "L1: bare Kestrel, same bytes", RunAsync);
 
+    internal static Wrk CreateLoad(Platform platform) => new(platform.MainApi.Address, new WrkRequest(MainList));
+
     private static async Task<Measurement> RunAsync(PlatformHost host)
     {
         var platform = await host.UseAsync(Small);
         await using var limit = await HttpLimitProcess.StartAsync(await FixedAnswer.ReadAsync(new Uri(platform.MainApi.Address, MainList)));
         return await new Comparison(host.Options, platform.NewMeter()) { LimitMeter = limit.NewMeter() }.RunAsync(
-            new Wrk(platform.MainApi.Address, new WrkRequest(MainList)).RunAsync,
+            CreateLoad(platform).RunAsync,
             new Wrk(limit.Address, new WrkRequest(MainList)).RunAsync
         );
     }

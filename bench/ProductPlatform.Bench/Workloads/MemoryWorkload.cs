@@ -13,11 +13,11 @@ internal static class MemoryWorkload
     {
         var platform = await host.UseAsync(ListWorkload.Small);
         // If only this workload runs, the services have not done any work yet.
-        await new Wrk(platform.MainApi.Address, new WrkRequest(ListWorkload.MainList)).RunAsync(host.Options.Round);
+        await ListWorkload.CreateLoad(platform).RunAsync(host.Options.Round);
         await new Wrk(platform.AdminApi.Address, new WrkRequest(ListWorkload.AdminList)).RunAsync(host.Options.Round);
         await VisitorLikes.RunAsync(platform, host.Options.Round);
         await platform.SettleAsync();
-        var resident = platform.Services.ToDictionary(service => service.Key, service => ProcessUsage.ResidentMiB(service.Value));
+        var resident = platform.ReadServices(ProcessUsage.ResidentMiB);
         return new Measurement
         {
             Figure = resident.Values.Max(),

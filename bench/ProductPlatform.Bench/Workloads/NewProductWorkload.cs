@@ -13,11 +13,10 @@ internal static class NewProductWorkload
 
     internal static Workload Rate => new($"POST {Path}", Units.Rate, LikeWorkload.Limit, RunAsync);
 
-    private static async Task<Measurement> RunAsync(PlatformHost host)
+    internal static async Task<Wrk> CreateLoadAsync(Platform platform)
     {
-        var platform = await host.UseAsync(ListWorkload.Small);
         var create = new WrkRequest(Path, "POST", $$"""{"title":"A new product","image":"{{BulkRows.Image}}"}""");
-        var service = new Wrk(platform.AdminApi.Address, create)
+        return new Wrk(platform.AdminApi.Address, create)
         {
             Headers = new Dictionary<string, string>
             {
@@ -25,6 +24,12 @@ internal static class NewProductWorkload
                 ["Authorization"] = $"Bearer {await Staff.AddTokenAsync(platform.Scenario)}",
             },
         };
+    }
+
+    private static async Task<Measurement> RunAsync(PlatformHost host)
+    {
+        var platform = await host.UseAsync(ListWorkload.Small);
+        var service = await CreateLoadAsync(platform);
         return await new Comparison(host.Options, platform.NewMeter()) { Settle = platform.SettleAsync }.RunAsync(service.RunAsync, time =>
             host.WriteRowsAsync(RowKind.Product, time)
         );

@@ -53,7 +53,7 @@ internal static class OwnerSessionWorkload
         };
     }
 
-    private static async Task WorkAsync(Platform platform, string name)
+    internal static async Task WorkAsync(Platform platform, string name)
     {
         await Staff.AddAsync(platform.Scenario, name);
         using var owner = new Visitor(platform.AdminApi.Address);
@@ -74,6 +74,5 @@ internal static class OwnerSessionWorkload
         await VisitorLikes.SendAsync(shop, new WrkRequest("/products/2/like", "POST"));
     }
 
-    private static Dictionary<string, double> ReadMemory(Platform platform) =>
-        platform.Services.ToDictionary(service => service.Key, service => ProcessUsage.ProportionalMiB(service.Value));
+    private static Dictionary<string, double> ReadMemory(Platform platform) => platform.ReadServices(ProcessUsage.ProportionalMiB);
 }

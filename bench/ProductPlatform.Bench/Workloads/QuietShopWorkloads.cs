@@ -81,7 +81,7 @@ internal static class QuietShopWorkloads
 
         var medians = times
             .GroupBy(time => (time.Address, time.Kind), time => time.Milliseconds)
-            .ToDictionary(group => group.Key, GetMedian);
+            .ToDictionary(group => group.Key, Spread.GetMedian);
         var limits = times.Where(time => time.Address == limit.Address).ToLookup(time => time.Kind, time => time.Milliseconds);
         var variations = times
             .Where(time => time.Address != limit.Address)
@@ -121,7 +121,11 @@ internal static class QuietShopWorkloads
                 rows.Add(await ExaminedRows.CountAsync(database, () => browser.TimeAsync(shop.MainApi.Address, path)));
         }
 
-        return new Measurement { Figure = GetMedian(rows), Notes = [$"the median of {rows.Count} requests; the most is {rows.Max()}"] };
+        return new Measurement
+        {
+            Figure = Spread.GetMedian(rows),
+            Notes = [$"the median of {rows.Count} requests; the most is {rows.Max()}"],
+        };
     }
 
     /// <summary>Each page has another number, so none comes from the cache.</summary>
@@ -140,8 +144,8 @@ internal static class QuietShopWorkloads
             starts.Add(times);
         }
 
-        var first = GetMedian(starts.Select(times => times[0]));
-        var tenth = GetMedian(starts.Select(times => times[^1]));
+        var first = Spread.GetMedian(starts.Select(times => times[0]));
+        var tenth = Spread.GetMedian(starts.Select(times => times[^1]));
         return new Measurement
         {
             Figure = first / tenth,
@@ -149,6 +153,4 @@ internal static class QuietShopWorkloads
             Notes = [$"{first:0.0} ms against {tenth:0.0} ms"],
         };
     }
-
-    private static double GetMedian(IEnumerable<double> values) => Spread.From(values.Select(value => (double?)value))!.Median;
 }

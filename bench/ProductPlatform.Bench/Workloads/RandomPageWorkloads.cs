@@ -33,23 +33,27 @@ internal static class RandomPageWorkloads
         var name = FormattableString.Invariant($"Random pages, {options.TenthCatalogue:N0} products");
         return
         [
-            new(name, Units.Rate, Limit, host =>
-                CompareAsync(host, platform => Task.FromResult(CreateRequests(platform)), WarmUpsAfterStart)
-            )
+            new(name, Units.Rate, Limit, host => CompareAsync(host, platform => Task.FromResult(CreateLoad(platform)), WarmUpsAfterStart))
             {
                 Goal = Goal.AtLeast(0.8),
             },
-            new($"{name}, a visitor with likes and without JavaScript", Units.Rate, Limit, host => CompareAsync(host, CreateOwnPagesAsync)),
+            new($"{name}, a visitor with likes and without JavaScript", Units.Rate, Limit, host =>
+                CompareAsync(host, CreateVisitorLoadAsync)
+            ),
         ];
     }
 
-    private static PlatformKind Kind(BenchOptions options) => new(options.TenthCatalogue) { HasCategories = true };
+    internal static PlatformKind Kind(BenchOptions options) => new(options.TenthCatalogue) { HasCategories = true };
 
-    private static async Task<Measurement> CompareAsync(
-        PlatformHost host,
-        Func<Platform, Task<List<WrkRequest>>> createRequests,
-        int warmUps = 1
-    )
+    internal static Wrk CreateLoad(Platform platform) => Browse(platform.MainApi.Address, CreateRequests(platform));
+
+    internal static async Task<Wrk> CreateVisitorLoadAsync(Platform platform)
+    {
+        var cookie = await CreateVisitorAsync(platform);
+        return Browse(platform.MainApi.Address, CreateRequests(platform).ConvertAll(request => request with { Cookie = cookie }));
+    }
+
+    private static async Task<Measurement> CompareAsync(PlatformHost host, Func<Platform, Task<Wrk>> createLoad, int warmUps = 1)
     {
         var platform = await host.UseAsync(Kind(host.Options));
         using var http = new HttpClient { BaseAddress = platform.MainApi.Address };
@@ -63,10 +67,7 @@ internal static class RandomPageWorkloads
         {
             LimitMeter = limit.NewMeter(),
             WarmUps = warmUps,
-        }.RunAsync(
-            Browse(platform.MainApi.Address, await createRequests(platform)).RunAsync,
-            Browse(limit.Address, CreateRequests(platform)).RunAsync
-        );
+        }.RunAsync((await createLoad(platform)).RunAsync, Browse(limit.Address, CreateRequests(platform)).RunAsync);
         return measured with
         {
             Notes = [$"the product page has {samples.Product.Length:N0} characters, and the list {samples.List.Length:N0}"],
@@ -93,12 +94,6 @@ internal static class RandomPageWorkloads
     }
 
     private static string GetListPath(int category, int page) => $"/?category=Category%20{category}&page={page}";
-
-    private static async Task<List<WrkRequest>> CreateOwnPagesAsync(Platform platform)
-    {
-        var cookie = await CreateVisitorAsync(platform);
-        return CreateRequests(platform).ConvertAll(request => request with { Cookie = cookie });
-    }
 
     private static async Task<string> CreateVisitorAsync(Platform platform)
     {

@@ -29,7 +29,7 @@ internal static class SearchWorkload
         );
     }
 
-    private static async Task<Wrk> CreateLoadAsync(Platform platform)
+    internal static async Task<Wrk> CreateLoadAsync(Platform platform)
     {
         // The first search waits until the titles are in memory.
         using var http = new HttpClient { BaseAddress = platform.AdminApi.Address };
