@@ -46,6 +46,7 @@ public sealed class ReleasedShopTests
 
         Assert.True(replay.IsSuccess, replay.StandardOutput + replay.StandardError);
         await shop.AssertAnswersAsync(folder, _ => true);
+        await shop.AssertUndoAsync(folder);
         Assert.Equal(0u, await channel.CountAsync("main.dead"));
         Assert.Equal(0u, await channel.CountAsync("admin.dead"));
     }

@@ -26,19 +26,43 @@ internal sealed class RunningShop : IAsyncDisposable
         await _admin.DisposeAsync();
     }
 
-    /// <summary>Signs in with the release's password and token, and waits until the selected questions get the release's answers.</summary>
+    /// <summary>Waits until the selected questions get the release's answers.</summary>
     internal async Task AssertAnswersAsync(ReleaseFolder folder, Func<string, bool> isSelected)
     {
         var expected = folder.Read<Expected>(ReleaseFolder.ExpectedFile);
-        var changes = Path.Combine(folder.Path, "changed-answers.txt");
-        var intended = File.Exists(changes) ? await File.ReadAllLinesAsync(changes) : [];
-        using var admin = new ShopClient(_admin.ClientOptions.BaseAddress);
-        using var shop = new ShopClient(_main.ClientOptions.BaseAddress);
+        using var admin = await SignInAsync(expected);
+        await AssertAnswersAsync(folder, admin, expected.Answers.Where(answer => isSelected(answer.Key)).ToDictionary());
+    }
+
+    /// <summary>Undoes the changes that the release has undone, if any, and waits for the answers that it gave then.</summary>
+    internal async Task AssertUndoAsync(ReleaseFolder folder)
+    {
+        if (folder.Read<Expected>(ReleaseFolder.ExpectedFile) is not { AfterUndo: { } afterUndo } expected)
+            return;
+
+        using var admin = await SignInAsync(expected);
+        foreach (var change in afterUndo.Changes)
+            await admin.UndoAsync(change);
+        await AssertAnswersAsync(folder, admin, afterUndo.Answers);
+    }
+
+    /// <summary>Signs in with the release's password and token.</summary>
+    private async Task<ShopClient> SignInAsync(Expected expected)
+    {
+        var admin = new ShopClient(_admin.ClientOptions.BaseAddress);
         await admin.SignInAsync(expected.User, expected.Password);
         admin.UseToken(expected.Token);
-        var reader = new ShopReader(admin, shop);
+        return admin;
+    }
 
-        var open = expected.Answers.Keys.Where(isSelected).ToHashSet();
+    private async Task AssertAnswersAsync(ReleaseFolder folder, ShopClient admin, Dictionary<string, JsonNode> answers)
+    {
+        var changes = Path.Combine(folder.Path, "changed-answers.txt");
+        var intended = File.Exists(changes) ? await File.ReadAllLinesAsync(changes) : [];
+        using var shop = new ShopClient(_main.ClientOptions.BaseAddress);
+        var reader = new ShopReader(admin, shop, folder);
+
+        var open = answers.Keys.ToHashSet();
         await Eventually.GetAsync(CompareAsync, differences => differences is "");
 
         async Task<string> CompareAsync()
@@ -46,9 +70,7 @@ internal sealed class RunningShop : IAsyncDisposable
             List<string> differences = [];
             foreach (var question in open.ToList())
             {
-                var found = FindDifferences(expected.Answers[question], await reader.ReadAsync(question), question)
-                    .Except(intended)
-                    .ToList();
+                var found = FindDifferences(answers[question], await reader.ReadAsync(question), question).Except(intended).ToList();
                 differences.AddRange(found);
                 if (found is [])
                     open.Remove(question);

@@ -6,7 +6,12 @@ namespace ProductPlatform.ReleaseCapture;
 
 /// <summary>What the release has answered after it had applied the messages and the outbox of its backup.</summary>
 /// <param name="Answers">The results of <see cref="ShopReader.ReadAsync"/>, by question.</param>
-internal sealed record Expected(string User, string Password, string Token, Dictionary<string, JsonNode> Answers);
+/// <param name="AfterUndo">Null for the releases before 1.5.0.</param>
+internal sealed record Expected(string User, string Password, string Token, Dictionary<string, JsonNode> Answers, AfterUndo? AfterUndo);
+
+/// <summary>What the release has answered after it had then undone changes of its backup. Only Undo reads some stored values.</summary>
+/// <param name="Changes">The times of these changes, in the order in which they were undone.</param>
+internal sealed record AfterUndo(List<DateTime> Changes, Dictionary<string, JsonNode> Answers);
 
 /// <summary>The messages that were in the broker at the time of the backup.</summary>
 /// <param name="DeadLetter">A valid event in <c>main.dead</c>.</param>
@@ -29,6 +34,9 @@ internal sealed record ReleaseFolder(string Path)
     };
 
     public string Backup => System.IO.Path.Combine(Path, "backup");
+
+    /// <summary>The file of <b>Download the shop</b>.</summary>
+    public string Zip => System.IO.Path.Combine(Path, "shop.zip");
 
     public T Read<T>(string file) => JsonSerializer.Deserialize<T>(File.ReadAllText(System.IO.Path.Combine(Path, file)), Format)!;
 

@@ -1,16 +1,23 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using AngleSharp.Html.Parser;
 using RabbitMQ.Client;
 
 namespace ProductPlatform.ReleaseCapture;
 
 /// <summary>
 /// Uses a running release, and makes its backup while events wait in the queues and in both outboxes, as during an upgrade. Then it lets the
-/// release apply them, and records its answers. Add a step here for each new kind of stored data.
+/// release apply them, and records its answers. For each new kind of stored data, add a step here or in <see cref="OwnerCapture"/>.
 /// </summary>
 internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folder) : IDisposable
 {
+    private static readonly string[] ShopQuestions =
+    [
+        "shop /storefront/v1/products?limit=200",
+        "shop /storefront/v1/filters",
+        "shop /storefront/v1/shop",
+        "shop /storefront/v1/pages",
+    ];
+
     private readonly ShopClient _admin = new(platform.Admin);
     private readonly ShopClient _shop = new(platform.Shop);
 
@@ -30,7 +37,10 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
         var photo = await UploadPhotoAsync();
         var (vase, cup, plate) = (await AddAsync("Große Vase", photo), await AddAsync("Cup"), await AddAsync("Plate"));
         await RenameAsync(vase, "Vase für Łódź", photo);
-        await WaitUntilShownAsync(plate);
+        var work = new OwnerCapture(_admin, _release);
+        await work.WorkAsync();
+        // Main applies the events of products in order, so it then has all of them.
+        await WaitUntilShownAsync(await AddAsync("Spoon"));
         await LikeAsync(vase);
         await Waiting.UntilAsync(() => IsLikedOnceAsync(vase));
 
@@ -43,6 +53,7 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
         Console.WriteLine("Publishing events while the workers are paused");
         await platform.PauseAsync(".Worker");
         await broker.ListenAsync();
+        await work.ChangeManyAsync();
         await CauseEventsAsync(vase, cup, plate);
         await Waiting.UntilAsync(broker.ReceiveAsync);
         await Waiting.UntilAsync(AreOutboxesEmptyAsync);
@@ -59,10 +70,15 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
         await platform.ResumeAsync();
         await (deadLetter with { Exchange = "", RoutingKey = "main" }).PublishAsync(channel);
         await WaitUntilShownAsync(waiting);
-        await Waiting.UntilAsync(AreOutboxesEmptyAsync);
-        // Admin applies the events of four queues, and the shop's answers are cached.
-        await Task.Delay(TimeSpan.FromSeconds(10));
-        folder.Write(ReleaseFolder.ExpectedFile, new Expected(owner, ReleasedPlatform.Password, token, await ReadAnswersAsync(photo)));
+        await WaitUntilAppliedAsync();
+        await File.WriteAllBytesAsync(folder.Zip, await _admin.DownloadShopAsync());
+        var answers = await AskAsync([.. await ListQuestionsAsync(photo), .. work.Questions]);
+
+        foreach (var change in work.Undoable)
+            await _admin.UndoAsync(change);
+        await WaitUntilAppliedAsync();
+        var afterUndo = new AfterUndo(work.Undoable, await AskAsync(ShopQuestions));
+        folder.Write(ReleaseFolder.ExpectedFile, new Expected(owner, ReleasedPlatform.Password, token, answers, afterUndo));
     }
 
     /// <returns>The owner's API token, which never expires.</returns>
@@ -70,8 +86,8 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
     {
         await platform.AddOwnerAsync(name);
         await _admin.SignInAsync(name, ReleasedPlatform.Password);
-        using var added = await _admin.SubmitAsync("/admin/tokens/add", ("name", name), ("scope", "products:write"), ("days", "0"));
-        var token = new HtmlParser().ParseDocument(await added.Content.ReadAsStringAsync()).QuerySelector("#token")!.TextContent;
+        var form = await _admin.OpenFormAsync("/admin/tokens/add", ("name", name), ("scope", "products:write"), ("days", "0"));
+        var token = (await _admin.SubmitAsync(form)).QuerySelector("#token")!.TextContent;
         _admin.UseToken(token);
         return token;
     }
@@ -115,11 +131,18 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
             gallery = (string[])["/pictures/mug.svg"],
             featured = 2,
             reserved = true,
+            attributes = new Dictionary<string, string[]> { ["Material"] = ["Stoneware"], ["Größe"] = ["1 l"] },
         };
         await _admin.SendAsync(HttpMethod.Post, "/api/v2/products", bowl);
         await _shop.SendAsync(HttpMethod.Post, $"/products/{cup}/like");
         await _shop.SendAsync(HttpMethod.Post, $"/products/{cup}/unlike");
-        await _admin.SaveFormAsync("/admin/shop", ("name", $"Töpferei {_release}"));
+        await _admin.SaveFormAsync(
+            "/admin/shop",
+            ("name", $"Töpferei {_release}"),
+            ("serifHeadings", "true"),
+            ("links[0].text", "WhatsApp"),
+            ("links[0].address", "wa.me/32470123456")
+        );
         await _admin.SaveFormAsync("/admin/pages/edit", ("title", $"Care {_release}"), ("text", "Wash **by hand**. Größe: 20 cm."));
 
         await _shop.SendAsync(HttpMethod.Post, "/visits", new { view = vase });
@@ -129,31 +152,38 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
         await Task.Delay(TimeSpan.FromSeconds(7));
     }
 
-    private async Task<Dictionary<string, JsonNode>> ReadAnswersAsync(string photo)
+    private async Task<string[]> ListQuestionsAsync(string photo)
     {
-        var today = DateOnly.FromDateTime(DateTime.UtcNow);
+        var zone = (string?)(await _shop.GetJsonAsync("/storefront/v1/shop"))["timeZone"] ?? "UTC";
+        var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTimeBySystemTimeZoneId(DateTime.UtcNow, zone));
         var days = $"from={today.AddDays(-60):O}&to={today:O}&limit=200";
         var products = (await _admin.GetJsonAsync("/api/products")).AsArray();
-        string[] questions =
+        var details = (await _admin.GetJsonAsync("/api/v2/products?limit=200"))["items"]!.AsArray();
+        var deals = details.Where(product => (bool)product!["soldOut"]! || (bool)product["reserved"]!);
+        return
         [
             "admin /api/products",
             "admin /api/v2/products?limit=200",
             "shop /flask/api/products",
-            "shop /storefront/v1/products?limit=200",
-            "shop /storefront/v1/shop",
-            "shop /storefront/v1/pages",
+            .. ShopQuestions,
             $"photo {ShopReader.WithoutHost(photo)}",
             "settings",
             "users",
             "changes",
+            "zip",
             $"views {today:O}",
             $"admin /api/v2/insights/products?from={today.AddDays(-60):O}&to={today.AddDays(-1):O}&limit=200",
             $"admin /api/v2/insights/searches?{days}",
             $"admin /api/v2/insights/sources?{days}",
             $"admin /api/v2/insights/campaigns?{days}",
             .. products.Select(product => $"history {product!["id"]}"),
+            .. deals.Select(product => $"form /admin/products/{product!["id"]}/note"),
         ];
-        var reader = new ShopReader(_admin, _shop);
+    }
+
+    private async Task<Dictionary<string, JsonNode>> AskAsync(string[] questions)
+    {
+        var reader = new ShopReader(_admin, _shop, folder);
         Dictionary<string, JsonNode> answers = [];
         foreach (var question in questions)
             answers[question] = await reader.ReadAsync(question);
@@ -172,6 +202,13 @@ internal sealed class ShopCapture(ReleasedPlatform platform, ReleaseFolder folde
 
     private Task WaitUntilShownAsync(int id) =>
         Waiting.UntilAsync(async () => (await _shop.GetJsonAsync("/flask/api/products")).AsArray().Any(shown => (int)shown!["id"]! == id));
+
+    private async Task WaitUntilAppliedAsync()
+    {
+        await Waiting.UntilAsync(AreOutboxesEmptyAsync);
+        // The workers apply the events of several queues, and the shop's answers are cached.
+        await Task.Delay(TimeSpan.FromSeconds(10));
+    }
 
     private async Task<bool> AreOutboxesEmptyAsync()
     {

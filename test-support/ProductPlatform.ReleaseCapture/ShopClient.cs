@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 
@@ -9,6 +8,8 @@ namespace ProductPlatform.ReleaseCapture;
 /// <summary>A browser and API client for one service. It keeps cookies, and throws for a status from 400.</summary>
 internal sealed class ShopClient(Uri address) : IDisposable
 {
+    public const string ShopImport = "/admin/shop/import";
+
     // The shop doesn't count the visits of other programs than browsers.
     private const string Browser = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
 
@@ -43,37 +44,65 @@ internal sealed class ShopClient(Uri address) : IDisposable
 
     public async Task<IHtmlDocument> OpenAsync(string path) => new HtmlParser().ParseDocument(await Http.GetStringAsync(path));
 
-    /// <summary>Changes fields of the page's form that has the first of them, and sends that form.</summary>
-    public async Task<HttpResponseMessage> SubmitAsync(string path, params (string Name, string Value)[] changes)
+    public async Task<ShopForm> FindFormAsync(string path, string selector) => ShopForm.Find(await OpenAsync(path), path, selector);
+
+    /// <summary>Changes fields of the page's form that has the first of them.</summary>
+    public async Task<ShopForm> OpenFormAsync(string path, params (string Name, string Value)[] changes) =>
+        (await FindFormAsync(path, $":has([name='{changes[0].Name}'])")).With(changes);
+
+    /// <summary>Returns the form of the list of products, as a button with this address sends it.</summary>
+    public async Task<ShopForm> OpenListFormAsync(string action) =>
+        await FindFormAsync("/admin/products", "#bulk") with
+        {
+            Action = action,
+        };
+
+    /// <summary>Submits a form that is answered with a page.</summary>
+    public async Task<IHtmlDocument> SubmitAsync(ShopForm form)
     {
-        var form = (await OpenAsync(path)).QuerySelector<IHtmlFormElement>($"form[method=post]:has([name='{changes[0].Name}'])")!;
-        var kept =
-            from element in form.Elements
-            let name = element.GetAttribute("name")
-            where name is not null && !changes.Any(change => change.Name == name)
-            let value = GetValue(element)
-            where value is not null
-            select KeyValuePair.Create(name, value);
-        using var content = new FormUrlEncodedContent([.. kept, .. changes.Select(field => KeyValuePair.Create(field.Name, field.Value))]);
-        return await Http.PostAsync(form.GetAttribute("action") is { Length: > 0 } action ? action : path, content);
+        using var response = await PostAsync(form);
+        return new HtmlParser().ParseDocument(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync());
     }
+
+    /// <summary>Submits a form, and returns a form of the page that follows.</summary>
+    public async Task<ShopForm> ContinueAsync(ShopForm form, string selector) =>
+        ShopForm.Find(await SubmitAsync(form), form.Action, selector);
 
     /// <summary>Submits a form, and throws if the page refuses it.</summary>
-    public async Task SaveFormAsync(string path, params (string Name, string Value)[] changes)
+    public async Task SaveAsync(ShopForm form)
     {
-        using var response = await SubmitAsync(path, changes);
-        if (response.Headers.Location is null)
-            throw new InvalidOperationException($"{path} refused the form: {await response.Content.ReadAsStringAsync()}");
+        using var response = await PostAsync(form);
+        await GetRedirectAsync(response);
     }
 
-    /// <summary>Returns what a browser sends for a field; null if it sends nothing.</summary>
-    public static string? GetValue(IElement field) =>
-        field switch
-        {
-            IHtmlInputElement { Type: "checkbox" or "radio", IsChecked: false } or IHtmlInputElement { Type: "file" } => null,
-            IHtmlInputElement input => input.Value,
-            IHtmlTextAreaElement area => area.Value,
-            IHtmlSelectElement select => select.Value ?? select.Options[0].Value,
-            _ => null,
-        };
+    public async Task SaveFormAsync(string path, params (string Name, string Value)[] changes) =>
+        await SaveAsync(await OpenFormAsync(path, changes));
+
+    /// <summary>Takes back the change that this user has made at that time.</summary>
+    public async Task UndoAsync(DateTime at) => await SaveAsync(await OpenListFormAsync($"/admin/products/undo?at={at.Ticks}"));
+
+    public Task<byte[]> DownloadShopAsync() => Http.GetByteArrayAsync("/admin/shop/download?handler=Zip");
+
+    /// <summary>Uploads the ZIP of a shop, and returns the preview of its import.</summary>
+    public async Task<IHtmlDocument> PreviewShopAsync(byte[] zip)
+    {
+        var form = await FindFormAsync(ShopImport, ":has([name=file])");
+        using var content = new MultipartFormDataContent { { new ByteArrayContent(zip), "file", "shop.zip" } };
+        foreach (var (name, value) in form.Fields)
+            content.Add(new StringContent(value), name);
+        using var response = await Http.PostAsync(form.Action, content);
+        return await OpenAsync(await GetRedirectAsync(response));
+    }
+
+    private static async Task<string> GetRedirectAsync(HttpResponseMessage response) =>
+        response.Headers.Location?.OriginalString
+        ?? throw new InvalidOperationException(
+            $"{response.RequestMessage?.RequestUri} refused the form: {await response.Content.ReadAsStringAsync()}"
+        );
+
+    private async Task<HttpResponseMessage> PostAsync(ShopForm form)
+    {
+        using var content = new FormUrlEncodedContent(form.Fields.Select(field => KeyValuePair.Create(field.Name, field.Value)));
+        return await Http.PostAsync(form.Action, content);
+    }
 }
