@@ -11,10 +11,10 @@ internal static class CatalogueExtensions
         builder.AddSettings<CacheOptions>(CacheOptions.SectionName);
         builder.Services.AddCacheSource<MainDbContext>((db, token) => db.Products.CountAsync(token));
         builder.Services.AddSingleton<CurrentShop>();
-        builder.Services.AddScoped<RenamedCategories>();
         builder.AddSettings<CatalogueOptions>(CatalogueOptions.SectionName);
         builder.Services.AddSingleton<LiveCatalogue>();
-        builder.Services.AddScoped<RequestVersion>();
+        builder.Services.AddSingleton<ShopFollower>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<ShopFollower>());
         builder.Services.AddScoped<CataloguePager>();
         builder.Services.AddScoped<CatalogueReader>();
     }

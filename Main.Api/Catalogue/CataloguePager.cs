@@ -4,15 +4,15 @@ using static Main.Api.Catalogue.CataloguePage;
 namespace Main.Api.Catalogue;
 
 /// <summary>Divides the shop's lists and searches into pages.</summary>
-internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, RequestVersion version)
+internal sealed class CataloguePager(CatalogueReader reader)
 {
-    internal async Task<CataloguePage> FindAsync(CatalogueState state, CatalogueQuery query, CancellationToken cancellationToken)
+    internal async Task<CataloguePage> FindAsync(ShopReading reading, CatalogueQuery query, CancellationToken cancellationToken)
     {
-        var catalogue = state.Snapshot;
+        var catalogue = reading.Snapshot;
         if (query.Category is { } name)
             query = query with { Category = catalogue.Categories.Find(name).Name };
-        var identity = (await shop.GetAsync(version)).Identity;
-        var (list, exact, similar) = FoundProducts.Find(state, identity, query, query.Order.ForPages(identity));
+        var identity = reading.Identity;
+        var (list, exact, similar) = FoundProducts.Find(reading.Catalogue, identity, query, query.Order.ForPages(identity));
         var page = similar is null
             ? await ReadPageAsync(catalogue, query, exact, cancellationToken)
             : await ReadWithSimilarAsync(catalogue, query, exact, similar, cancellationToken);
@@ -21,16 +21,18 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
 
     /// <summary>Returns a page of these products. They keep their order unless the query has one.</summary>
     internal async Task<CataloguePage> ListAsync(
-        CatalogueSnapshot catalogue,
-        List<Listing> products,
+        ShopReading reading,
+        IEnumerable<int> selected,
         CatalogueQuery query,
         CancellationToken cancellationToken
     )
     {
+        var catalogue = reading.Snapshot;
+        List<Listing> products = [.. catalogue.Find(selected)];
         var ids =
             query.Sort == CatalogueQuery.DefaultSort
                 ? products.Select(product => product.Id)
-                : CatalogueSnapshot.Sort(products, await FindOrderAsync(query)).From(0);
+                : CatalogueSnapshot.Sort(products, query.Sort.ForPages(reading.Identity)).From(0);
         var page = await ReadItemsAsync(catalogue, query, products.Count, ids.Skip(CountSkipped(query, products.Count)), cancellationToken);
         return page with { Ids = ids };
     }
@@ -55,8 +57,6 @@ internal sealed class CataloguePager(CatalogueReader reader, CurrentShop shop, R
         var page = await ReadItemsAsync(catalogue, query, found.Count, found.Skip(CountSkipped(query, found.Count)), cancellationToken);
         return page with { Similar = page.Items.Count(item => added.Contains(item.Id)) };
     }
-
-    private async ValueTask<Sorting> FindOrderAsync(CatalogueQuery query) => query.Sort.ForPages((await shop.GetAsync(version)).Identity);
 
     /// <param name="groups">The parts of the list, which follow each other.</param>
     private Task<CataloguePage> ReadPageAsync(

@@ -18,9 +18,8 @@ internal sealed class HeartCountFilter : IAsyncResultFilter
         var http = context.HttpContext;
         if (context is { Result: PageResult, Controller: PageModel { Response.StatusCode: StatusCodes.Status200OK } page })
         {
-            page.ViewData[CatalogueKey] = await http
-                .RequestServices.GetRequiredService<CatalogueReader>()
-                .GetFingerprintAsync(http.RequestAborted);
+            var reading = await http.RequestServices.GetRequiredService<CatalogueReader>().GetAsync(http);
+            page.ViewData[CatalogueKey] = reading.Fingerprint;
             if (HeartCookies.MayHaveLikes(http))
                 page.ViewData[Key] = (await http.RequestServices.GetRequiredService<Hearts>().ListAsync(http)).Count;
         }

@@ -19,8 +19,7 @@ internal static class HeartEndpoints
 
     private static async Task<Ok<CachedHearts>> GetCopyAsync(HttpContext context, Hearts hearts, CatalogueReader catalogue)
     {
-        // If a product is hidden between both reads, the older fingerprint makes the browser ask again.
-        var fingerprint = await catalogue.GetFingerprintAsync(context.RequestAborted);
+        var fingerprint = (await catalogue.GetAsync(context)).Fingerprint;
         var products = await ReadAsync(context, hearts);
         if (HeartCookies.MayHaveLikes(context))
             return TypedResults.Ok(new CachedHearts(HeartCookies.MarkCopy(context.Response), products, fingerprint));

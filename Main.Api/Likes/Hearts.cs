@@ -12,8 +12,12 @@ internal sealed class Hearts(VisitorCookie cookie, CatalogueReader catalogue, He
         [.. (await ReadAsync(context)).Intersect(products)];
 
     /// <summary>Returns all products in the shop that the visitor likes, the latest like first.</summary>
-    internal async Task<List<int>> ListAsync(HttpContext context) =>
-        await catalogue.FindInShopAsync((await ReadAsync(context)).Distinct(), context.RequestAborted);
+    internal async Task<List<int>> ListAsync(HttpContext context)
+    {
+        var liked = await ReadAsync(context);
+        var reading = await catalogue.GetAsync(context);
+        return [.. reading.Snapshot.Find(liked.Distinct()).Select(product => product.Id)];
+    }
 
     private async ValueTask<List<int>> ReadAsync(HttpContext context) =>
         _products ??= [.. await ReadStoredAsync(context), .. UnsignedHearts.From(context.Request).Filled];

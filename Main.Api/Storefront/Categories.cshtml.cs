@@ -6,7 +6,7 @@ namespace Main.Api.Storefront;
 
 /// <summary>Lists all categories. The list of products has room only for a few.</summary>
 [SharedResponse("q", "sort", "page", TakesFilter = true)]
-internal sealed class CategoriesModel(CatalogueReader catalogue, CurrentShop shop, RequestVersion version) : PageModel
+internal sealed class CategoriesModel(CatalogueReader catalogue) : PageModel
 {
     private const int PageSize = 120;
 
@@ -29,8 +29,8 @@ internal sealed class CategoriesModel(CatalogueReader catalogue, CurrentShop sho
     public async Task OnGetAsync(string? q, string? sort, [FromQuery(Name = "page")] int page = 1)
     {
         Query = CatalogueQuery.From(q, category: null, sort, page: 1, ProductFilter.Parse(Request.Query));
-        var snapshot = await catalogue.GetAsync(HttpContext);
-        var all = snapshot.Categories.Arrange((await shop.GetAsync(version)).Identity);
+        var reading = await catalogue.GetAsync(HttpContext);
+        var all = reading.Snapshot.Categories.Arrange(reading.Identity);
         Pages = Math.Max(1, (all.Count + PageSize - 1) / PageSize);
         Number = Math.Clamp(page, 1, Pages);
         Categories = [.. all.Skip((Number - 1) * PageSize).Take(PageSize)];

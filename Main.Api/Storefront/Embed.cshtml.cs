@@ -6,7 +6,7 @@ namespace Main.Api.Storefront;
 
 /// <summary>A row of products for a frame on another site. It has no form, no script and no cookie.</summary>
 [SharedResponse("category", "limit", IgnoresVisitor = true)]
-internal sealed class EmbedModel(CatalogueReader catalogue, CataloguePager pager, RenamedCategories renamed) : PageModel
+internal sealed class EmbedModel(CatalogueReader catalogue, CataloguePager pager) : PageModel
 {
     private const int DefaultLimit = 4;
 
@@ -17,9 +17,9 @@ internal sealed class EmbedModel(CatalogueReader catalogue, CataloguePager pager
         if (category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        var state = await catalogue.GetWithIndexesAsync(HttpContext);
-        var name = await renamed.FindNewNameAsync(state.Snapshot.Categories, category) ?? category;
-        var page = await pager.FindAsync(state, CatalogueQuery.From(search: null, name, sort: null, page: 1), cancellationToken);
+        var reading = await catalogue.GetAsync(HttpContext);
+        var name = reading.FindNewName(category) ?? category;
+        var page = await pager.FindAsync(reading, CatalogueQuery.From(search: null, name, sort: null, page: 1), cancellationToken);
         Items = [.. page.Items.Take(Math.Max(1, limit ?? DefaultLimit))];
         PageHeaders.AllowFrames(Response);
         return Page();

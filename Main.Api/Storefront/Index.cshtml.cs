@@ -6,15 +6,7 @@ using ProductPlatform.Search;
 namespace Main.Api.Storefront;
 
 [SharedList]
-internal sealed class IndexModel(
-    CatalogueReader catalogue,
-    CataloguePager pager,
-    Hearts hearts,
-    RenamedCategories renamed,
-    CurrentShop shop,
-    RequestVersion version,
-    TimeProvider time
-) : ListPage
+internal sealed class IndexModel(CatalogueReader catalogue, CataloguePager pager, Hearts hearts, TimeProvider time) : ListPage
 {
     /// <summary>Null if there is nothing to narrow.</summary>
     internal FilterForm? Form { get; private set; }
@@ -55,15 +47,15 @@ internal sealed class IndexModel(
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        var state = await catalogue.GetWithIndexesAsync(HttpContext);
-        var identity = (await shop.GetAsync(version)).Identity;
+        var reading = await catalogue.GetAsync(HttpContext);
+        var identity = reading.Identity;
         var filter = ProductFilter.Parse(Request.Query, Currencies.GetDecimals(identity.Currency));
         var query = CatalogueQuery.From(q, category, sort, page, filter) with { Since = Arrivals.Parse(since) };
-        Snapshot = state.Snapshot;
-        if (await renamed.FindNewNameAsync(Snapshot.Categories, category) is { } newName)
+        Snapshot = reading.Snapshot;
+        if (reading.FindNewName(category) is { } newName)
             return this.RedirectWithCampaign((query with { Category = newName }).GetUrl());
 
-        Catalogue = await pager.FindAsync(state, query, cancellationToken);
+        Catalogue = await pager.FindAsync(reading, query, cancellationToken);
         NewSince = query.Since ?? Arrivals.FindRecent(Snapshot, identity, time);
         HasInvalidDay = since is not null && query.Since is null;
         Form = FilterForm.Create(Catalogue, Snapshot, expand);

@@ -17,8 +17,9 @@ internal sealed class MyLikesModel(CatalogueReader catalogue, CataloguePager pag
     {
         var query = CatalogueQuery.MyLikes(SharedList.From(Request.Query), sort, page);
         var ids = query.Shared?.Ids ?? await hearts.ListAsync(HttpContext);
-        Snapshot = await catalogue.GetAsync(HttpContext);
-        Catalogue = await pager.ListAsync(Snapshot, [.. Snapshot.Find(ids)], query, cancellationToken);
+        var reading = await catalogue.GetAsync(HttpContext);
+        Snapshot = reading.Snapshot;
+        Catalogue = await pager.ListAsync(reading, ids, query, cancellationToken);
         List<int> shown = [.. Catalogue.Items.Select(item => item.Id)];
         Liked = query.Shared is null ? [.. shown] : await hearts.FindAsync(HttpContext, shown);
         Message = LikeMessage.Take(this);

@@ -7,9 +7,8 @@ namespace Main.Api.Storefront;
 
 /// <summary>Reads the catalogue at startup and renders one page of each kind, so that no visitor waits for that.</summary>
 internal sealed partial class PageWarmUp(
-    LiveCatalogue catalogue,
+    ShopFollower follower,
     VersionReader<MainDbContext> versions,
-    CurrentShop shop,
     InnerRequests requests,
     IOptions<CatalogueOptions> options,
     IHostEnvironment environment,
@@ -47,7 +46,8 @@ internal sealed partial class PageWarmUp(
     /// <returns>The address of the newest product.</returns>
     private async Task<string> RenderAllAsync(CancellationToken cancellationToken)
     {
-        var snapshot = (await catalogue.GetAsync(cancellationToken)).Snapshot;
+        var reading = await follower.ReadAsync(cancellationToken);
+        var snapshot = reading.Snapshot;
         var newest = snapshot.Find(snapshot.Select(Sorting.Newest).From(0)).FirstOrDefault();
         var productPage = $"/products/{newest.Id}";
         string[] addresses =
@@ -62,7 +62,7 @@ internal sealed partial class PageWarmUp(
             .. newest.Attributes.Take(1).Select(value => CatalogueQuery.FromValue(value.Name, value.Text).GetUrl()),
             "/categories",
             "/likes",
-            .. (await shop.GetPagesAsync()).Take(1).Select(page => TextPage.GetPath(page.Slug)),
+            .. reading.Shop.Pages.Take(1).Select(page => TextPage.GetPath(page.Slug)),
             "/storefront/v1/products",
         ];
 

@@ -24,17 +24,17 @@ internal sealed class PriceListModel(CatalogueReader catalogue, CataloguePager p
         if (q?.Length > SearchText.MaxLength || category?.Length > SearchText.MaxLength)
             return StatusCode(StatusCodes.Status414UriTooLong);
 
-        var state = await catalogue.GetWithIndexesAsync(HttpContext);
-        Snapshot = state.Snapshot;
+        var reading = await catalogue.GetAsync(HttpContext);
+        Snapshot = reading.Snapshot;
         if (SharedList.From(Request.Query) is { } shared)
         {
             var selected = CatalogueQuery.MyLikes(shared, sort, page) with { IsPriceList = true };
-            Catalogue = await pager.ListAsync(Snapshot, [.. Snapshot.Find(shared.Ids)], selected, cancellationToken);
+            Catalogue = await pager.ListAsync(reading, shared.Ids, selected, cancellationToken);
             return Page();
         }
 
         var query = CatalogueQuery.From(q, category, sort, page, ProductFilter.Parse(Request.Query));
-        Catalogue = await pager.FindAsync(state, query with { Since = Arrivals.Parse(since), IsPriceList = true }, cancellationToken);
+        Catalogue = await pager.FindAsync(reading, query with { Since = Arrivals.Parse(since), IsPriceList = true }, cancellationToken);
         return Page();
     }
 }

@@ -33,13 +33,13 @@ internal static class ProductFeed
     private static async Task<ContentHttpResult> GetAsync(
         HttpRequest request,
         MainDbContext db,
-        CurrentShop current,
         CatalogueReader catalogue,
         CancellationToken cancellationToken
     )
     {
-        var shop = await current.GetIdentityAsync();
-        List<int> ids = [.. (await catalogue.GetAsync(request.HttpContext)).Select(Sorting.Published).From(0).Take(Size)];
+        var reading = await catalogue.GetAsync(request.HttpContext);
+        var shop = reading.Identity;
+        List<int> ids = [.. reading.Snapshot.Select(Sorting.Published).From(0).Take(Size)];
         var products = await db.VisibleProducts(ids).AsNoTracking().ToListAsync(cancellationToken);
         PageLanguage.ApplyOwn(shop);
         var channel = new XElement(

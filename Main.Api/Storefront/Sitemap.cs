@@ -59,11 +59,12 @@ internal static class Sitemap
         return new SitemapFile("sitemapindex", "sitemap", paths.ToAsyncEnumerable());
     }
 
-    private static async Task<SitemapFile> GetPagesAsync(HttpContext context, CatalogueReader catalogue, CurrentShop shop)
+    private static async Task<SitemapFile> GetPagesAsync(HttpContext context, CatalogueReader catalogue)
     {
-        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(await shop.GetIdentityAsync());
+        var reading = await catalogue.GetAsync(context);
+        var categories = reading.Snapshot.Categories.Arrange(reading.Identity);
         List<string> paths = ["/", .. categories.Take(MaxCategories).Select(category => CatalogueQuery.From(category.Name).GetUrl())];
-        paths.AddRange((await shop.GetPagesAsync()).Select(page => TextPage.GetPath(page.Slug)));
+        paths.AddRange(reading.Shop.Pages.Select(page => TextPage.GetPath(page.Slug)));
         return new SitemapFile("urlset", "url", paths.ToAsyncEnumerable());
     }
 

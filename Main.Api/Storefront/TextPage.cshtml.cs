@@ -6,7 +6,7 @@ using ProductPlatform.Catalogue;
 namespace Main.Api.Storefront;
 
 [SharedResponse]
-internal sealed class TextPageModel(MainDbContext db, CurrentShop shop, RenderedPages rendered) : PageModel
+internal sealed class TextPageModel(MainDbContext db, CatalogueReader catalogue, RenderedPages rendered) : PageModel
 {
     private int _id;
 
@@ -14,6 +14,7 @@ internal sealed class TextPageModel(MainDbContext db, CurrentShop shop, Rendered
 
     public async Task<IActionResult> OnGetAsync([FromRoute] string slug, CancellationToken cancellationToken)
     {
+        var shop = (await catalogue.GetAsync(HttpContext)).Shop;
         if (await shop.FindPageAsync(db, slug ?? "", cancellationToken) is not { Content: { } page } stored)
             return NotFound();
 

@@ -52,18 +52,15 @@ internal static class CatalogueEndpoints
     internal static ProblemHttpResult ProductNotFound() =>
         TypedResults.Problem("The product isn't in the shop.", statusCode: StatusCodes.Status404NotFound);
 
-    private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CurrentShop shop, CatalogueReader catalogue)
+    private static async Task<Ok<ShopResponse>> GetShopAsync(HttpContext context, CatalogueReader catalogue)
     {
-        var identity = await shop.GetIdentityAsync();
-        var categories = (await catalogue.GetAsync(context)).Categories.Arrange(identity);
-        return TypedResults.Ok(ShopResponse.From(identity, categories));
+        var reading = await catalogue.GetAsync(context);
+        return TypedResults.Ok(ShopResponse.From(reading.Identity, reading.Snapshot.Categories.Arrange(reading.Identity)));
     }
 
     private static async Task<Results<Ok<ProductPage>, ValidationProblem>> ListAsync(
         HttpContext context,
         CatalogueReader catalogue,
-        CurrentShop shop,
-        RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductMembers.Category))] string? category,
         [Description(AttributeRule)] string[]? attribute,
@@ -81,13 +78,13 @@ internal static class CatalogueEndpoints
         if (filter.Errors.Count > 0)
             return TypedResults.ValidationProblem(filter.Errors);
 
-        var state = await catalogue.GetWithIndexesAsync(context);
-        var identity = await shop.GetIdentityAsync();
+        var reading = await catalogue.GetAsync(context);
+        var identity = reading.Identity;
         var order = sort == BestSort ? FoundProducts.BestFirst : ProductOrder.Parse(sort)!.Value.ForApi(identity);
-        var found = FoundProducts.Find(state, identity, await CreateQueryAsync(state, renamed, search, category, filter), order);
+        var found = FoundProducts.Find(reading.Catalogue, identity, CreateQuery(reading, search, category, filter), order);
 
         // The cursor has the values by which the snapshot is sorted. A newer price would make the next page skip other products.
-        var (rows, next) = ListAfter(after?.Position, found, order, state.Snapshot)
+        var (rows, next) = ListAfter(after?.Position, found, order, reading.Snapshot)
             .Take(limit + 1)
             .ToList()
             .ToPage(limit, row => row, row => row.Product.GetPosition(order, identity) with { Group = row.Group });
@@ -112,8 +109,6 @@ internal static class CatalogueEndpoints
     private static async Task<Results<Ok<FiltersResponse>, ValidationProblem>> CountAsync(
         HttpContext context,
         CatalogueReader catalogue,
-        CurrentShop shop,
-        RenamedCategories renamed,
         [MaxLength(SearchText.MaxLength)] string? search,
         [Text(nameof(ProductMembers.Category))] string? category,
         [Description(AttributeRule)] string[]? attribute,
@@ -126,24 +121,18 @@ internal static class CatalogueEndpoints
         if (filter.Errors.Count > 0)
             return TypedResults.ValidationProblem(filter.Errors);
 
-        var state = await catalogue.GetWithIndexesAsync(context);
-        var query = await CreateQueryAsync(state, renamed, search, category, filter);
-        var found = FoundProducts.Find(state, await shop.GetIdentityAsync(), query, Sorting.Newest);
+        var reading = await catalogue.GetAsync(context);
+        var query = CreateQuery(reading, search, category, filter);
+        var found = FoundProducts.Find(reading.Catalogue, reading.Identity, query, Sorting.Newest);
         return TypedResults.Ok(
             new FiltersResponse(found.Groups.Sum(part => part.Count), found.List.CountValues().ConvertAll(FilterResponse.From))
         );
     }
 
-    private static async ValueTask<CatalogueQuery> CreateQueryAsync(
-        CatalogueState state,
-        RenamedCategories renamed,
-        string? search,
-        string? category,
-        ProductFilter filter
-    )
+    private static CatalogueQuery CreateQuery(ShopReading reading, string? search, string? category, ProductFilter filter)
     {
-        var categories = state.Snapshot.Categories;
-        var name = await renamed.FindNewNameAsync(categories, category) ?? category;
+        var categories = reading.Snapshot.Categories;
+        var name = reading.FindNewName(category) ?? category;
         return CatalogueQuery.All with
         {
             Search = search?.Trim() ?? "",
@@ -156,13 +145,12 @@ internal static class CatalogueEndpoints
         int id,
         HttpContext context,
         CatalogueReader catalogue,
-        CurrentShop shop,
         CancellationToken cancellationToken
     )
     {
-        var snapshot = await catalogue.GetAsync(context);
-        var items = await catalogue.ReadAsync(snapshot.Find([id]), cancellationToken);
-        return ProductResponse.From(items, await shop.GetIdentityAsync(), context.Request) is [var product]
+        var reading = await catalogue.GetAsync(context, id);
+        var items = await catalogue.ReadAsync(reading.Snapshot.Find([id]), cancellationToken);
+        return ProductResponse.From(items, reading.Identity, context.Request) is [var product]
             ? TypedResults.Ok(product)
             : ProductNotFound();
     }

@@ -22,9 +22,14 @@ internal static class PageEndpoints
         pages.MapGetAndHead("/{slug}", GetAsync).WithName("getPage").WithSummary("Get a text page").ProducesProblem(404);
     }
 
-    private static async Task<Ok<Page<TextPageResponse>>> ListAsync(MainDbContext db, CurrentShop shop, CancellationToken cancellationToken)
+    private static async Task<Ok<Page<TextPageResponse>>> ListAsync(
+        HttpContext context,
+        MainDbContext db,
+        CatalogueReader catalogue,
+        CancellationToken cancellationToken
+    )
     {
-        var ids = (await shop.GetPagesAsync()).Select(page => page.Id).ToList();
+        var ids = (await catalogue.GetAsync(context)).Shop.Pages.Select(page => page.Id).ToList();
         var pages = await db.Pages.AsNoTracking().Where(page => ids.Contains(page.Id) && page.Slug != null).ToListAsync(cancellationToken);
         var ordered = OwnOrder.Apply(pages, ids, page => page.Id);
         return TypedResults.Ok(new Page<TextPageResponse>(ordered.ConvertAll(page => TextPageResponse.From(page.Content!)), null));
@@ -32,11 +37,12 @@ internal static class PageEndpoints
 
     private static async Task<Results<Ok<TextPageResponse>, ProblemHttpResult>> GetAsync(
         string slug,
+        HttpContext context,
         MainDbContext db,
-        CurrentShop shop,
+        CatalogueReader catalogue,
         CancellationToken cancellationToken
     ) =>
-        await shop.FindPageAsync(db, slug, cancellationToken) is { Content: { } page }
+        await (await catalogue.GetAsync(context)).Shop.FindPageAsync(db, slug, cancellationToken) is { Content: { } page }
             ? TypedResults.Ok(TextPageResponse.From(page))
             : TypedResults.Problem("The shop has no page with this slug.", statusCode: StatusCodes.Status404NotFound);
 }

@@ -1,3 +1,4 @@
+using ProductPlatform.Database.Changes;
 using ProductPlatform.Database.Transactions;
 
 namespace Main.Data.Likes;
@@ -16,6 +17,12 @@ public sealed record LikeCursor
 
     /// <summary>A removal has the time of its request, by the clock of another replica.</summary>
     private static readonly TimeSpan MaxRemovalDelay = TimeSpan.FromSeconds(30);
+
+    private static readonly string CurrentStatement = $$"""
+        SELECT NOT EXISTS (SELECT 1 FROM product_user FORCE INDEX (PRIMARY) WHERE id > {0})
+            AND NOT EXISTS (SELECT 1 FROM removed_likes FORCE INDEX (ix_removed_likes_removed_at) WHERE removed_at >= {1})
+            AND {{ChangeCounter.HasVersion("{2}")}}
+        """;
 
     private LikeCursor() { }
 
@@ -50,6 +57,16 @@ public sealed record LikeCursor
             ReadAt = now,
         };
     }
+
+    /// <summary>Checks with one statement that <see cref="ReadAsync"/> would return nothing, and that the products have this version.</summary>
+    public async Task<bool> IsCurrentAsync(MainDbContext db, long version, CancellationToken cancellationToken) =>
+        await db.ReadRowsAsync(
+            CurrentStatement,
+            [Settled, ReadAt - MaxRemovalDelay, version],
+            reader => reader.GetBoolean(0),
+            cancellationToken
+        )
+            is [true];
 
     /// <summary>Returns the totals of the products whose likes can have changed, and the next position.</summary>
     public async Task<(List<(int Id, int Likes)> Totals, LikeCursor Next)> ReadAsync(

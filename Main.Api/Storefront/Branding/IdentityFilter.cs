@@ -7,13 +7,13 @@ using ProductPlatform.Catalogue;
 namespace Main.Api.Storefront.Branding;
 
 /// <summary>Gives the shop's identity and a language to each page that is rendered.</summary>
-internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) : IAsyncResourceFilter, IAsyncResultFilter
+internal sealed class IdentityFilter(CurrentShop shop, CatalogueReader catalogue) : IAsyncResourceFilter, IAsyncResultFilter
 {
     private static readonly TimeSpan MaxErrorDelay = TimeSpan.FromSeconds(1);
 
     private ShopIdentity? _known;
 
-    /// <summary>Handlers need a language too, but the current identity is read after them, because they can supply the version.</summary>
+    /// <summary>Handlers need a language too, but the current identity is read after them, because a redirect may need none.</summary>
     public Task OnResourceExecutionAsync(ResourceExecutingContext context, ResourceExecutionDelegate next)
     {
         _known = shop.LastKnown.Identity;
@@ -25,7 +25,10 @@ internal sealed class IdentityFilter(CurrentShop shop, RequestVersion version) :
     {
         if (context is { Result: PageResult, Controller: PageModel page })
         {
-            var state = page.Response.StatusCode == StatusCodes.Status200OK ? await shop.GetAsync(version) : await GetForErrorAsync();
+            var state =
+                page.Response.StatusCode == StatusCodes.Status200OK
+                    ? (await catalogue.GetAsync(context.HttpContext)).Shop
+                    : await GetForErrorAsync();
             page.ViewData[nameof(ShopState)] = state;
             if (!ReferenceEquals(state.Identity, _known))
                 PageLanguage.Apply(context.HttpContext, state.Identity);

@@ -53,6 +53,10 @@ public static class ChangeCounter
     public static async Task<long> ReadTotalVersionAsync(this DbContext db, CancellationToken cancellationToken) =>
         (await db.ReadVersionAsync(cancellationToken)).Total;
 
+    /// <summary>Returns the SQL condition that the data has this version. It is false on a read-only server, which can be outdated.</summary>
+    /// <param name="version">An SQL expression, such as a placeholder.</param>
+    public static string HasVersion(string version) => $"({VersionStatement}) = {version} AND NOT {DatabaseSession.IsReadOnly}";
+
     internal static async Task<DataVersion> ReadVersionAsync(this DbContext db, CancellationToken cancellationToken)
     {
         var rows = await db.ReadRowsAsync(

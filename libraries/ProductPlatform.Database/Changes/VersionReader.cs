@@ -18,12 +18,15 @@ public sealed class VersionReader<TContext> : IDisposable
     private static readonly TimeSpan MaxConnectionAge = TimeSpan.FromSeconds(5);
 
     private readonly IServiceScopeFactory _scopes;
+    private readonly TimeProvider _time;
     private readonly SemaphoreSlim _requested = new(0);
     private TaskCompletionSource<long>? _next;
+    private volatile Answer? _last;
 
-    public VersionReader(IServiceScopeFactory scopes)
+    public VersionReader(IServiceScopeFactory scopes, TimeProvider time)
     {
         _scopes = scopes;
+        _time = time;
 
         // Runs outside the execution context of the request that creates this object, so it doesn't inherit its trace.
         using (ExecutionContext.SuppressFlow())
@@ -45,6 +48,9 @@ public sealed class VersionReader<TContext> : IDisposable
             return _next.Task;
         }
     }
+
+    /// <summary>Whether the last query has started after a timestamp, and has returned another version.</summary>
+    public bool HasSeenChange(long version, long since) => _last is { } last && last.Timestamp > since && last.Version != version;
 
     /// <summary>Reads the version, and then data. If the data changes meanwhile, it is newer than the version.</summary>
     internal async Task<T> ReadWithVersionAsync<T>(Func<TContext, DataVersion, Task<T>> read)
@@ -111,7 +117,7 @@ public sealed class VersionReader<TContext> : IDisposable
         await db.Database.CloseConnectionAsync();
     }
 
-    private static async Task<long> QueryAsync(TContext db, DbCommand command)
+    private async Task<long> QueryAsync(TContext db, DbCommand command)
     {
         if (command.Connection!.State != ConnectionState.Open)
         {
@@ -119,6 +125,11 @@ public sealed class VersionReader<TContext> : IDisposable
             await db.Database.OpenConnectionAsync();
         }
 
-        return (long)(await command.ExecuteScalarAsync())!;
+        var started = _time.GetTimestamp();
+        var version = (long)(await command.ExecuteScalarAsync())!;
+        _last = new Answer(version, started);
+        return version;
     }
+
+    private sealed record Answer(long Version, long Timestamp);
 }
