@@ -22,6 +22,7 @@ public static class MessagingExtensions
     {
         builder.AddBroker();
         builder.Services.AddSingleton<OutboxSignal>();
+        builder.Services.AddSingleton<IdleOutbox>();
         // Wakes the relay after each commit.
         builder.Services.AddSingleton<IInterceptor>(services => services.GetRequiredService<OutboxSignal>());
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<OutboxRelay<TContext>>(services, [exchanges]));

@@ -34,7 +34,7 @@ internal sealed class OutboxMonitor<TContext> : PeriodicJob
     {
         var db = scope.GetRequiredService<TContext>();
         var outbox = db.Set<OutboxMessage>();
-        _depth = await outbox.LongCountAsync(cancellationToken);
+        _depth = scope.GetRequiredService<IdleOutbox>().WasJustFound ? 0 : await outbox.LongCountAsync(cancellationToken);
 
         // Sort by ID, which is indexed. The first row is the oldest, unless transactions overlapped.
         _oldest =

@@ -12,6 +12,7 @@ internal sealed partial class OutboxRelay<TContext>(
     IServiceScopeFactory scopes,
     BrokerSupervisor broker,
     OutboxSignal signal,
+    IdleOutbox idle,
     IHostEnvironment environment,
     IOptions<MessagingOptions> options,
     MessagingMetrics metrics,
@@ -163,6 +164,7 @@ internal sealed partial class OutboxRelay<TContext>(
             if (!isIdle)
                 break;
 
+            idle.Record();
             isAlone = !hasStandby && time.GetElapsedTime(started) > AloneInterval;
         }
 
