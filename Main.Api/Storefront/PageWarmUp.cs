@@ -1,14 +1,12 @@
 using Main.Api.Catalogue;
 using Main.Api.Catalogue.Memory;
 using ProductPlatform.Catalogue;
-using ProductPlatform.Database.Changes;
 
 namespace Main.Api.Storefront;
 
 /// <summary>Reads the catalogue at startup and renders one page of each kind, so that no visitor waits for that.</summary>
 internal sealed partial class PageWarmUp(
     ShopFollower follower,
-    VersionReader<MainDbContext> versions,
     InnerRequests requests,
     IOptions<CatalogueOptions> options,
     IHostEnvironment environment,
@@ -16,8 +14,9 @@ internal sealed partial class PageWarmUp(
     ILogger<PageWarmUp> logger
 ) : BackgroundService
 {
+    private const int MaxSearchLength = 20;
+
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMilliseconds(10);
-    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(2);
 
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -30,10 +29,10 @@ internal sealed partial class PageWarmUp(
 
         try
         {
-            var productPage = await RenderAllAsync(stoppingToken).WaitAsync(options.Value.WarmUpLimit, time, stoppingToken);
+            var newest = await RenderAllAsync(stoppingToken).WaitAsync(options.Value.WarmUpLimit, time, stoppingToken);
             _ready.SetResult();
             if (!environment.IsDevelopment())
-                await RepeatViewsAsync(productPage, stoppingToken);
+                await RepeatViewsAsync(newest, stoppingToken);
         }
         catch (Exception exception)
         {
@@ -43,18 +42,17 @@ internal sealed partial class PageWarmUp(
         }
     }
 
-    /// <returns>The address of the newest product.</returns>
-    private async Task<string> RenderAllAsync(CancellationToken cancellationToken)
+    /// <returns>The newest product.</returns>
+    private async Task<Listing> RenderAllAsync(CancellationToken cancellationToken)
     {
         var reading = await follower.ReadAsync(cancellationToken);
         var snapshot = reading.Snapshot;
         var newest = snapshot.Find(snapshot.Select(Sorting.Newest).From(0)).FirstOrDefault();
-        var productPage = $"/products/{newest.Id}";
         string[] addresses =
         [
             "/",
             "/?sort=price&page=2",
-            productPage,
+            $"/products/{newest.Id}",
             CatalogueQuery.From(newest.Category ?? "").GetUrl(),
             // The first search finds many products, and the second looks for similar ones.
             "/?q=e",
@@ -69,24 +67,26 @@ internal sealed partial class PageWarmUp(
         // .NET compiles the constructors of services after their second use.
         foreach (var address in addresses.Concat(addresses))
             await requests.GetAsync(address, cancellationToken);
-        return productPage;
+        return newest;
     }
 
-    /// <summary>Makes .NET optimize the code of pages. It waits while products change, because each view would first read the changes.</summary>
-    private async Task RepeatViewsAsync(string productPage, CancellationToken cancellationToken)
+    /// <summary>Makes .NET optimize the code of a product and a search, as pages and in the API. The other lists share most of it.</summary>
+    private async Task RepeatViewsAsync(Listing product, CancellationToken cancellationToken)
     {
-        var known = await versions.ReadAsync();
-        for (var number = 0; number < options.Value.WarmUpViews; number++)
+        var title = product.Content is { } packed ? PackedContent.Unpack(packed).Title : "e";
+        var search = Uri.EscapeDataString(string.Concat(title.EnumerateRunes().Take(MaxSearchLength)));
+        string[] addresses =
+        [
+            $"/products/{product.Id}",
+            $"/?q={search}",
+            $"/storefront/v1/products/{product.Id}",
+            $"/storefront/v1/products?search={search}",
+        ];
+        for (var view = 0; view < options.Value.WarmUpViews; view++)
         {
             await Task.Delay(RepeatInterval, time, cancellationToken);
-            while (await versions.ReadAsync() is var version && version != known)
-            {
-                known = version;
-                await Task.Delay(QuietTime, time, cancellationToken);
-            }
-
-            await requests.GetAsync(number % 2 == 0 ? "/" : "/?q=e", cancellationToken);
-            await requests.GetAsync(productPage, cancellationToken);
+            foreach (var address in addresses)
+                await requests.GetAsync(address, cancellationToken);
         }
     }
 

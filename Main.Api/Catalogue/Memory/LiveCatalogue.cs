@@ -17,7 +17,7 @@ internal sealed class CatalogueOptions
     public TimeSpan WarmUpLimit { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
-    /// How often a list and a product are rendered after that, so that .NET optimizes their code. The visitors of a quiet shop would need
+    /// How often a product and a search are requested after that, so that .NET optimizes their code. The visitors of a quiet shop would need
     /// days for that. It must exceed the runtime's <c>TC_CallCountThreshold</c>.
     /// </summary>
     [Range(0, 100_000)]
