@@ -35,6 +35,26 @@ public sealed class QuietShopTests(MainApiFixture main) : IClassFixture<MainApiF
     }
 
     [Fact]
+    public async Task Shared_pages_and_public_routes_need_no_query()
+    {
+        var id = await main.AddProductAsync("Teapot");
+        await using var app = main.Start(main.Admin, ("PageCache:Megabytes", "1"));
+        using var http = app.NewClient();
+        string[] paths = ["/", "/?q=tea", $"/products/{id}", "/categories", "/storefront/v1/shop", $"/storefront/v1/products/{id}"];
+
+        // A poll can run during any attempt, and a slow machine can delay one.
+        await Eventually.GetAsync(() => app.Queries.RecordAsync(() => Task.WhenAll(paths.Select(RenderAsync))), queries => queries is []);
+
+        // Each request has another host, so that the page cache doesn't answer it.
+        async Task RenderAsync(string path)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { Host = $"{Guid.NewGuid():N}.example" } };
+            using var response = await http.SendAsync(request);
+            response.EnsureSuccessStatusCode();
+        }
+    }
+
+    [Fact]
     public async Task A_replica_that_cannot_read_the_catalogue_is_ready_after_the_limit()
     {
         await using var db = Scenario.OpenMain(main.Database + ";Pooling=false");

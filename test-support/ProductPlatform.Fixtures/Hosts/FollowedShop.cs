@@ -46,6 +46,8 @@ internal sealed class FollowedShop : IAsyncDisposable
 
     internal CacheSource<MainDbContext> Source => _services.GetRequiredService<CacheSource<MainDbContext>>();
 
+    internal IServiceProvider Services => _services;
+
     internal LikeStore Likes => _services.GetRequiredService<LikeStore>();
 
     /// <summary>Creates products with IDs from 1, of which many have the same price, number of likes or category.</summary>
