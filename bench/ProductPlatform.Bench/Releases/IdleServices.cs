@@ -43,7 +43,7 @@ internal static class IdleServices
         var statements = await CountPerMinuteAsync(today);
         var baseline = await CountPerMinuteAsync(released);
         return (
-            ServiceMemory.Compare(today, released),
+            ServiceMemory.Compare(today.ReadServices(ProcessUsage.ProportionalMiB), released.ReadServices(ProcessUsage.ProportionalMiB)),
             new Measurement { Figure = statements / baseline, Notes = [$"{statements:0} against {baseline:0}"] }
         );
 

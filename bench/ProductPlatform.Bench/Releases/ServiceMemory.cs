@@ -24,32 +24,38 @@ internal static class ServiceMemory
             Goal = Goal.AtMost(0.4),
         };
 
-    /// <summary>Compares the current proportional memory of all four services.</summary>
-    internal static Measurement Compare(Platform today, Platform released) =>
-        Compare(today, released, ProcessUsage.ProportionalMiB, services => services.Values.Sum());
+    /// <summary>Compares the sums of the MiB of all services.</summary>
+    internal static Measurement Compare(Dictionary<string, double> today, Dictionary<string, double> released) =>
+        new()
+        {
+            Figure = today.Values.Sum() / released.Values.Sum(),
+            Notes = [.. today.Keys.Select(name => $"{name} {today[name]:0} MiB against {released[name]:0} MiB")],
+        };
 
     private static async Task<Measurement> CompareAfterLoadAsync(PlatformHost host)
     {
         var (today, released) = await host.UseBothAsync(QuietShopWorkloads.Typical);
-        Func<Platform, TimeSpan, Task>[] loads =
-        [
-            (platform, time) => new Wrk(platform.MainApi.Address, new WrkRequest("/storefront/v1/products?limit=50")).RunAsync(time),
-            (platform, time) => HomePageWorkload.CreateLoad(platform).RunAsync(time),
-            VisitorLikes.RunAsync,
-            async (platform, time) => await (await NewProductWorkload.CreateLoadAsync(platform)).RunAsync(time),
-        ];
-        foreach (var load in loads)
+        var time = host.Options.Steady / 8;
+        return Compare(await ReadAfterLoadAsync(today, time), await ReadAfterLoadAsync(released, time));
+    }
+
+    /// <summary>
+    /// The loads last a minute, so they include a comparison of Admin and Main. The memory is read at once, before an idle process returns it.
+    /// </summary>
+    private static async Task<Dictionary<string, double>> ReadAfterLoadAsync(Platform platform, TimeSpan time)
+    {
+        var list = new Wrk(platform.MainApi.Address, new WrkRequest("/storefront/v1/products?limit=50"));
+        var newProducts = await NewProductWorkload.CreateLoadAsync(platform);
+        for (var round = 0; round < 2; round++)
         {
-            foreach (var platform in new[] { today, released })
-            {
-                await load(platform, host.Options.WarmUp + host.Options.Round);
-                await platform.SettleAsync();
-            }
+            await list.RunAsync(time);
+            await HomePageWorkload.CreateLoad(platform).RunAsync(time);
+            await VisitorLikes.RunAsync(platform, time);
+            await newProducts.RunAsync(time);
+            await platform.SettleAsync();
         }
 
-        // The load also causes work in the next comparison of Admin and Main.
-        await Task.WhenAll(today.WaitForComparisonAsync(DateTime.UtcNow), released.WaitForComparisonAsync(DateTime.UtcNow));
-        return Compare(today, released);
+        return platform.ReadServices(ProcessUsage.ProportionalMiB);
     }
 
     /// <summary>The first comparison of a new platform is a complete one.</summary>
@@ -58,28 +64,18 @@ internal static class ServiceMemory
         await host.StopAllExceptAsync();
         var (today, released) = await host.UseBothAsync(new PlatformKind(host.Options.LargeCatalogue));
         await Task.WhenAll(today.WaitForComparisonAsync(DateTime.UnixEpoch), released.WaitForComparisonAsync(DateTime.UnixEpoch));
-        var peaks = Compare(today, released, ProcessUsage.PeakMiB, services => services[Worker]);
-        return peaks with
+        var peaks = today.ReadServices(ProcessUsage.PeakMiB);
+        var baseline = released.ReadServices(ProcessUsage.PeakMiB);
+        return new Measurement
         {
-            Notes = [.. peaks.Notes, $"{Worker}'s processor time {GetSeconds(today):0} s against {GetSeconds(released):0} s"],
+            Figure = peaks[Worker] / baseline[Worker],
+            Notes =
+            [
+                .. Compare(peaks, baseline).Notes,
+                $"{Worker}'s processor time {GetSeconds(today):0} s against {GetSeconds(released):0} s",
+            ],
         };
 
         static double GetSeconds(Platform platform) => ProcessUsage.CpuSeconds(platform.Services[Worker]);
-    }
-
-    private static Measurement Compare(
-        Platform today,
-        Platform released,
-        Func<int, double> read,
-        Func<Dictionary<string, double>, double> figure
-    )
-    {
-        var memory = today.ReadServices(read);
-        var baseline = released.ReadServices(read);
-        return new Measurement
-        {
-            Figure = figure(memory) / figure(baseline),
-            Notes = [.. memory.Keys.Select(name => $"{name} {memory[name]:0} MiB against {baseline[name]:0} MiB")],
-        };
     }
 }
