@@ -50,9 +50,8 @@ public sealed class LikeCountCorrector(AdminDbContext db, IOptions<MessagingOpti
     }
 
     /// <summary>Returns Admin's like count of each product. All statements of a repeatable-read transaction see the same state.</summary>
-    /// <param name="ids">Null for all products.</param>
-    public Task<Dictionary<int, ProductLikeCount>> GetCountsAsync(IReadOnlyCollection<int>? ids, CancellationToken cancellationToken) =>
-        (ids is null ? db.Products : db.Products.Where(product => ids.Contains(product.Id)))
+    public Task<Dictionary<int, ProductLikeCount>> GetCountsAsync(IQueryable<Product> products, CancellationToken cancellationToken) =>
+        products
             .Select(product => new ProductLikeCount(
                 product.Id,
                 product.Title,

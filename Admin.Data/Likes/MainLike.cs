@@ -34,6 +34,9 @@ public sealed record ProductLikeCount(int ProductId, string Title, long Counted,
     /// <summary>Whether the inbox has neither event of some removed like. A surplus can then be that like, whose row was deleted.</summary>
     public bool HasUnseenRemoval { get; internal set; }
 
+    /// <summary>Whether Admin has applied all events, and has counted only these and the foreign likes.</summary>
+    public bool IsExact => Missing.Count == 0 && Drift == Foreign && Drift >= 0;
+
     /// <summary>Whether the count is wrong in a way that no missing event and no other producer explains.</summary>
     public bool IsDoubtful => !HasCounted(Missing) && (Drift < 0 || (Drift > Foreign && HasUnseenRemoval));
 

@@ -21,27 +21,50 @@ internal sealed class CatalogueComparison(AdminDbContext db, MainClient main) : 
 
     public IReadOnlyList<string> Queues => Topology.WorkerQueues(Topology.MainQueue);
 
-    /// <summary>Compares the settings, the pages and some products.</summary>
-    internal async Task<List<Mismatch>> CompareAsync(IEnumerable<int> products, CancellationToken cancellationToken) =>
-        [.. await CompareShopAsync(cancellationToken), .. await CompareProductsAsync(products, cancellationToken)];
+    /// <summary>Compares the settings and the pages.</summary>
+    internal async Task<List<Mismatch>> CompareShopAsync(CancellationToken cancellationToken)
+    {
+        var copy = await main.GetShopVersionsAsync(cancellationToken);
+        var own = await ShopVersions.ReadAsync(db, cancellationToken);
+        List<Mismatch> found = [];
+        Compare(new Subject(SubjectKind.Settings), own.Settings, copy.Settings, own.Settings > 0 && own.SettingsHash != copy.SettingsHash);
+        Compare(new Subject(SubjectKind.Renames), own.Renames, copy.Renames);
+        foreach (var id in own.Pages.Keys.Union(copy.Pages.Keys))
+            Compare(new Subject(SubjectKind.Page, id), own.Pages.GetValueOrDefault(id), copy.Pages.GetValueOrDefault(id));
+
+        return found;
+
+        void Compare(Subject subject, long version, long copied, bool hasOtherContent = false)
+        {
+            if (copied != version || hasOtherContent)
+                found.Add(new Mismatch(subject, version, copied > version ? CopyState.Ahead : CopyState.Behind));
+        }
+    }
+
+    /// <summary>Compares all products that either service knows, one chunk of IDs after another.</summary>
+    /// <returns>The mismatches, and the number of compared products.</returns>
+    internal async Task<(List<Mismatch> Found, int Products)> CompareAllProductsAsync(CancellationToken cancellationToken)
+    {
+        List<Mismatch> found = [];
+        var products = 0;
+        int[] ids;
+        for (var after = 0; ; after = ids[^1])
+        {
+            var copies = await main.GetProductsAfterAsync(after, ChunkSize, cancellationToken);
+            var own = await ListOwnIdsAsync(after, cancellationToken);
+            ids = [.. own.Union(copies.Select(copy => copy.Id)).Order().Take(ChunkSize)];
+            found.AddRange(await CompareChunkAsync(ids, copies.IntersectBy(ids, copy => copy.Id), cancellationToken));
+            products += ids.Length;
+            if (ids.Length < ChunkSize)
+                return (found, products);
+        }
+    }
 
     internal async Task<List<Mismatch>> CompareProductsAsync(IEnumerable<int> products, CancellationToken cancellationToken)
     {
         List<Mismatch> found = [];
         foreach (var ids in products.Order().Chunk(ChunkSize))
-        {
-            var copies = (await main.FindProductsAsync(ids, cancellationToken)).ToDictionary(copy => copy.Id);
-            var announced = await AnnouncedProduct.ReadAsync(db, ids, cancellationToken);
-
-            // Admin has announced nothing for a product that it has lost in a restore.
-            var unknown = copies.Keys.Except(announced.Select(product => product.Id));
-            found.AddRange(
-                from product in announced.Concat(unknown.Select(id => new AnnouncedProduct(id, Version: 0, Shown: null, DateTime.MinValue)))
-                let state = product.Compare(copies.GetValueOrDefault(product.Id) ?? MainProduct.Unknown(product.Id))
-                where state != CopyState.Current
-                select new Mismatch(new Subject(SubjectKind.Product, product.Id), product.Version, state)
-            );
-        }
+            found.AddRange(await CompareChunkAsync(ids, await main.FindProductsAsync(ids, cancellationToken), cancellationToken));
 
         return found;
     }
@@ -72,22 +95,28 @@ internal sealed class CatalogueComparison(AdminDbContext db, MainClient main) : 
 
     private static bool IsProduct(Mismatch item) => item.Subject.Kind == SubjectKind.Product;
 
-    private async Task<List<Mismatch>> CompareShopAsync(CancellationToken cancellationToken)
+    /// <summary>Returns at least the next chunk of Admin's IDs. Those of deleted products are only in the history.</summary>
+    private Task<List<int>> ListOwnIdsAsync(int after, CancellationToken cancellationToken)
     {
-        var copy = await main.GetShopVersionsAsync(cancellationToken);
-        var own = await ShopVersions.ReadAsync(db, cancellationToken);
-        List<Mismatch> found = [];
-        Compare(new Subject(SubjectKind.Settings), own.Settings, copy.Settings, own.Settings > 0 && own.SettingsHash != copy.SettingsHash);
-        Compare(new Subject(SubjectKind.Renames), own.Renames, copy.Renames);
-        foreach (var id in own.Pages.Keys.Union(copy.Pages.Keys))
-            Compare(new Subject(SubjectKind.Page, id), own.Pages.GetValueOrDefault(id), copy.Pages.GetValueOrDefault(id));
+        var existing = db.Products.Select(product => product.Id).Where(id => id > after);
+        var recorded = db.ProductHistory.Select(entry => entry.ProductId).Where(id => id > after).Distinct();
+        return existing.Order().Take(ChunkSize).Concat(recorded.Order().Take(ChunkSize)).ToListAsync(cancellationToken);
+    }
 
-        return found;
+    private async Task<IEnumerable<Mismatch>> CompareChunkAsync(
+        int[] ids,
+        IEnumerable<MainProduct> inMain,
+        CancellationToken cancellationToken
+    )
+    {
+        var copies = inMain.ToDictionary(copy => copy.Id);
+        var announced = await AnnouncedProduct.ReadAsync(db, ids, cancellationToken);
 
-        void Compare(Subject subject, long version, long copied, bool hasOtherContent = false)
-        {
-            if (copied != version || hasOtherContent)
-                found.Add(new Mismatch(subject, version, copied > version ? CopyState.Ahead : CopyState.Behind));
-        }
+        // Admin has announced nothing for a product that it has lost in a restore.
+        var unknown = copies.Keys.Except(announced.Select(product => product.Id));
+        return from product in announced.Concat(unknown.Select(id => new AnnouncedProduct(id, Version: 0, Shown: null, DateTime.MinValue)))
+            let state = product.Compare(copies.GetValueOrDefault(product.Id) ?? MainProduct.Unknown(product.Id))
+            where state != CopyState.Current
+            select new Mismatch(new Subject(SubjectKind.Product, product.Id), product.Version, state);
     }
 }

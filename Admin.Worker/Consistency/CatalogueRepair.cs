@@ -25,11 +25,11 @@ internal sealed class CatalogueRepair(
     /// <summary>With the largest events, a request stays below Kestrel's limit of 30 MB.</summary>
     private const int BatchSize = 200;
 
-    internal async Task RunAsync(Round round, IEnumerable<int> products, CancellationToken cancellationToken)
+    /// <param name="changed">The products to compare, unless the round is complete.</param>
+    internal async Task RunAsync(Round round, HashSet<int> changed, CancellationToken cancellationToken)
     {
-        var ids = products.Union(round.TakeOpenIds(SubjectKind.Product)).ToList();
-        round.Rows += ids.Count;
-        var found = (await comparison.CompareAsync(ids, cancellationToken)).ToLookup(item => item.State);
+        var shop = await comparison.CompareShopAsync(cancellationToken);
+        var found = shop.Concat(await CompareProductsAsync(round, changed, cancellationToken)).ToLookup(item => item.State);
         foreach (var item in found[CopyState.Ahead])
             round.Keep(item.Subject, DifferenceCause.MainIsAhead, item.Version);
 
@@ -51,6 +51,20 @@ internal sealed class CatalogueRepair(
             if (item.State == CopyState.Ahead)
                 round.Keep(item.Subject, DifferenceCause.MainIsAhead, item.Version);
         }
+    }
+
+    private async Task<List<Mismatch>> CompareProductsAsync(Round round, HashSet<int> changed, CancellationToken cancellationToken)
+    {
+        if (round.IsComplete)
+        {
+            var (found, products) = await comparison.CompareAllProductsAsync(cancellationToken);
+            round.Rows += products;
+            return found;
+        }
+
+        changed.UnionWith(round.TakeOpenIds(SubjectKind.Product));
+        round.Rows += changed.Count;
+        return await comparison.CompareProductsAsync(changed, cancellationToken);
     }
 
     /// <summary>If Main refuses a batch, its halves are delivered, so that one event doesn't hold up the others.</summary>

@@ -24,6 +24,9 @@ internal sealed class ConsistencyOptions
 
     /// <summary>How long a round waits for events in transit.</summary>
     internal TimeSpan TransitWait { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How many products have their like counts in memory at once. Main can need one pass over its likes for each such range.</summary>
+    internal int CountsInMemory { get; set; } = 50_000;
 }
 
 internal static class ConsistencyExtensions

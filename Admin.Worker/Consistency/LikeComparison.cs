@@ -1,33 +1,47 @@
 using System.Data;
+using System.Runtime.CompilerServices;
+using Admin.Data.Products;
 using Admin.Worker.InternalApi;
+using Microsoft.Extensions.Options;
 using ProductPlatform.Database.Transactions;
 using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Worker.Consistency;
 
 /// <summary>Compares Main's likes with Admin's inbox and counts, for <c>reconcile</c> and for the regular comparison.</summary>
-internal sealed class LikeComparison(AdminDbContext db, LikeCountCorrector corrector, MainClient main) : IEventPath<MainLike>
+internal sealed class LikeComparison(AdminDbContext db, LikeCountCorrector corrector, MainClient main, IOptions<ConsistencyOptions> options)
+    : IEventPath<MainLike>
 {
     /// <summary>For more products, reading all likes is faster than a request for each product.</summary>
     private const int MaxSingleProducts = 500;
 
     public IReadOnlyList<string> Queues => [Topology.AdminQueue, Topology.UnlikeQueue];
 
-    internal Task<List<ProductLikeCount>> CompareAllAsync(CancellationToken cancellationToken) =>
-        CompareAsync(ids: null, main.GetLikesAsync(null, cancellationToken), cancellationToken);
+    /// <summary>Compares one range of products after another, in the order of their IDs.</summary>
+    internal async IAsyncEnumerable<ProductLikeCount> CompareAllAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var size = options.Value.CountsInMemory;
+        List<ProductLikeCount> range;
+        for (var after = 0; ; after = range[^1].ProductId)
+        {
+            range = await CompareAsync(
+                db.Products.Where(product => product.Id > after).OrderBy(product => product.Id).Take(size),
+                ids => main.GetLikesAsync(ids.Min(), ids.Max(), cancellationToken),
+                cancellationToken
+            );
+            foreach (var product in range)
+                yield return product;
+
+            if (range.Count < size)
+                yield break;
+        }
+    }
 
     /// <summary>Compares those of the products that exist in Admin.</summary>
-    internal async Task<List<ProductLikeCount>> CompareAsync(HashSet<int> ids, CancellationToken cancellationToken) =>
-        ids.Count switch
-        {
-            0 => [],
-            > MaxSingleProducts => (await CompareAllAsync(cancellationToken)).FindAll(product => ids.Contains(product.ProductId)),
-            _ => await CompareAsync(
-                ids,
-                ids.ToAsyncEnumerable().SelectMany(id => main.GetLikesAsync(id, cancellationToken)),
-                cancellationToken
-            ),
-        };
+    internal IAsyncEnumerable<ProductLikeCount> CompareAsync(HashSet<int> ids, CancellationToken cancellationToken) =>
+        ids.Count > MaxSingleProducts
+            ? CompareAllAsync(cancellationToken).Where(product => ids.Contains(product.ProductId))
+            : CompareSinglyAsync(ids, cancellationToken);
 
     /// <summary>Returns the likes that were added or removed after a position, and whose last event isn't in the inbox.</summary>
     internal async Task<List<MainLike>> FindMissingAfterAsync(MainPosition position, CancellationToken cancellationToken)
@@ -62,22 +76,42 @@ internal sealed class LikeComparison(AdminDbContext db, LikeCountCorrector corre
 
     private static bool IsPublished(MainLike like) => !like.Waiting && !like.LastEvent.Waiting;
 
+    private async IAsyncEnumerable<ProductLikeCount> CompareSinglyAsync(
+        HashSet<int> ids,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        if (ids.Count == 0)
+            yield break;
+
+        var counts = await CompareAsync(
+            db.Products.Where(product => ids.Contains(product.Id)),
+            found => found.ToAsyncEnumerable().SelectMany(id => main.GetLikesAsync(id, cancellationToken)),
+            cancellationToken
+        );
+        foreach (var product in counts)
+            yield return product;
+    }
+
     /// <summary>
     /// Compares the counts in a snapshot of Admin's database that is taken before Main's likes are read. So every like that is applied in
     /// the snapshot is among Main's likes.
     /// </summary>
     private Task<List<ProductLikeCount>> CompareAsync(
-        HashSet<int>? ids,
-        IAsyncEnumerable<MainLike> mainLikes,
+        IQueryable<Product> products,
+        Func<IEnumerable<int>, IAsyncEnumerable<MainLike>> getLikes,
         CancellationToken cancellationToken
     ) =>
         db.InTransactionAsync(
             async token =>
             {
-                var products = await corrector.GetCountsAsync(ids, token);
-                await foreach (var likes in mainLikes.Chunk(LikeCountCorrector.ChunkSize).WithCancellation(token))
-                    await corrector.AddLikesAsync(products, likes, token);
-                return products.Values.OrderBy(product => product.ProductId).ToList();
+                var counts = await corrector.GetCountsAsync(products, token);
+                if (counts.Count == 0)
+                    return [];
+
+                await foreach (var likes in getLikes(counts.Keys).Chunk(LikeCountCorrector.ChunkSize).WithCancellation(token))
+                    await corrector.AddLikesAsync(counts, likes, token);
+                return counts.Values.OrderBy(product => product.ProductId).ToList();
             },
             cancellationToken,
             new TransactionOptions { Isolation = IsolationLevel.RepeatableRead, IdleTimeout = LikeCountCorrector.Silence }

@@ -20,11 +20,17 @@ internal sealed class LikeRepair(
     /// <returns>False if some likes after the position are still in transit.</returns>
     internal async Task<bool> RunAsync(Round round, MainPosition after, IEnumerable<int> restored, CancellationToken cancellationToken)
     {
-        var counts = round.IsComplete
-            ? await comparison.CompareAllAsync(cancellationToken)
-            : await comparison.CompareAsync([.. round.TakeOpenIds(SubjectKind.Like), .. restored], cancellationToken);
-        round.Rows += counts.Sum(product => product.InMain);
-        counts.RemoveAll(product => TryKeepSurplus(round, product));
+        var compared = round.IsComplete
+            ? comparison.CompareAllAsync(cancellationToken)
+            : comparison.CompareAsync([.. round.TakeOpenIds(SubjectKind.Like), .. restored], cancellationToken);
+        List<ProductLikeCount> counts = [];
+        await foreach (var product in compared)
+        {
+            round.Rows += product.InMain;
+            if (!product.IsExact && !TryKeepSurplus(round, product))
+                counts.Add(product);
+        }
+
         await UpdateForeignLikesAsync(counts, cancellationToken);
 
         var recent = await comparison.FindMissingAfterAsync(after, cancellationToken);
@@ -40,7 +46,7 @@ internal sealed class LikeRepair(
                 round.Keep(GetSubject(product), DifferenceCause.Undecided);
         }
 
-        foreach (var product in await comparison.CompareAsync([.. lostLikes.Select(likes => likes.Key)], cancellationToken))
+        await foreach (var product in comparison.CompareAsync([.. lostLikes.Select(likes => likes.Key)], cancellationToken))
             await RepairAsync(round, product, [.. lostLikes[product.ProductId]], cancellationToken);
 
         return !pending.Intersect(recent).Any();

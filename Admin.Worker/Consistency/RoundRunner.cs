@@ -42,11 +42,8 @@ internal sealed class RoundRunner(
         round.IsComplete = Now >= progress.CompleteAt || Now - state.ComparedAt > options.Value.Interval + MaxGap;
 
         var feed = await FindEndOfFeedAsync(progress.Feed, cancellationToken);
-        var (products, restored) = round.IsComplete
-            ? (await ListAllAsync(cancellationToken), [])
-            : await ListChangedAsync(progress.Feed, feed, cancellationToken);
-        var copies = await main.GetChangedProductsAsync(round.IsComplete ? DateTime.UnixEpoch : progress.StartedAt, cancellationToken);
-        await catalogue.RunAsync(round, products.Union(copies), cancellationToken);
+        var (changed, restored) = round.IsComplete ? ([], []) : await ListChangedAsync(progress, feed, cancellationToken);
+        await catalogue.RunAsync(round, changed, cancellationToken);
         var haveArrived = await likes.RunAsync(round, progress.Likes.Settled, restored, cancellationToken);
 
         // The next round must notice if Main loses what it has applied during this one. If it already has, the start stays and shows it.
@@ -75,22 +72,28 @@ internal sealed class RoundRunner(
         return hasChanges ? (await feed.FindEndAsync(cancellationToken)).Position : position;
     }
 
-    private Task<List<int>> ListAllAsync(CancellationToken cancellationToken) =>
-        db
-            .Products.Select(product => product.Id)
-            .Concat(db.ProductHistory.Where(entry => entry.Kind == RevisionKind.Deleted).Select(entry => entry.ProductId))
-            .ToListAsync(cancellationToken);
-
-    private async Task<(List<int> All, List<int> Restored)> ListChangedAsync(long after, long last, CancellationToken cancellationToken)
+    /// <summary>Returns the products that either service has changed since the previous round.</summary>
+    private async Task<(HashSet<int> All, List<int> Restored)> ListChangedAsync(
+        Progress progress,
+        long last,
+        CancellationToken cancellationToken
+    )
     {
-        if (last == after)
-            return ([], []);
+        HashSet<int> all = [.. await main.GetChangedProductsAsync(progress.StartedAt, cancellationToken)];
+        List<int> restored = [];
+        if (last == progress.Feed)
+            return (all, restored);
 
-        var changes = await db
-            .ProductHistory.Where(entry => entry.FeedPosition > after && entry.FeedPosition <= last)
-            .Select(entry => new { entry.ProductId, entry.Kind })
-            .ToListAsync(cancellationToken);
-        var restorations = changes.FindAll(change => change.Kind == RevisionKind.Restored);
-        return (changes.ConvertAll(change => change.ProductId), restorations.ConvertAll(change => change.ProductId));
+        var changes = db
+            .ProductHistory.Where(entry => entry.FeedPosition > progress.Feed && entry.FeedPosition <= last)
+            .Select(entry => new { entry.ProductId, entry.Kind });
+        await foreach (var change in changes.AsAsyncEnumerable().WithCancellation(cancellationToken))
+        {
+            all.Add(change.ProductId);
+            if (change.Kind == RevisionKind.Restored)
+                restored.Add(change.ProductId);
+        }
+
+        return (all, restored);
     }
 }

@@ -26,10 +26,14 @@ internal sealed class MainClient(HttpClient http)
 
     private const int PageSize = 10_000;
 
-    /// <summary>Returns all likes, or those of one product, including removed ones, in the order of their IDs.</summary>
-    internal IAsyncEnumerable<MainLike> GetLikesAsync(int? productId, CancellationToken cancellationToken) =>
+    /// <summary>Returns the likes of a product, including removed ones, in the order of their IDs.</summary>
+    internal IAsyncEnumerable<MainLike> GetLikesAsync(int productId, CancellationToken cancellationToken) =>
+        GetPagesAsync($"internal/likes?removed=true&limit={PageSize}&product={productId}", (MainLike like) => like.Id, cancellationToken);
+
+    /// <summary>Returns the likes of a range of products, ends included.</summary>
+    internal IAsyncEnumerable<MainLike> GetLikesAsync(int firstProduct, int lastProduct, CancellationToken cancellationToken) =>
         GetPagesAsync(
-            $"internal/likes?removed=true&limit={PageSize}" + (productId is null ? "" : $"&product={productId}"),
+            $"internal/likes?removed=true&limit={PageSize}&firstProduct={firstProduct}&lastProduct={lastProduct}",
             (MainLike like) => like.Id,
             cancellationToken
         );
@@ -62,6 +66,10 @@ internal sealed class MainClient(HttpClient http)
     /// <summary>Returns all products, including deleted ones, in the order of their IDs.</summary>
     internal IAsyncEnumerable<MainProduct> GetProductsAsync(CancellationToken cancellationToken) =>
         GetPagesAsync($"internal/products?limit={PageSize}", (MainProduct product) => product.Id, cancellationToken);
+
+    /// <summary>Returns a page of the same products.</summary>
+    internal Task<List<MainProduct>> GetProductsAfterAsync(int id, int limit, CancellationToken cancellationToken) =>
+        GetAsync<MainProduct>($"internal/products?limit={limit}&after={id}", cancellationToken);
 
     /// <summary>Returns the version of the shop's identity; 0 if Main has none, or if Main.Worker is too old to know it.</summary>
     internal Task<long> GetShopVersionAsync(CancellationToken cancellationToken) =>

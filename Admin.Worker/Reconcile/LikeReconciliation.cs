@@ -56,13 +56,23 @@ internal sealed class LikeReconciliation(
 
         try
         {
-            var products = await comparison.CompareAllAsync(cancellationToken);
-            var missing = products.SelectMany(product => product.Missing).ToList();
+            var products = 0;
+            var likes = 0L;
+            List<ProductLikeCount> suspects = [];
+            await foreach (var product in comparison.CompareAllAsync(cancellationToken))
+            {
+                products++;
+                likes += product.InMain;
+                if (product.Missing.Count > 0 || product.Drift != 0)
+                    suspects.Add(product);
+            }
+
+            var missing = suspects.SelectMany(product => product.Missing).ToList();
             var (lostLikes, pending) = await finder.FindAsync(comparison, missing, timeout, cancellationToken);
             var lost = lostLikes.ToLookup(like => like.ProductId);
 
             // Likes that are counted but missing in the inbox are no difference: their inbox rows were deleted early.
-            var wrong = products.Where(product => product.Drift != lost[product.ProductId].Sum(like => like.Effect)).ToList();
+            var wrong = suspects.Where(product => product.Drift != lost[product.ProductId].Sum(like => like.Effect)).ToList();
             foreach (var product in repair ? wrong : [])
             {
                 var id = product.ProductId;
@@ -80,8 +90,8 @@ internal sealed class LikeReconciliation(
                 await rounds.RequestCompletePassAsync(cancellationToken);
 
             return new LikeReport(
-                products.Count,
-                products.Sum(product => product.InMain),
+                products,
+                likes,
                 pending.Count,
                 [.. wrong.Select(product => Describe(product, [.. lost[product.ProductId]]))],
                 repair,

@@ -20,6 +20,7 @@ internal static class LikeEndpoints
         app.MapPost("/likes/totals/{product:int}/recount", RecountAsync);
     }
 
+    /// <param name="firstProduct">With <paramref name="lastProduct"/>, a range of product IDs, ends included.</param>
     /// <param name="removed">Whether to include removed likes. A caller that doesn't know removals would count them as likes.</param>
     private static async Task<Ok<List<LikeBody>>> ListAsync(
         MainDbContext db,
@@ -27,6 +28,8 @@ internal static class LikeEndpoints
         long after = 0,
         int limit = MaxPage,
         int? product = null,
+        int firstProduct = 0,
+        int lastProduct = int.MaxValue,
         bool removed = false
     )
     {
@@ -35,6 +38,7 @@ internal static class LikeEndpoints
         // If an event is not in the outbox, the broker has confirmed it.
         var likes = db
             .Likes.Where(like => like.Id > after && (product == null || like.ProductId == product))
+            .Where(like => like.ProductId >= firstProduct && like.ProductId <= lastProduct)
             .OrderBy(like => like.Id)
             .Take(limit)
             .Select(like => new LikeBody(
@@ -46,7 +50,8 @@ internal static class LikeEndpoints
             ));
         var removedLikes = SelectPage(
             db,
-            db.RemovedLikes.Where(like => removed && (product == null || like.ProductId == product)),
+            db.RemovedLikes.Where(like => removed && (product == null || like.ProductId == product))
+                .Where(like => like.ProductId >= firstProduct && like.ProductId <= lastProduct),
             after,
             limit
         );

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using ProductPlatform.Messaging.Contracts;
 using ProductPlatform.TestEnvironment;
+using ProductPlatform.TestEnvironment.Fleets;
 
 namespace ProductPlatform.SystemTests.Consistency;
 
@@ -94,6 +95,22 @@ public sealed class CatalogueRepairTests : IAsyncLifetime
 
         Assert.Equal(0, await _loss.CompareAsync());
         Assert.Equal(1, await _loss.CompareAllAsync());
+    }
+
+    [Fact]
+    public async Task A_complete_pass_finds_the_losses_in_every_part_of_a_large_catalogue()
+    {
+        await BulkRows.AddAdminProductsAsync(_loss.Scenario.AdminDatabase, 1200);
+        await BulkRows.AddMainProductsAsync(_loss.Scenario.MainDatabase, 1200);
+        await _loss.DeleteAsync(700);
+        await _loss.DeleteAsync(800);
+        await _loss.LoseAsync();
+        await _loss.Platform.MainSqlAsync($"DELETE FROM product WHERE id IN (1, 500, 501, 800, 1000, 1001, 1200)");
+
+        Assert.Equal(8, await _loss.CompareAllAsync());
+
+        Assert.Equal(Enumerable.Range(1, 1200).Except([700, 800]).Select(id => BulkRows.Title(id)), await _loss.ReadShopAsync());
+        Assert.Null(await _loss.ReadProblemAsync());
     }
 
     [Fact]

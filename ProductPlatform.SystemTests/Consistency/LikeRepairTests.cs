@@ -52,6 +52,27 @@ public sealed class LikeRepairTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_complete_pass_compares_the_likes_of_more_products_than_it_keeps_in_memory()
+    {
+        List<int> products = [];
+        foreach (var title in (string[])["Mug", "Vase", "Bowl", "Plate", "Jug"])
+            products.Add(await _loss.Platform.CreateProductAsync(title));
+        await _loss.DeliverAsync();
+        foreach (var product in products)
+            await _loss.LikeAsync(product);
+        await _loss.DeliverAsync();
+
+        Assert.Equal(0, await _loss.CompareAllAsync() + await _loss.CompareAllAsync());
+        Assert.Null(await _loss.ReadProblemAsync());
+
+        await _loss.Platform.AdminSqlAsync($"UPDATE product SET likes = 0");
+        await _loss.CompareAllAsync();
+        await _loss.CompareAllAsync();
+
+        Assert.Contains($"products {string.Join(", ", products)}", await _loss.ReadProblemAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Counted_likes_are_not_counted_again_after_the_inbox_has_lost_them()
     {
         var product = await _loss.AddProductAsync("Mug");

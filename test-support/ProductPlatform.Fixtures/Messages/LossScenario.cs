@@ -60,6 +60,7 @@ internal sealed class LossScenario(FullPlatform platform) : IAsyncDisposable
                 {
                     options.ApplyTime = TimeSpan.Zero;
                     options.TransitWait = TimeSpan.Zero;
+                    options.CountsInMemory = 2;
                 });
             },
             [
