@@ -13,7 +13,7 @@ internal sealed class Platform : IAsyncDisposable
 {
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan ComparisonTimeout = TimeSpan.FromMinutes(20);
-    private static readonly TimeSpan FirstLikeTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan FirstLikeTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly IReadOnlyDictionary<string, int> _servers;
@@ -53,11 +53,19 @@ internal sealed class Platform : IAsyncDisposable
         );
         await BulkRows.AddUsersAsync(scenario.AdminDatabase, kind.IsQuiet ? 10 : users);
         var fleet = await Fleet.StartAsync(scenario, options, CancellationToken.None);
-        await scenario.WaitForQueueAsync(Topology.MainQueue);
-        await scenario.WaitForQueueAsync(Topology.AdminQueue);
         var platform = new Platform(scenario, fleet, products, servers);
-        await platform.WaitForFirstLikeAsync();
-        return platform;
+        try
+        {
+            await scenario.WaitForQueueAsync(Topology.MainQueue);
+            await scenario.WaitForQueueAsync(Topology.AdminQueue);
+            await platform.WaitForFirstLikeAsync();
+            return platform;
+        }
+        catch
+        {
+            await platform.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Reads a figure of each service from its process ID.</summary>
