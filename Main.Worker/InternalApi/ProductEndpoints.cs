@@ -20,7 +20,7 @@ internal static class ProductEndpoints
     private static Task<Ok<List<ProductBody>>> ListAsync(
         MainDbContext db,
         CancellationToken cancellationToken,
-        long after = 0,
+        int after = 0,
         int limit = MaxPage
     ) =>
         ReadAsync(
