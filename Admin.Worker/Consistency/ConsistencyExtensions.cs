@@ -26,7 +26,7 @@ internal sealed class ConsistencyOptions
     internal TimeSpan TransitWait { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How many products have their like counts in memory at once. Main can need one pass over its likes for each such range.</summary>
-    internal int CountsInMemory { get; set; } = 50_000;
+    internal int CountsInMemory { get; set; } = 10_000;
 }
 
 internal static class ConsistencyExtensions
