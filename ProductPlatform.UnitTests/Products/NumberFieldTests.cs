@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Admin.Importing.Fields;
 using Admin.Importing.Spreadsheets;
 using CsCheck;
@@ -29,6 +30,22 @@ public sealed class NumberFieldTests
     [InlineData("1,999.5", "1999.5")]
     public void A_message_has_a_typed_number_without_needless_zeros(string text, string? sent) =>
         Assert.Equal(sent, Weight.Format(Parse(text)));
+
+    [Theory]
+    [InlineData("19", "19.00", "19")]
+    [InlineData("19.9", "19.90", "19.9")]
+    [InlineData("19.9000", "19.90", "19.9")]
+    [InlineData("100.1250", "100.125", "100.125")]
+    [InlineData("1000.000", "1000.00", "1000")]
+    [InlineData("0", "0.00", "0")]
+    [InlineData("-0.000", "0.00", "0")]
+    public void Equal_numbers_have_the_same_JSON(string stored, string price, string weight)
+    {
+        var number = decimal.Parse(stored, CultureInfo.InvariantCulture);
+
+        Assert.Equal(price, JsonSerializer.Serialize(Prices.Rule.Normalize(number)));
+        Assert.Equal(weight, JsonSerializer.Serialize(Weight.Rule.Normalize(number)));
+    }
 
     [Fact]
     public void A_number_that_is_invalid_with_both_meanings_gets_no_choice_between_them()

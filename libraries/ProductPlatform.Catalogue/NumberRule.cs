@@ -7,7 +7,8 @@ namespace ProductPlatform.Catalogue;
 /// <param name="minDecimals">The decimal places that its text always has.</param>
 public sealed class NumberRule(decimal max, int decimals, int minDecimals = 0)
 {
-    private readonly string _format = $"0.{new string('0', minDecimals)}{new string('#', decimals - minDecimals)}";
+    /// <summary>A sum has the decimal places of the summand that has more.</summary>
+    private readonly decimal _paddedZero = new(0, 0, 0, isNegative: false, (byte)minDecimals);
 
     public decimal Max => max;
 
@@ -37,10 +38,18 @@ public sealed class NumberRule(decimal max, int decimals, int minDecimals = 0)
         };
 
     /// <summary>Returns the same value without needless zeros. Equal numbers then have the same text.</summary>
-    public decimal Normalize(decimal number) =>
-        Check(number) is null
-            ? decimal.Parse(number.ToString(_format, CultureInfo.InvariantCulture), CultureInfo.InvariantCulture)
-            : number;
+    public decimal Normalize(decimal number)
+    {
+        if (Check(number) is not null)
+            return number;
+
+        var places = minDecimals;
+        while (decimal.Round(number, places) != number)
+            places++;
+
+        // A zero can have a sign.
+        return Math.Abs(decimal.Round(number, places) + _paddedZero);
+    }
 
     public decimal? Normalize(decimal? number) => number is { } known ? Normalize(known) : null;
 
