@@ -32,6 +32,20 @@ public sealed class TitleListPropertyTests
         .Array[1, 3]
         .Select(terms => string.Join(' ', terms));
 
+    [Fact]
+    public async Task Only_changes_of_the_titles_make_a_new_index_necessary()
+    {
+        var mugs = Enumerable.Range(1, 1000).Reverse().Select(id => new TitleRow(id, $"Mug {id}")).ToList();
+        var list = await TitleList.ReadAsync(mugs.ToAsyncEnumerable());
+
+        var renamed = list.Apply(mugs.ConvertAll(mug => mug with { Title = $"Cup {mug.Id}" }));
+
+        Assert.False(list.Apply(mugs).IsFragmented);
+        Assert.True(renamed.IsFragmented);
+        Assert.Equal(1000, renamed.Apply(mugs).Find(new TitleQuery("mug")).Count);
+        Assert.Equal(0, renamed.Apply(mugs).Find(new TitleQuery("cup")).Count);
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(40)]

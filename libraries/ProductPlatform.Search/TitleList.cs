@@ -1,3 +1,6 @@
+using System.IO.Hashing;
+using System.Runtime.InteropServices;
+
 namespace ProductPlatform.Search;
 
 /// <param name="Title">Null if the product doesn't belong to the list any more.</param>
@@ -13,6 +16,9 @@ public sealed class TitleList
 
     /// <summary>Sorted. The index and the set refer to a product by its row in this list.</summary>
     private readonly List<int> _ids;
+
+    /// <summary>Recognizes the indexed title of each row. Most changes of a product, such as a sale, keep it.</summary>
+    private readonly List<ulong> _hashes;
     private readonly WordIndex _words;
     private readonly SimilarWords _similar;
     private readonly RowSet _unchanged;
@@ -20,9 +26,17 @@ public sealed class TitleList
     /// <summary>The keys of the changed titles by product ID.</summary>
     private readonly Dictionary<int, string> _changed;
 
-    private TitleList(List<int> ids, WordIndex words, SimilarWords similar, RowSet unchanged, Dictionary<int, string> changed)
+    private TitleList(
+        List<int> ids,
+        List<ulong> hashes,
+        WordIndex words,
+        SimilarWords similar,
+        RowSet unchanged,
+        Dictionary<int, string> changed
+    )
     {
         _ids = ids;
+        _hashes = hashes;
         _words = words;
         _similar = similar;
         _unchanged = unchanged;
@@ -39,6 +53,7 @@ public sealed class TitleList
     public static async Task<TitleList> ReadAsync(IAsyncEnumerable<TitleRow> titles)
     {
         List<int> ids = [];
+        List<ulong> hashes = [];
         WordTable words = new();
         var numbers = new HashSet<int>(words).GetAlternateLookup<PlacedWord>();
         WordUses uses = new();
@@ -60,11 +75,13 @@ public sealed class TitleList
 
             uses.EndTitle();
             ids.Add(title.Id);
+            hashes.Add(Hash(title.Title!));
         }
 
         if (ids is [var first, .., var last] && first > last)
         {
             ids.Reverse();
+            hashes.Reverse();
             uses.Reverse();
         }
 
@@ -72,7 +89,7 @@ public sealed class TitleList
         for (var row = 0; row < ids.Count; row++)
             unchanged.Add(row);
         var index = new WordIndex(words, uses, ids.Count);
-        return new TitleList(ids, index, new SimilarWords(words, index), unchanged, []);
+        return new TitleList(ids, hashes, index, new SimilarWords(words, index), unchanged, []);
     }
 
     public TitleList Apply(IReadOnlyCollection<TitleRow> titles)
@@ -84,15 +101,19 @@ public sealed class TitleList
         Dictionary<int, string> changed = new(_changed);
         foreach (var (id, title) in titles)
         {
+            var row = _ids.BinarySearch(id);
+            if (row >= 0 && title is not null && unchanged.Contains(row) && _hashes[row] == Hash(title))
+                continue;
+
             if (title is null)
                 changed.Remove(id);
             else
                 changed[id] = SearchKey.FromTitle(title);
-            if (_ids.BinarySearch(id) is >= 0 and var row)
+            if (row >= 0)
                 unchanged.Remove(row);
         }
 
-        return new TitleList(_ids, _words, _similar, unchanged, changed);
+        return new TitleList(_ids, _hashes, _words, _similar, unchanged, changed);
     }
 
     public TitleMatches Find(TitleQuery query) => Collect(Narrow(_unchanged, query.Terms, FindRows), query.Matches);
@@ -166,4 +187,6 @@ public sealed class TitleList
             return new(_ids, rows, [.. _changed.Where(title => matchesChanged(title.Key, title.Value)).Select(title => title.Key)]);
         }
     }
+
+    private static ulong Hash(string title) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(title.AsSpan()));
 }
