@@ -1,3 +1,4 @@
+using Admin.Data.Actions;
 using Admin.Data.Audit;
 using Admin.Data.Auth;
 using Admin.Data.Consistency;
@@ -47,6 +48,9 @@ public sealed class AdminDbContext(DbContextOptions<AdminDbContext> options) : C
     public DbSet<WebhookAttempt> WebhookAttempts => Set<WebhookAttempt>();
     public DbSet<WeeklySubscription> WeeklySubscriptions => Set<WeeklySubscription>();
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
+
+    /// <summary>The action whose transaction this context runs, if any.</summary>
+    internal ActionKey? RunningAction { get; set; }
 
     /// <summary>Saves all changes, and ends the links of the accounts that they affect.</summary>
     public override async Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default)

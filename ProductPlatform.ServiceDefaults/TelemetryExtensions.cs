@@ -8,7 +8,16 @@ namespace ProductPlatform.ServiceDefaults;
 
 internal static class TelemetryExtensions
 {
-    private static readonly string[] PolledPaths = ["/alive", "/health", "/metrics", "/ready", "/admin/likes/live", "/visits"];
+    private static readonly string[] PolledPaths =
+    [
+        "/alive",
+        "/health",
+        "/metrics",
+        "/ready",
+        "/admin/likes/live",
+        "/admin/progress",
+        "/visits",
+    ];
 
     /// <summary>The key of an account's link, and the authorization code of an OpenID Connect provider.</summary>
     private static readonly string[] CredentialArguments = ["key", "code"];

@@ -123,6 +123,7 @@ internal static class DashboardExtensions
         app.MapRazorPages().WithStaticAssets();
         app.MapLiveLikes();
         app.MapRemovedPictures().RequireAuthorization(DashboardAccess.Staff);
+        app.MapProgress().RequireAuthorization(DashboardAccess.Staff);
         app.MapAdditions().RequireAuthorization(DashboardAccess.Staff);
     }
 

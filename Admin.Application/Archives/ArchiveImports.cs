@@ -38,7 +38,7 @@ public sealed class ArchiveImports(
     )
     {
         var archived = await uploads.ReadShopAsync(actor, upload, cancellationToken);
-        var job = new ImportJob(actor.Name, PlanProductsAsync) { Upload = upload, Record = result => AddAuditEntry(actor, result) };
+        var job = new ImportJob(actor.Name, PlanProductsAsync) { Record = result => AddAuditEntry(actor, result) };
         return await db.InTransactionAsync(
             async token =>
             {

@@ -30,9 +30,6 @@ public sealed record ImportRequest(ProductTable Table, SeenImport? Seen)
 
     /// <summary>Whether the pictures on other sites are downloaded after the import.</summary>
     public bool CopiesPictures { get; init; }
-
-    /// <inheritdoc cref="ImportJob.Upload"/>
-    public Guid? Upload { get; init; }
 }
 
 /// <param name="Result">Null if nothing was saved.</param>
@@ -81,11 +78,7 @@ public sealed class ImportOperations(
         RequireImport(actor);
         ImportPlan? plan = null;
         ImportOutcome? refusal = null;
-        var job = new ImportJob(actor.Name, PlanProductsAsync)
-        {
-            Upload = request.Upload,
-            Record = saved => AddAuditEntry(actor, saved, plan!.Wrong),
-        };
+        var job = new ImportJob(actor.Name, PlanProductsAsync) { Record = saved => AddAuditEntry(actor, saved, plan!.Wrong) };
         // Without a refusal, a product has changed at the last moment.
         if (await importer.ImportAsync(job, cancellationToken) is not { } result)
             return refusal ?? new ImportOutcome(plan!) { IsOutdated = true };

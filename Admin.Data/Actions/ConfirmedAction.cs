@@ -10,6 +10,11 @@ public sealed record ActionKey(string Id, string Content)
     internal const int Length = 2 * SHA256.HashSizeInBytes;
     internal const string DraftContent = "draft";
 
+    /// <summary>The value of <see cref="IdentifyForm"/>, by which a page asks for the progress.</summary>
+    public string? FormId { get; init; }
+
+    public static string IdentifyForm(int user, string form) => Hash([$"form of user {user}", form]);
+
     /// <param name="id">The caller, and the value by which the caller names the action.</param>
     public static ActionKey Create(IEnumerable<string?> id, IEnumerable<string?> content) => new(Hash(id), Hash(content));
 
@@ -35,6 +40,13 @@ public sealed class ConfirmedAction
 
     /// <summary>JSON without secrets; null while the action runs.</summary>
     public string? Result { get; init; }
+
+    /// <inheritdoc cref="ActionKey.FormId"/>
+    public string? FormId { get; init; }
+
+    /// <summary>With <see cref="Total"/>, the <see cref="ActionProgress"/>.</summary>
+    public int? Done { get; init; }
+    public int? Total { get; init; }
 }
 
 internal sealed class ConfirmedActionModel : IEntityTypeConfiguration<ConfirmedAction>
@@ -45,6 +57,8 @@ internal sealed class ConfirmedActionModel : IEntityTypeConfiguration<ConfirmedA
         action.Property(row => row.Id).HasMaxLength(ActionKey.Length);
         action.Property(row => row.Content).HasMaxLength(ActionKey.Length);
         action.Property(row => row.Result).HasColumnType("mediumtext");
+        action.Property(row => row.FormId).HasMaxLength(ActionKey.Length);
+        action.HasIndex(row => row.FormId).HasDatabaseName("ix_confirmed_actions_form_id");
         action.HasIndex(row => row.StartedAt).HasDatabaseName("ix_confirmed_actions_started_at");
     }
 }

@@ -53,7 +53,15 @@ public sealed class ConfirmedActions(AdminDbContext db, TimeProvider time)
                 {
                     // The effect can catch the error of a save, which must then leave nothing behind.
                     db.Database.AutoSavepointsEnabled = true;
-                    return await RunInCurrentTransactionAsync(key, effect);
+                    db.RunningAction = key;
+                    try
+                    {
+                        return await RunInCurrentTransactionAsync(key, effect);
+                    }
+                    finally
+                    {
+                        db.RunningAction = null;
+                    }
                 },
                 CancellationToken.None,
                 Options
@@ -104,7 +112,10 @@ public sealed class ConfirmedActions(AdminDbContext db, TimeProvider time)
         {
             return 1
                 == await db.Database.ExecuteSqlAsync(
-                    $"INSERT IGNORE INTO confirmed_actions (id, content, started_at) VALUES ({key.Id}, {key.Content}, {Now})"
+                    $"""
+                    INSERT IGNORE INTO confirmed_actions (id, content, started_at, form_id)
+                    VALUES ({key.Id}, {key.Content}, {Now}, {key.FormId})
+                    """
                 );
         }
         catch (Exception exception) when (DatabaseFailure.IsLockTimeout(exception))

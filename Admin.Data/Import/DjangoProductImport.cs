@@ -17,9 +17,10 @@ public sealed class DjangoProductImport(AdminDbContext db, TimeProvider time)
                 var now = time.GetUtcNow().UtcDateTime;
                 var added = products.Where(product => !known.Contains(product.Id)).Select(product => Create(product, now)).ToList();
                 db.Products.AddRange(added);
-                added.ForEach(new ProductJournal(db, "import", now).AddCreated);
-                await ProductJournal.SaveAsync(db, token);
-                await db.SaveChangesAsync(token);
+                await db.SaveWithoutCountingAsync(token);
+                var journal = new ProductJournal(db, "import", now);
+                added.ForEach(product => journal.AddCreated(product));
+                await journal.FinishAsync(token);
                 return new DjangoImportOutcome(added.Count, []);
             },
             cancellationToken

@@ -36,6 +36,15 @@ namespace Admin.Data.Migrations
                         .HasColumnType("varchar(64)")
                         .HasColumnName("content");
 
+                    b.Property<int?>("Done")
+                        .HasColumnType("int")
+                        .HasColumnName("done");
+
+                    b.Property<string>("FormId")
+                        .HasMaxLength(64)
+                        .HasColumnType("varchar(64)")
+                        .HasColumnName("form_id");
+
                     b.Property<string>("Result")
                         .HasColumnType("mediumtext")
                         .HasColumnName("result");
@@ -44,7 +53,14 @@ namespace Admin.Data.Migrations
                         .HasColumnType("datetime(6)")
                         .HasColumnName("started_at");
 
+                    b.Property<int?>("Total")
+                        .HasColumnType("int")
+                        .HasColumnName("total");
+
                     b.HasKey("Id");
+
+                    b.HasIndex("FormId")
+                        .HasDatabaseName("ix_confirmed_actions_form_id");
 
                     b.HasIndex("StartedAt")
                         .HasDatabaseName("ix_confirmed_actions_started_at");

@@ -87,6 +87,7 @@ public sealed partial class PictureAddresses(AdminDbContext db, WebhookStore web
             entry.Content = Move(entry.Content, moves);
 
         var moved = products.FindAll(product => product.Content.GetPictures().Any(moves.ContainsKey));
+        db.AttachRange(moved);
         foreach (var product in moved)
         {
             product.Content = Move(product.Content, moves);

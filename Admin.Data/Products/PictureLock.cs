@@ -6,16 +6,16 @@ internal static class PictureLock
     private const int NameLength = 32;
 
     /// <summary>
-    /// Makes the deletion of the pictures in these entries wait for the current transaction, which adds them to the history. It also records
+    /// Makes the deletion of the pictures of these products wait for the current transaction, which adds them to the history. It also records
     /// that they were used, and which of them are in galleries.
     /// </summary>
     internal static async Task LockPicturesAsync(
         this AdminDbContext db,
-        IReadOnlyList<ProductRevision> entries,
+        IReadOnlyList<Product> products,
         CancellationToken cancellationToken
     )
     {
-        var names = GetNames(entries.SelectMany(entry => entry.Content.GetPictures())).ToHashSet();
+        var names = GetNames(products.SelectMany(product => product.Content.GetPictures())).ToHashSet();
         if (names.Count == 0)
             return;
 
@@ -28,9 +28,9 @@ internal static class PictureLock
         }
 
         var stored = (await ReadNamesAsync("LOCK IN SHARE MODE")).ToHashSet();
-        var inGalleries = entries.SelectMany(
-            entry => GetNames(entry.Content.Display.Gallery).Where(stored.Contains),
-            (entry, name) => new object[] { name, entry.ProductId }
+        var inGalleries = products.SelectMany(
+            product => GetNames(product.Content.Display.Gallery).Where(stored.Contains),
+            (product, name) => new object[] { name, product.Id }
         );
         await db.AddToGalleriesAsync([.. inGalleries], cancellationToken);
 

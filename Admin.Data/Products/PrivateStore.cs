@@ -42,6 +42,7 @@ public sealed class PrivateStore(AdminDbContext db, TimeProvider time)
             await EraseNoteAsync(product.Id, cancellationToken);
         if (values.Deal != product.Deal)
         {
+            db.Attach(product);
             product.Deal = values.Deal;
             await CorrectHistoryAsync(product, cancellationToken);
         }

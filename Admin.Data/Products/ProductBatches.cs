@@ -1,3 +1,5 @@
+using Admin.Data.Actions;
+
 namespace Admin.Data.Products;
 
 /// <summary>
@@ -10,14 +12,16 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
 
     /// <summary>Changes the existing products among <paramref name="ids"/>.</summary>
     /// <param name="change">Gets the values of a locked product. If it returns the same values, the product gets no new version.</param>
+    /// <param name="isAbandoned">Asked after the last product. If it returns true, nothing is saved.</param>
     public async Task<BatchChange> ApplyAsync(
         IReadOnlyCollection<int> ids,
         Func<ProductEdit, ProductEdit> change,
         string actor,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Func<bool>? isAbandoned = null
     )
     {
-        var (changed, at) = await ChangeEachAsync(ids, actor, TryChange, cancellationToken);
+        var (changed, at) = await ChangeEachAsync(ids, actor, TryChange, isAbandoned, cancellationToken);
         return new BatchChange(changed, at);
 
         bool TryChange(ProductJournal journal, Product product)
@@ -35,7 +39,7 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     /// <summary>Deletes the existing products among <paramref name="ids"/>.</summary>
     public async Task<Deletion> DeleteAsync(IReadOnlyCollection<int> ids, string actor, CancellationToken cancellationToken)
     {
-        var (count, at) = await ChangeEachAsync(ids, actor, Delete, cancellationToken);
+        var (count, at) = await ChangeEachAsync(ids, actor, Delete, isAbandoned: null, cancellationToken);
         return new Deletion(count, at);
 
         static bool Delete(ProductJournal journal, Product product)
@@ -78,21 +82,24 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                 var now = Now;
                 var planner = new RestorePlanner(db, now);
                 var journal = new ProductJournal(db, actor, now);
-                foreach (var chunk in ProductChunks.Split(ids))
+                foreach (var (index, chunk) in ProductChunks.Split(ids).Index())
                 {
+                    await db.ReportProgressAsync(index * ProductChunks.Size, ids.Count, token);
                     var products = await planner.AddAsync(await db.LockHistoryAsync(chunk, token), token);
                     db.Products.AddRange(products);
+                    await db.SaveWithoutCountingAsync(token);
+                    db.ChangeTracker.Clear();
                     products.ForEach(journal.AddRestored);
-                    await db.SaveChunkAsync(token);
+                    await journal.SaveChunkAsync(token);
                 }
 
-                await db.FinishChunksAsync(planner.Result.Products.Count, token);
+                await journal.FinishAsync(token);
                 return planner.Result;
             },
             cancellationToken
         );
 
-    /// <summary>Deletes and returns the products that meet a condition. The caller saves the context in its transaction.</summary>
+    /// <summary>Deletes and returns the products that meet a condition. Call it in a transaction.</summary>
     internal async Task<List<Product>> DeleteWhereAsync(
         IReadOnlyCollection<int> ids,
         Func<Product, bool> condition,
@@ -101,16 +108,18 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
     )
     {
         var products = (await db.LockProductsAsync(ids, cancellationToken)).Where(condition).ToList();
-        products.ForEach(new ProductJournal(db, actor, Now).Delete);
-        await ProductJournal.SaveAsync(db, cancellationToken);
+        var journal = new ProductJournal(db, actor, Now);
+        products.ForEach(journal.Delete);
+        await journal.FinishAsync(cancellationToken);
         return products;
     }
 
     /// <param name="tryChange">Gets each locked product, and returns whether it has changed it.</param>
     private Task<(int Changed, DateTime At)> ChangeEachAsync(
-        IEnumerable<int> ids,
+        IReadOnlyCollection<int> ids,
         string actor,
         Func<ProductJournal, Product, bool> tryChange,
+        Func<bool>? isAbandoned,
         CancellationToken cancellationToken
     ) =>
         db.InProductTransactionAsync(
@@ -119,16 +128,21 @@ public sealed class ProductBatches(AdminDbContext db, TimeProvider time)
                 var now = Now;
                 var journal = new ProductJournal(db, actor, now);
                 var changed = 0;
-                foreach (var chunk in ProductChunks.Split(ids))
+                foreach (var (index, chunk) in ProductChunks.Split(ids).Index())
                 {
+                    await db.ReportProgressAsync(index * ProductChunks.Size, ids.Count, token);
                     foreach (var product in await db.LockProductsAsync(chunk, token))
                         changed += tryChange(journal, product) ? 1 : 0;
-                    await db.SaveChunkAsync(token);
+                    await journal.SaveChunkAsync(token);
                 }
 
-                await db.FinishChunksAsync(changed, token);
-                return (changed, now);
+                if (isAbandoned?.Invoke() == true)
+                    return (Changed: 0, now);
+
+                await journal.FinishAsync(token);
+                return (Changed: changed, now);
             },
-            cancellationToken
+            cancellationToken,
+            commitsIf: result => result.Changed > 0
         );
 }

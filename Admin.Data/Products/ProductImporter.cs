@@ -1,3 +1,4 @@
+using Admin.Data.Actions;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Products;
@@ -7,9 +8,6 @@ namespace Admin.Data.Products;
 /// </param>
 public sealed record ImportJob(string Actor, Func<CancellationToken, Task<IReadOnlyList<ImportedProduct>?>> Plan)
 {
-    /// <summary>The uploaded file, by which a page asks for the progress.</summary>
-    public Guid? Upload { get; init; }
-
     /// <summary>Adds more changes, such as an audit log entry, to the same transaction.</summary>
     public Action<ImportResult>? Record { get; init; }
 }
@@ -33,7 +31,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
     {
         try
         {
-            return await db.InImportTransactionAsync(job.Upload, time, token => RunAsync(job, token), cancellationToken);
+            return await db.InImportTransactionAsync(time, token => RunAsync(job, token), cancellationToken);
         }
         catch (Exception exception) when (exception is SkuInUseException || DatabaseFailure.IsDuplicate(exception, "PRIMARY"))
         {
@@ -80,7 +78,8 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         var journal = new ProductJournal(db, actor, now);
         var changes = drafts.Where(draft => draft is { Id: not null, KeepsProduct: false }).OrderBy(draft => draft.Id).ToList();
         var additions = drafts.Where(draft => draft.Id is null).ToList();
-        var progress = new ImportProgress(0, changes.Count + additions.Count);
+        var total = changes.Count + additions.Count;
+        var done = 0;
         var updated = 0;
         foreach (var chunk in changes.Chunk(ChunkSize))
         {
@@ -88,14 +87,16 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
                 return null;
 
             updated += count;
-            progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
+            done += chunk.Length;
+            await db.ReportProgressAsync(done, total, cancellationToken);
         }
 
         List<int> added = [];
         foreach (var chunk in additions.Chunk(ChunkSize))
         {
             added.AddRange(await InsertAsync(chunk, actor, now, cancellationToken));
-            progress = await db.AdvanceAsync(progress, chunk.Length, cancellationToken);
+            done += chunk.Length;
+            await db.ReportProgressAsync(done, total, cancellationToken);
         }
 
         foreach (var chunk in drafts.Where(draft => draft is { Id: not null, Handle: not null }).Chunk(ChunkSize))
@@ -116,9 +117,7 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         foreach (var (product, draft) in changed)
             journal.Update(product, draft.ApplyTo(product.Content), draft.IsHidden);
 
-        await ProductJournal.SaveAsync(db, cancellationToken);
-        await db.SaveWithoutCountingAsync(cancellationToken);
-        db.ChangeTracker.Clear();
+        await journal.SaveChunkAsync(cancellationToken);
         return changed.Count;
     }
 
@@ -130,10 +129,9 @@ public sealed class ProductImporter(AdminDbContext db, TimeProvider time)
         db.Products.AddRange(hasId[true]);
         await db.SaveWithoutCountingAsync(cancellationToken);
 
-        // Only an empty change tracker lists the events in the order of their addition, which the shop shows.
-        db.ChangeTracker.Clear();
-        Array.ForEach(products, new ProductJournal(db, actor, now).AddCreated);
-        await ProductJournal.SaveAsync(db, cancellationToken);
+        var journal = new ProductJournal(db, actor, now);
+        Array.ForEach(products, product => journal.AddCreated(product));
+        await journal.SaveChunkAsync(cancellationToken);
         var noted = products.Zip(drafts).Where(pair => pair.Second.Private.Note is not null);
         await db.InsertAsync(
             [.. noted.Select(pair => PrivateEntry.From(pair.First, pair.Second.Private.Note, actor, now))],

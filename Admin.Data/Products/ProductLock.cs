@@ -4,7 +4,9 @@ namespace Admin.Data.Products;
 
 internal static class ProductLock
 {
-    /// <summary>Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock.</summary>
+    /// <summary>
+    /// Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock. The context doesn't track them.
+    /// </summary>
     internal static Task<List<Product>> LockProductsAsync(
         this AdminDbContext db,
         IReadOnlyCollection<int> ids,
@@ -20,6 +22,7 @@ internal static class ProductLock
                 ORDER BY product.id FOR UPDATE
                 """
             )
+            .AsNoTracking()
             .ToListAsync(cancellationToken);
     }
 }

@@ -27,10 +27,10 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 var products = drafts.Select(draft => Product.Create(draft.Content, draft.InitialLikes, now, draft.IsHidden)).ToList();
                 // Insert the products first, because the events contain their IDs.
                 await db.InsertAsync(products, cancellationToken);
+                var journal = new ProductJournal(db, drafts[0].Actor, now);
                 foreach (var (product, draft) in products.Zip(drafts))
-                    draft.RunInRequestTrace(() => new ProductJournal(db, draft.Actor, now).AddCreated(product));
-                await ProductJournal.SaveAsync(db, cancellationToken);
-                await db.CountChangeAsync(cancellationToken);
+                    draft.RunInRequestTrace(() => journal.AddCreated(product, draft.Actor));
+                await journal.FinishAsync(cancellationToken);
                 return products;
             },
             cancellationToken,
@@ -47,13 +47,14 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
         ChangeAsync(
             key,
             condition,
-            product =>
+            update.Actor,
+            (journal, product) =>
             {
                 var content = update.Patch(product.Content);
                 var isHidden = update.IsHidden ?? product.IsHidden;
                 var differs = content != product.Content || isHidden != product.IsHidden;
                 if (differs || !update.SkipsUnchanged)
-                    new ProductJournal(db, update.Actor, Now).Update(product, content, isHidden, update.EarlierDeal);
+                    journal.Update(product, content, isHidden, update.EarlierDeal);
             },
             cancellationToken
         );
@@ -65,7 +66,7 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
         Predicate<Product>? condition,
         string actor,
         CancellationToken cancellationToken
-    ) => ChangeAsync(key, condition, product => new ProductJournal(db, actor, Now).Delete(product), cancellationToken);
+    ) => ChangeAsync(key, condition, actor, (journal, product) => journal.Delete(product), cancellationToken);
 
     /// <summary>Runs most of the code of a change, so that .NET and EF Core compile it. It changes no row, and uses no ID.</summary>
     public Task RehearseAsync(CancellationToken cancellationToken) =>
@@ -75,11 +76,8 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 // No product has the ID 0.
                 await UpdateAsync(0, new ProductUpdate(content => content, Actor: ""), condition: null, token);
                 var product = Product.Create(ProductContent.Empty, initialLikes: 0, Now);
-                db.Entry(product).State = EntityState.Added;
-                var journal = new ProductJournal(db, actor: "", Now);
-                journal.AddCreated(product);
-                journal.Update(product, product.Content with { Title = "Rehearsal" });
-                return db.ChangeTracker.HasChanges();
+                new ProductJournal(db, actor: "", Now).Update(product, product.Content with { Title = "Rehearsal" });
+                return product;
             },
             cancellationToken,
             commitsIf: _ => false
@@ -91,14 +89,15 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
     private async Task<ProductChange> ChangeAsync(
         ProductKey key,
         Predicate<Product>? condition,
-        Action<Product> change,
+        string actor,
+        Action<ProductJournal, Product> change,
         CancellationToken cancellationToken
     )
     {
         // Repeats only if another transaction has taken the SKU from the product between the search and the lock.
         while (await FindIdAsync(key, cancellationToken) is { } id)
         {
-            var result = await TryChangeAsync(id, key, condition, change, cancellationToken);
+            var result = await TryChangeAsync(id, key, condition, actor, change, cancellationToken);
             if (result.Outcome != ProductChangeOutcome.NotFound || key.Id is not null)
                 return result;
         }
@@ -114,7 +113,8 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
         int id,
         ProductKey key,
         Predicate<Product>? condition,
-        Action<Product> change,
+        string actor,
+        Action<ProductJournal, Product> change,
         CancellationToken cancellationToken
     ) =>
         db.InProductTransactionAsync(
@@ -123,6 +123,7 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 // The lock lasts until the commit, so that two changes never get the same version and no like is overwritten.
                 var product = await db
                     .Products.FromSql($"SELECT * FROM product WHERE id = {id} FOR UPDATE")
+                    .AsNoTracking()
                     .SingleOrDefaultAsync(cancellationToken);
                 if (product is null || !key.Matches(product))
                     return NotFound;
@@ -130,9 +131,9 @@ public sealed class ProductStore(AdminDbContext db, TimeProvider time)
                 if (condition is not null && !condition(product))
                     return new ProductChange(ProductChangeOutcome.Stale, product);
 
-                change(product);
-                await ProductJournal.SaveAsync(db, cancellationToken);
-                await db.SaveChangesAsync(cancellationToken);
+                var journal = new ProductJournal(db, actor, Now);
+                change(journal, product);
+                await journal.FinishAsync(cancellationToken);
                 return new ProductChange(ProductChangeOutcome.Done, product);
             },
             cancellationToken

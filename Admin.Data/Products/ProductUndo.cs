@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Admin.Data.Actions;
 using ProductPlatform.Catalogue;
 
 namespace Admin.Data.Products;
@@ -11,14 +12,15 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
 {
     /// <summary>Undoes a change of the actor.</summary>
     public Task<Reversion> UndoAsync(DateTime at, string actor, bool mayDelete, CancellationToken cancellationToken) =>
-        UndoAsync(at, author: actor, new ProductJournal(db, actor, ProductJournal.GetNow(time)), mayDelete, cancellationToken);
+        UndoAsync(at, author: actor, actor, ProductJournal.GetNow(time), mayDelete, cancellationToken);
 
-    /// <summary>Undoes the author's change in one transaction, which the history records with the actor and the time of the journal.</summary>
+    /// <summary>Undoes the author's change in one transaction, which the history records as a change of the actor.</summary>
     /// <param name="mayDelete">Whether the actor is allowed to delete products. If not, added products are kept.</param>
     internal Task<Reversion> UndoAsync(
         DateTime at,
         string author,
-        ProductJournal journal,
+        string actor,
+        DateTime now,
         bool mayDelete,
         CancellationToken cancellationToken
     ) =>
@@ -26,8 +28,11 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
             async token =>
             {
                 var result = new Reversion();
-                await foreach (var steps in PlanAsync(FindEntries(at, author), locks: true, token))
+                var journal = new ProductJournal(db, actor, now);
+                var total = await FindEntries(at, author).CountAsync(token);
+                await foreach (var (index, steps) in PlanAsync(FindEntries(at, author), locks: true, token).Index())
                 {
+                    await db.ReportProgressAsync(index * ProductChunks.Size, total, token);
                     foreach (var step in steps)
                     {
                         result.Add(step, mayDelete);
@@ -37,10 +42,10 @@ public sealed class ProductUndo(AdminDbContext db, TimeProvider time)
                             journal.Delete(step.Product!);
                     }
 
-                    await db.SaveChunkAsync(token);
+                    await journal.SaveChunkAsync(token);
                 }
 
-                await db.FinishChunksAsync(result.Changed + result.Deleted, token);
+                await journal.FinishAsync(token);
                 return result;
             },
             cancellationToken

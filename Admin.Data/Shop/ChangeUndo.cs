@@ -21,7 +21,7 @@ public sealed class ChangeUndo(AdminDbContext db, ProductUndo products, ShopStor
 
                 var wasUsed = effects is not null && await IsOldNameUsedAsync(effects, token);
                 var now = ProductJournal.GetNow(time);
-                var result = await products.UndoAsync(at, author, new ProductJournal(db, actor, now), mayDelete, token);
+                var result = await products.UndoAsync(at, author, actor, now, mayDelete, token);
                 if (effects is null || result.Changed == 0)
                     return result;
 

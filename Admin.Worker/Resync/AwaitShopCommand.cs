@@ -1,7 +1,6 @@
-using Microsoft.EntityFrameworkCore;
+using Admin.Data.Products;
 using ProductPlatform.Messaging;
 using ProductPlatform.Messaging.Connection;
-using ProductPlatform.Messaging.Contracts;
 
 namespace Admin.Worker.Resync;
 
@@ -38,9 +37,9 @@ internal static class AwaitShopCommand
         var lastProgress = time.GetTimestamp();
         while (true)
         {
-            // The outbox comes first, because an event leaves it only after it has reached its queue.
-            long waiting = onlyQueues ? 0 : await db.Outbox.CountAsync(cancellationToken);
-            waiting += await queues.CountWaitingAsync([.. Topology.WorkerQueues(Topology.MainQueue)], cancellationToken);
+            var waiting = onlyQueues
+                ? await ShopBacklog.CountQueuedAsync(queues, cancellationToken)
+                : await ShopBacklog.CountAsync(db, queues, cancellationToken);
             if (waiting == 0)
                 return;
 

@@ -20,12 +20,16 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
         var stored = await LockAsync(db, events.Select(change => change.ProductId), cancellationToken);
         var now = await ChangeCursor.ChooseTimeAsync(db, time.GetUtcNow().UtcDateTime, cancellationToken);
         var publications = new PublicationTimes(now);
+        var update = new BulkUpdate<Product>(db);
         Dictionary<int, Product> changed = [];
         foreach (var change in events)
         {
             var product = changed.GetValueOrDefault(change.ProductId) ?? stored.GetValueOrDefault(change.ProductId);
             if (product is not null && change.Version <= product.Version && ProductVersions.IsValid(product.Version))
                 continue;
+
+            if (stored.ContainsKey(change.ProductId))
+                update.Remember(product!);
 
             // An update or deletion can arrive before the event that created the product.
             product ??= new Product { Id = change.ProductId, DeletedAt = now };
@@ -37,9 +41,8 @@ public sealed class ProductProjector(TimeProvider time) : IBatchHandler<MainDbCo
             return;
 
         // A missing row can't be locked. If another transaction has added it meanwhile, the insert fails, and the caller tries again.
-        var isStored = changed.Values.ToLookup(product => stored.ContainsKey(product.Id));
-        await db.InsertAsync([.. isStored[false]], cancellationToken);
-        await db.OverwriteAsync([.. isStored[true]], cancellationToken);
+        await db.InsertAsync([.. changed.Values.Where(product => !stored.ContainsKey(product.Id))], cancellationToken);
+        await update.SaveAsync(cancellationToken);
         await db.CountChangeAsync(cancellationToken);
     }
 

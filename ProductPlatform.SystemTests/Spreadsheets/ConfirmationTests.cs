@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Admin.Data.Actions;
 using Admin.Data.Products;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -123,6 +124,7 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
         var products = await ReadAsync();
         var preview = await PreviewAsync(visitor, "id,price\n" + string.Concat(products.Select(product => $"{product.Id},7\n")));
         var other = await PreviewAsync(visitor, $"id,price\n{locked},8");
+        using var colleague = await dashboard.VisitAsSuperuserAsync();
         await using var scope = dashboard.App.Services.CreateAsyncScope();
         var db = scope.ServiceProvider.GetRequiredService<Admin.Data.AdminDbContext>();
         Task<string?> first = null!;
@@ -134,16 +136,21 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
             {
                 await using var transaction = await db.Database.BeginTransactionAsync();
                 await db.Database.ExecuteSqlAsync($"SELECT id FROM product WHERE id = {products[^1].Id} FOR UPDATE");
-                first = ConfirmAsync(visitor, preview);
+                first = ConfirmAsync(visitor, preview, ("action-id", "first"));
                 await Eventually.IsTrueAsync(
-                    async () => await ReadProgressAsync(visitor, preview) == new ImportProgress(250, 251),
+                    async () => await ReadProgressAsync(visitor, "first") == new ActionProgress(250, 251),
                     "the import waits"
                 );
-                second = ConfirmAsync(visitor, other);
-                Assert.Null(await ReadProgressAsync(visitor, other));
+                Assert.Null(await ReadProgressAsync(colleague, "first"));
+                second = ConfirmAsync(visitor, other, ("action-id", "second"));
+                await Eventually.IsTrueAsync(
+                    async () => await ReadProgressAsync(visitor, "second") == new ActionProgress(0, 0),
+                    "the second import has begun"
+                );
             });
 
         Assert.Null(await first);
+        Assert.Null(await ReadProgressAsync(visitor, "first"));
         Assert.Contains("<del>7.00</del> <ins>8.00</ins>", await second, StringComparison.Ordinal);
     }
 
@@ -224,10 +231,10 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
         return WebUtility.HtmlDecode(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync());
     }
 
-    private static async Task<ImportProgress?> ReadProgressAsync(Visitor visitor, string preview)
+    private static async Task<ActionProgress?> ReadProgressAsync(Visitor visitor, string form)
     {
-        using var response = await visitor.GetAsync($"{ImportSteps.Import}?handler=Progress&previewed={Previewed(preview)}");
-        return response.StatusCode == HttpStatusCode.NoContent ? null : await response.Content.ReadFromJsonAsync<ImportProgress>();
+        using var response = await visitor.GetAsync($"/admin/progress/form?id={form}");
+        return response.StatusCode == HttpStatusCode.NoContent ? null : await response.Content.ReadFromJsonAsync<ActionProgress>();
     }
 
     /// <summary>Returns the old and new prices that a user has saved, and checks that the user has changed nothing else.</summary>

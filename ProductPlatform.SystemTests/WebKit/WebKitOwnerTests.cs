@@ -76,9 +76,9 @@ public sealed class WebKitOwnerTests(DashboardFixture dashboard) : IClassFixture
         await browser.GoAsync("/admin/products/import");
         await browser.ChooseFilesAsync("#id_file", file);
         await browser.ClickAsync("[data-guard] .primary");
-        await browser.ExpectTextAsync("[data-progress]", "Import");
+        await browser.ExpectTextAsync("#import .primary", "Import");
         _gate.IsClosed = true;
-        await browser.ClickAsync("[data-progress]");
+        await browser.ClickAsync("#import .primary");
         await browser.ExpectTextAsync(".flashes", "1 product added");
     }
 
@@ -98,7 +98,7 @@ public sealed class WebKitOwnerTests(DashboardFixture dashboard) : IClassFixture
 
         private async Task PassAsync(HttpContext context, RequestDelegate next)
         {
-            if (context.Request.Query["handler"] == "Progress")
+            if (context.Request.Path == "/admin/progress/form")
                 _asked.TrySetResult();
             else if (IsClosed && HttpMethods.IsPost(context.Request.Method))
                 await _asked.Task.WaitAsync(Eventually.Timeout, context.RequestAborted);

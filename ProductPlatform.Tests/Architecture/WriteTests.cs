@@ -22,7 +22,7 @@ public sealed partial class WriteTests
         "ChangeFeed.ReadAsync",
         "ChangeFeed.FindStartAsync",
         // These only read, but need a transaction with options.
-        "ImportLock.FindImportProgressAsync",
+        "ActionProgressExtensions.FindProgressAsync",
         "SearchExport.ReadAsync",
     ];
 

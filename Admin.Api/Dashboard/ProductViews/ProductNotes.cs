@@ -23,9 +23,6 @@ internal static class ProductNotes
     internal static Flash SaleIsLost(IReadOnlyCollection<string> titles) =>
         Flash.Warn(T("Ending the sale now gives the former price, not the price from before the sale: {0}"), List(titles));
 
-    internal static Flash WereLeft(IReadOnlyCollection<string> titles) =>
-        Flash.Warn(T("Not saved, because the same field was changed meanwhile: {0}"), List(titles));
-
     /// <summary>Names the saved amounts of typed prices such as "19.999", where one digit too many can mean a thousand times as much.</summary>
     internal static void AddPriceGuesses(this PageModel page, IEnumerable<string?> typed, string currency)
     {

@@ -36,10 +36,11 @@ internal static class ActionId
 
         // A program that sends no ID asks for a new action each time.
         var unique = string.IsNullOrEmpty(form[Field]) ? Create() : "";
-        return ActionKey.Create(
+        var key = ActionKey.Create(
             [$"user {context.User.Id()}", unique, context.Request.Path + context.Request.QueryString, .. fields, .. files],
             []
         );
+        return key with { FormId = ActionKey.IdentifyForm(context.User.Id(), form[Field] + unique) };
     }
 
     internal static string Create() => RandomNumberGenerator.GetHexString(32, lowercase: true);

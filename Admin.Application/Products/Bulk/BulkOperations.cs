@@ -6,7 +6,7 @@ namespace Admin.Application.Products.Bulk;
 public sealed record BulkResult(BatchChange Saved, IReadOnlyCollection<ProductEdit> Left);
 
 /// <summary>Changes many products. Each operation is one transaction, and one entry in the list of changes.</summary>
-public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
+public sealed class BulkOperations(ProductBatches batches)
 {
     /// <param name="edit">Gets the values of each locked product. If it returns the same values, the product gets no new version.</param>
     public Task<BatchChange> EditAsync(
@@ -20,21 +20,25 @@ public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
         return batches.ApplyAsync(ids, edit, actor.Name, cancellationToken);
     }
 
-    /// <summary>Returns the products whose change is no longer the one in the preview. It locks and saves nothing.</summary>
-    public async Task<List<ProductEdit>> FindOutdatedAsync(BulkChange change, SeenPlan seen, CancellationToken cancellationToken)
+    /// <summary>
+    /// Changes prices, titles, pictures, categories and attributes exactly as the preview has shown. If the change of a product is no
+    /// longer the shown one, nothing is saved.
+    /// </summary>
+    public async Task<BulkResult> ApplyAsync(Actor actor, BulkChange change, SeenPlan seen, CancellationToken cancellationToken)
     {
-        var products = await CurrentProducts.ReadAsync(db, seen.Ids, cancellationToken);
-        return [.. products.Values.Where(product => !seen.Contains(BulkPlan.Plan(product, change))).OrderBy(product => product.Id)];
-    }
+        actor.Require(Permissions.ChangeProducts);
+        Dictionary<int, ProductEdit> outdated = [];
+        var saved = await batches.ApplyAsync(seen.Ids, Apply, actor.Name, cancellationToken, isAbandoned: () => outdated.Count > 0);
+        return new BulkResult(saved, outdated.Values);
 
-    /// <summary>Changes prices, titles, pictures, categories and attributes exactly as the preview has shown.</summary>
-    public Task<BulkResult> ApplyAsync(Actor actor, BulkChange change, SeenPlan seen, CancellationToken cancellationToken) =>
-        EditOrLeaveAsync(
-            actor,
-            seen.Ids,
-            product => BulkPlan.Plan(product, change) is var line && seen.Contains(line) ? line.Content : null,
-            cancellationToken
-        );
+        ProductEdit Apply(ProductEdit product)
+        {
+            var line = BulkPlan.Plan(product, change);
+            if (!seen.Contains(line))
+                outdated[product.Id] = product;
+            return outdated.Count > 0 ? product : product with { Content = line.Content };
+        }
+    }
 
     public Task<BatchChange> SetVisibilityAsync(
         Actor actor,
@@ -44,7 +48,7 @@ public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
     ) => EditAsync(actor, ids, product => product with { IsHidden = !isVisible }, cancellationToken);
 
     /// <param name="shown">The states that the actor has seen. A product that has a third state by now keeps it.</param>
-    public Task<BulkResult> SetAvailabilityAsync(
+    public async Task<BulkResult> SetAvailabilityAsync(
         Actor actor,
         IReadOnlyCollection<int> ids,
         Availability state,
@@ -52,12 +56,17 @@ public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
         CancellationToken cancellationToken
     )
     {
-        return EditOrLeaveAsync(actor, ids, Mark, cancellationToken);
+        Dictionary<int, ProductEdit> left = [];
+        return new BulkResult(await EditAsync(actor, ids, Mark, cancellationToken), left.Values);
 
-        ProductContent? Mark(ProductEdit product)
+        ProductEdit Mark(ProductEdit product)
         {
             var current = product.Content.Display.GetAvailability();
-            return current == state || current == shown.GetValueOrDefault(product.Id, current) ? product.Content.With(state) : null;
+            if (current == state || current == shown.GetValueOrDefault(product.Id, current))
+                return product with { Content = product.Content.With(state) };
+
+            left[product.Id] = product;
+            return product;
         }
     }
 
@@ -72,26 +81,5 @@ public sealed class BulkOperations(AdminDbContext db, ProductBatches batches)
     {
         actor.Require(Permissions.AddProducts);
         return batches.RestoreAsync(ids, actor.Name, cancellationToken);
-    }
-
-    /// <param name="edit">Returns null to leave a product as it is.</param>
-    private async Task<BulkResult> EditOrLeaveAsync(
-        Actor actor,
-        IReadOnlyCollection<int> ids,
-        Func<ProductEdit, ProductContent?> edit,
-        CancellationToken cancellationToken
-    )
-    {
-        Dictionary<int, ProductEdit> left = [];
-        return new BulkResult(await EditAsync(actor, ids, Apply, cancellationToken), left.Values);
-
-        ProductEdit Apply(ProductEdit product)
-        {
-            if (edit(product) is { } content)
-                return product with { Content = content };
-
-            left[product.Id] = product;
-            return product;
-        }
     }
 }

@@ -6,9 +6,6 @@ namespace ProductPlatform.Database.Transactions;
 /// <summary>Writes many rows with one statement. EF Core would write them one by one, because it reads the result of each.</summary>
 public static class BulkInsert
 {
-    /// <summary>With the longest products and events, a statement stays below the 16 MiB that MariaDB accepts by default.</summary>
-    private const int MaxRows = 200;
-
     /// <summary>Inserts the added entities of this type, and removes them from the context. Call it in a transaction.</summary>
     public static async Task InsertAddedAsync<T>(this DbContext db, CancellationToken cancellationToken)
         where T : class
@@ -26,7 +23,7 @@ public static class BulkInsert
         var id = type.FindPrimaryKey()!.Properties.Single();
         var isGenerated = id.ValueGenerated != ValueGenerated.Never;
         var columns = type.GetProperties().Where(property => property != id || !isGenerated).ToList();
-        foreach (var rows in entities.Chunk(MaxRows))
+        foreach (var rows in entities.Chunk(RowParameters.MaxRows))
         {
             // A statement with a list of rows gets consecutive IDs, also while others insert (InnoDB, "simple inserts").
             var (statement, parameters) = CreateStatement(type.GetTableName()!, columns, rows);
@@ -41,43 +38,18 @@ public static class BulkInsert
         }
     }
 
-    /// <summary>Writes all columns of entities that exist. Lock their rows when you read them, or the changes of others are lost.</summary>
-    public static async Task OverwriteAsync<T>(this DbContext db, IReadOnlyCollection<T> entities, CancellationToken cancellationToken)
-        where T : class
-    {
-        var type = db.Model.FindEntityType(typeof(T))!;
-        var columns = type.GetProperties().ToList();
-        var assignments = string.Join(", ", columns.Select(column => column.GetColumnName()).Select(name => $"{name} = VALUES({name})"));
-        foreach (var rows in entities.Chunk(MaxRows))
-        {
-            var (insert, parameters) = CreateStatement(type.GetTableName()!, columns, rows);
-            var statement = $"{insert} ON DUPLICATE KEY UPDATE {assignments}";
-            await db.Database.ExecuteSqlRawAsync(statement, parameters, cancellationToken);
-        }
-    }
-
-    /// <summary>Equal values share a parameter, and null needs none, because preparing the parameters takes most of the time.</summary>
     private static (string Statement, IEnumerable<object> Parameters) CreateStatement(string table, List<IProperty> columns, object[] rows)
     {
-        OrderedDictionary<object, string> placeholders = [];
+        var parameters = new RowParameters();
         var statement = new StringBuilder($"INSERT INTO {table} (")
             .AppendJoin(", ", columns.Select(column => column.GetColumnName()))
             .Append(") VALUES ");
         for (var row = 0; row < rows.Length; row++)
         {
-            var values = columns.Select(column => GetValue(column, rows[row]) is { } value ? GetPlaceholder(value) : "NULL");
+            var values = columns.Select(column => parameters.Add(RowParameters.Read(column, rows[row])));
             statement.Append(row == 0 ? "(" : ", (").AppendJoin(", ", values).Append(')');
         }
 
-        return (statement.ToString(), placeholders.Keys);
-
-        string GetPlaceholder(object value) =>
-            placeholders.TryGetValue(value, out var known) ? known : placeholders[value] = $"{{{placeholders.Count}}}";
-    }
-
-    private static object? GetValue(IProperty column, object row)
-    {
-        var value = column.GetGetter().GetClrValue(row);
-        return column.GetTypeMapping().Converter is { } converter ? converter.ConvertToProvider(value) : value;
+        return (statement.ToString(), parameters.Values);
     }
 }

@@ -27,6 +27,9 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// <summary>The URI of the broker.</summary>
     internal string Broker => _lease.Broker;
 
+    /// <summary>The connection string of the database.</summary>
+    internal string Database => _lease.Database;
+
     public async Task InitializeAsync()
     {
         _lease = await Apps.LeaseAsync();

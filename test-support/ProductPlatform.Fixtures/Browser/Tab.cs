@@ -30,19 +30,27 @@ internal sealed class Tab : IAsyncDisposable
     {
         (Page, _closeAsync) = (page, closeAsync);
         page.FrameNavigated += (_, _) => _isIdle = false;
-        page.Console += (_, message) => Add(message.Type == "error", $"console: {message.Text} ({message.Location})");
+        page.Console += (_, message) =>
+            Add(message.Type == "error" && !IsProgress(message.Location), $"console: {message.Text} ({message.Location})");
         page.PageError += (_, error) => Add(true, $"script: {error}");
         page.Response += (_, response) =>
-            Add(response.Status >= 400 && !response.Request.IsNavigationRequest, $"{response.Status} {response.Url}");
+            Add(
+                response.Status >= 400 && !response.Request.IsNavigationRequest && !IsProgress(response.Url),
+                $"{response.Status} {response.Url}"
+            );
         // The browser aborts open requests when the user leaves the page, such as those of lazy images. Filters abort their request when
         // the user types more. The redirect of a request for like counts fails after the session has ended.
         page.RequestFailed += (_, request) =>
             Add(
                 !(request.RedirectedFrom ?? request).Url.Contains("/admin/likes/live", StringComparison.Ordinal)
+                    && !IsProgress((request.RedirectedFrom ?? request).Url)
                     && !request.IsNavigationRequest
                     && request.Failure != "net::ERR_ABORTED",
                 $"failed: {request.Url} ({request.Failure})"
             );
+
+        // On a slow machine, each form asks for its progress, also one that ends the session or finds no database.
+        static bool IsProgress(string url) => url.Contains("/admin/progress/form", StringComparison.Ordinal);
     }
 
     internal IPage Page { get; }

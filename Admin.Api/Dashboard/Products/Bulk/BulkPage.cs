@@ -41,18 +41,16 @@ internal abstract class BulkPage(AdminDbContext db, BulkOperations bulk) : PageM
         if (SeenPlan.Read(seen, Change) is not { } confirmed)
             return false;
 
-        Conflicts = (await bulk.FindOutdatedAsync(Change, confirmed, cancellationToken)).ConvertAll(product => product.Content.Title);
+        var (saved, outdated) = await bulk.ApplyAsync(this.Actor, Change, confirmed, cancellationToken);
+        Conflicts = [.. outdated.Select(product => product.Content.Title)];
         if (Conflicts.Count > 0)
             return false;
 
-        var (saved, left) = await bulk.ApplyAsync(this.Actor, Change, confirmed, cancellationToken);
         TempData.Add(
             saved.Changed > 0
                 ? UndoChangeModel.CreateFlash(this, DescribeResult(saved.Changed), saved.At, list: Selection.Filter ?? "?")
                 : Flash.Warn(T("Nothing was changed."))
         );
-        if (left.Count > 0)
-            TempData.Add(ProductNotes.WereLeft([.. left.Select(product => product.Content.Title)]));
         return true;
     }
 }

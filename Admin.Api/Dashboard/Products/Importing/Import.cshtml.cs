@@ -14,14 +14,8 @@ namespace Admin.Api.Dashboard.Products.Importing;
 [RequestSizeLimit(MaxFormBytes)]
 [FormTextLimit(SheetLimits.MaxFileBytes + FormText.DefaultMaxBytes)]
 [RequestFormLimits(ValueLengthLimit = MaxFormBytes)]
-internal sealed class ImportModel(
-    AdminDbContext db,
-    ImportFile file,
-    ImportOperations imports,
-    DownloadOrders copies,
-    ShopStore shop,
-    TimeProvider time
-) : PageModel
+internal sealed class ImportModel(ImportFile file, ImportOperations imports, DownloadOrders copies, ShopStore shop, TimeProvider time)
+    : PageModel
 {
     /// <summary>Higher than the limit of a file, so that the page can say that a file is too large.</summary>
     private const int MaxFormBytes = 4 * SheetLimits.MaxFileBytes;
@@ -66,12 +60,6 @@ internal sealed class ImportModel(
 
     /// <summary>The number of pictures that the imported products would link from other sites.</summary>
     internal int CountPicturesElsewhere() => Plan!.Products.Sum(draft => draft.Content.GetPictures().Count(copies.IsElsewhere));
-
-    /// <summary>Answers the page's script while an import saves.</summary>
-    public async Task<IActionResult> OnGetProgressAsync(string? previewed, CancellationToken cancellationToken) =>
-        PreviewToken.Parse(previewed) is { } token && await db.FindImportProgressAsync(token.Upload, cancellationToken) is { } progress
-            ? new JsonResult(progress)
-            : new NoContentResult();
 
     public async Task<IActionResult> OnPostAsync(CancellationToken cancellationToken)
     {
@@ -123,7 +111,6 @@ internal sealed class ImportModel(
             SkipsWrongRows = Form.Skip,
             HeadingsKey = Source!.Key,
             CopiesPictures = Form.Copy,
-            Upload = file.Upload,
         };
         var outcome = await imports.ImportAsync(this.Actor, request, cancellationToken);
         Plan = outcome.Plan;
