@@ -62,17 +62,21 @@ public sealed class SilentHolderTests : IAsyncLifetime
     [Fact]
     public async Task The_transaction_of_a_product_change_is_rolled_back_if_its_client_is_silent()
     {
-        var limits = new IdleTimeouts();
-        var api = await StartAsync(limits);
-        await using var scope = api.Services.CreateAsyncScope();
-
-        var store = scope.ServiceProvider.GetRequiredService<ProductStore>();
+        await using var db = _scenario.OpenAdmin();
+        var store = new ProductStore(db, TimeProvider.System);
         var product = await store.CreateAsync(new("t", "i"), 0, "test", CancellationToken.None);
+        List<long> seconds = [];
 
-        await store.DeleteAsync(product.Id, null, "test", CancellationToken.None);
+        await store.DeleteAsync(product.Id, ReadTimeout, "test", CancellationToken.None);
 
-        Assert.All(limits.Seconds, seconds => Assert.Equal(30, seconds));
-        Assert.NotEmpty(limits.Seconds);
+        Assert.Equal(30, Assert.Single(seconds));
+
+        // The condition runs while the product is locked.
+        bool ReadTimeout(Product locked)
+        {
+            seconds.AddRange(db.Database.SqlQueryRaw<long>("SELECT @@SESSION.wait_timeout AS Value"));
+            return true;
+        }
     }
 
     [Fact]

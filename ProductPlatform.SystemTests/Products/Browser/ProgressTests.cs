@@ -38,7 +38,7 @@ public sealed class ProgressTests(BrowserFixture dashboard) : IClassFixture<Brow
 
         await saving;
         await Expect(tab.Message).ToContainTextAsync("250 products were changed.");
-        await tab.GoAsync("/admin/account");
+        await tab.GoAsync("/admin/products/add");
         var panel = tab.Page.Locator("[data-working]");
         await Expect(panel).ToContainTextAsync("Changes on their way to the shop: ");
         await tab.AssertAccessibleAsync();
