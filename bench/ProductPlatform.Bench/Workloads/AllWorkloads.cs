@@ -23,5 +23,6 @@ internal static class AllWorkloads
             SearchWorkload.For(options),
             .. ImportWorkloads.For(options),
             SaleWorkload.For(options),
+            .. FeatureWorkloads.For(options),
         ];
 }

@@ -53,10 +53,10 @@ internal static class ImportWorkloads
         };
     }
 
-    internal static async Task<Cost> ImportAsync(Platform platform, Visitor visitor, ExcelType format, int rows)
-    {
-        var file = await CreateFileAsync(format, rows);
-        return await MeasureAsync(platform, async () =>
+    internal static async Task<Cost> ImportAsync(Platform platform, Visitor visitor, ExcelType format, int rows) =>
+        await ImportAsync(platform, visitor, await CreateFileAsync(format, rows), rows);
+
+    internal static Task<Cost> ImportAsync(Platform platform, Visitor visitor, byte[] file, int rows) => MeasureAsync(platform, async () =>
         {
             var preview = await PreviewAsync(visitor, file, FormattableString.Invariant($">{rows:N0} to add"));
             var upload = preview.Split("name=\"previewed\" value=\"")[1].Split('"')[0];
@@ -64,7 +64,6 @@ internal static class ImportWorkloads
             if (response.StatusCode != HttpStatusCode.Found)
                 throw new InvalidOperationException($"The import was answered with {response.StatusCode}.");
         });
-    }
 
     private static async Task<string> PreviewAsync(Visitor visitor, byte[] file, string expected)
     {
@@ -110,7 +109,7 @@ internal static class ImportWorkloads
         return ToFileAsync(products, format);
     }
 
-    private static async Task<byte[]> ToFileAsync(object products, ExcelType format)
+    internal static async Task<byte[]> ToFileAsync(object products, ExcelType format)
     {
         using var file = new MemoryStream();
         await file.SaveAsAsync(products, excelType: format);
