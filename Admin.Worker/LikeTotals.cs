@@ -10,7 +10,7 @@ internal sealed class LikeTotals : PeriodicJob
     private long _total;
 
     public LikeTotals(IServiceProvider services, IMeterFactory meters)
-        : base(services, "like-totals", firstRun: TimeSpan.Zero, interval: TimeSpan.FromSeconds(15)) =>
+        : base(services, "like-totals", firstRun: TimeSpan.Zero, interval: TimeSpan.FromSeconds(60)) =>
         meters
             .Create("ProductPlatform.Likes")
             .CreateObservableGauge(
