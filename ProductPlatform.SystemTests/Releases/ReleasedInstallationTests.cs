@@ -24,10 +24,10 @@ public sealed class ReleasedInstallationTests : IDisposable
 
     private readonly TemporaryData _root = new();
 
-    public static TheoryData<string> Commits => [.. ReleasedVersions.Commits];
+    public static TheoryData<string> Commits => [.. ReleasedVersions.Captured];
 
     public static TheoryData<string> CommitsWithServer =>
-        [.. ReleasedVersions.Commits.Where(commit => File.Exists(Path.Combine(Open(commit).Backup, AccessRule.ServerFile)))];
+        [.. ReleasedVersions.Captured.Where(commit => File.Exists(Path.Combine(Open(commit).Backup, AccessRule.ServerFile)))];
 
     public void Dispose() => _root.Dispose();
 

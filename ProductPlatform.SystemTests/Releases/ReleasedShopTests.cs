@@ -18,7 +18,7 @@ public sealed class ReleasedShopTests
 {
     private const string FirstWithPhotos = "c5994f5";
 
-    public static TheoryData<string> Commits => [.. ReleasedVersions.Commits];
+    public static TheoryData<string> Commits => [.. ReleasedVersions.Captured];
 
     /// <summary>This is an upgrade: no <c>resync</c> or <c>reconcile</c> runs, which would hide a misread message or row of Main.</summary>
     [Theory]

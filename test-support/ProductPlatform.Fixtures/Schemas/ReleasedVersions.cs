@@ -10,7 +10,13 @@ internal static class ReleasedVersions
     internal static IEnumerable<string> Commits =>
         File.ReadLines(Path.Combine(Repository.Root, "eng", "releases.txt")).Where(line => line is [not '#', ..]).Reverse();
 
-    internal static string GetFolder(string commit) => Path.Combine(Repository.Root, "test-support", "releases", commit);
+    /// <summary>Also has the commit of the next release, as soon as its folder is written.</summary>
+    internal static IEnumerable<string> Captured =>
+        Commits.Union(new DirectoryInfo(Root).EnumerateDirectories().Select(folder => folder.Name));
+
+    private static string Root => Path.Combine(Repository.Root, "test-support", "releases");
+
+    internal static string GetFolder(string commit) => Path.Combine(Root, commit);
 
     internal static bool HasDumps(string commit) => Directory.Exists(Path.Combine(GetFolder(commit), "dumps"));
 
