@@ -85,7 +85,11 @@ internal sealed class IndexModel(
     /// <summary>Health, outbox and queues are shown to users who can see dead letters.</summary>
     internal bool SeesSystem => User.Can(Permissions.ViewDeadLetters);
 
-    public async Task OnGetAsync(CancellationToken cancellationToken)
+    /// <summary>Connecting to the broker takes longer than all queries, so they don't wait for it.</summary>
+    public Task OnGetAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(ReadQueuesAsync(cancellationToken), ReadDatabaseAsync(cancellationToken));
+
+    private async Task ReadDatabaseAsync(CancellationToken cancellationToken)
     {
         OffersPassword =
             Request.Cookies[Preference.PasswordNoticeCookie] is null && await db.HasInitialPasswordAsync(User.Id(), cancellationToken);
@@ -106,8 +110,6 @@ internal sealed class IndexModel(
         {
             Health = await health.CheckAsync(cancellationToken);
             Waiting = await db.Outbox.CountAsync(cancellationToken);
-            Queues = await CountQueuesAsync(cancellationToken);
-            seen.HasNoDeadLetters = Queues?.All(queue => queue.Dead == 0) ?? false;
         }
 
         await ReadRecentAsync(cancellationToken);
@@ -145,24 +147,32 @@ internal sealed class IndexModel(
         Links = await SubjectLinks.FindAsync(db, Url, User, Recent, cancellationToken);
     }
 
-    private async Task<IReadOnlyList<QueueState>?> CountQueuesAsync(CancellationToken cancellationToken)
+    private async Task ReadQueuesAsync(CancellationToken cancellationToken)
     {
+        if (!SeesSystem)
+            return;
+
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(BrokerTimeout);
         try
         {
-            return await Task.WhenAll(
-                ((string[])[Topology.AdminQueue, Topology.MainQueue]).Select(async queue => new QueueState(
-                    queue,
-                    await depth.CountWaitingAsync(Topology.WorkerQueues(queue), timeout.Token),
-                    await depth.CountWaitingAsync(Topology.DeadQueue(queue), timeout.Token)
-                ))
-            );
+            Queues = await Task.WhenAll(CountAsync(Topology.AdminQueue, timeout.Token), CountAsync(Topology.MainQueue, timeout.Token));
         }
         catch (Exception exception) when (exception is BrokerUnavailableException or OperationCanceledException)
         {
-            return null;
+            Queues = null;
         }
+
+        seen.HasNoDeadLetters = Queues?.All(queue => queue.Dead == 0) ?? false;
+    }
+
+    private async Task<QueueState> CountAsync(string queue, CancellationToken cancellationToken)
+    {
+        var counts = await Task.WhenAll(
+            depth.CountWaitingAsync(Topology.WorkerQueues(queue), cancellationToken),
+            depth.CountWaitingAsync(Topology.DeadQueue(queue), cancellationToken)
+        );
+        return new QueueState(queue, Waiting: counts[0], Dead: counts[1]);
     }
 
     internal sealed record QueueState(string Name, long Waiting, long Dead);
