@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.Metrics;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
@@ -50,7 +51,7 @@ internal static class TelemetryExtensions
                     .AddHttpClientInstrumentation()
                     .AddRuntimeInstrumentation()
                     .AddMeter(sources)
-                    .AddView(_ => new MetricStreamConfiguration { CardinalityLimit = MaxSeries })
+                    .AddView(Configure)
                     .AddPrometheusExporter()
             );
         if (string.IsNullOrWhiteSpace(builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"]))
@@ -77,6 +78,12 @@ internal static class TelemetryExtensions
             )
             .UseOtlpExporter();
     }
+
+    /// <summary>The meter of Kestrel's buffers would record several values for each request.</summary>
+    private static MetricStreamConfiguration Configure(Instrument instrument) =>
+        instrument.Meter.Name == "Microsoft.AspNetCore.MemoryPool"
+            ? MetricStreamConfiguration.Drop
+            : new() { CardinalityLimit = MaxSeries };
 
     /// <summary>Creates the sampler from OpenTelemetry's environment variables, which the SDK ignores if the code sets one.</summary>
     private static Sampler CreateSampler(this IHostApplicationBuilder builder)
