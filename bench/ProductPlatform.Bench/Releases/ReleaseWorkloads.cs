@@ -37,8 +37,8 @@ internal static class ReleaseWorkloads
     private static async Task<Measurement> CompareSaleAsync(PlatformHost host, int products)
     {
         var kind = new PlatformKind(Products: 1);
-        var today = await SaleWorkload.MeasureStepsAsync(await host.UseAsync(kind), products);
-        var released = await SaleWorkload.MeasureStepsAsync(await host.UseAsync(kind with { IsReleased = true }), products);
+        var today = await SaleWorkload.MeasureStepsAsync(host, kind, products);
+        var released = await SaleWorkload.MeasureStepsAsync(host, kind with { IsReleased = true }, products);
         return new Measurement
         {
             Figure = today.Sum(step => step.CpuSeconds) / released.Sum(step => step.CpuSeconds),

@@ -26,8 +26,9 @@ internal static class SaleWorkload
 
     private static async Task<Measurement> RunAsync(PlatformHost host, int products)
     {
-        var small = await MeasureStepsAsync(host, products / 10);
-        var large = await MeasureStepsAsync(host, products);
+        var kind = new PlatformKind(Products: 1);
+        var small = await MeasureStepsAsync(host, kind, products / 10);
+        var large = await MeasureStepsAsync(host, kind, products);
         return new Measurement
         {
             Figure = large.Sum(step => step.CpuSeconds) / small.Sum(step => step.CpuSeconds),
@@ -35,15 +36,12 @@ internal static class SaleWorkload
         };
     }
 
-    private static async Task<List<Step>> MeasureStepsAsync(PlatformHost host, int products)
+    /// <summary>Starts a new platform, and adds the products to it.</summary>
+    internal static async Task<List<Step>> MeasureStepsAsync(PlatformHost host, PlatformKind kind, int products)
     {
         await host.StopAllExceptAsync();
-        return await MeasureStepsAsync(await host.UseAsync(products: 1), products);
-    }
-
-    /// <param name="platform">A new platform, to which the products are added.</param>
-    internal static async Task<List<Step>> MeasureStepsAsync(Platform platform, int products)
-    {
+        var platform = await host.UseAsync(kind);
+        var warmUp = QuietShopWorkloads.WaitForWarmUpAsync(host);
         await Staff.AddAsync(platform.Scenario, "owner");
         using var owner = new Visitor(platform.AdminApi.Address);
         await owner.SignInAsync("owner", TestPassword.Text);
@@ -51,7 +49,7 @@ internal static class SaleWorkload
         // One file can't have all products.
         for (var half = 0; half < 2; half++)
             await ImportWorkloads.ImportAsync(platform, owner, ExcelType.CSV, products / 2);
-        await platform.SettleAsync();
+        await Task.WhenAll(platform.SettleAsync(), warmUp);
 
         var page = "";
         return
