@@ -11,7 +11,7 @@ public sealed partial class DownloadService(IServiceProvider services, ILogger<D
     private const int Parallelism = 3;
 
     /// <summary>How soon a process finds the orders of another one that has stopped.</summary>
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
 
