@@ -10,8 +10,8 @@ patches:
   - target: { kind: Deployment, name: admin-api }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1536Mi }
-  # .NET limits its heap to three quarters of this value. With 1,000,000 products, Main.Api needs about 720 MiB. Admin.Worker needs
-  # 590 MiB to compare them, and 'reconcile', which runs in the same container, another 520 MiB.
+  # .NET limits its heap to three quarters of this value. With 1,000,000 products, Main.Api needs about 720 MiB. Admin.Worker keeps the
+  # differences from Main, which can be all products after a restore, and 'reconcile' runs in the same container.
   - target: { kind: Deployment, name: main-api|admin-worker }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1280Mi }
