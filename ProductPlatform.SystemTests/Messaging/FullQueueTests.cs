@@ -1,7 +1,9 @@
+using System.Diagnostics.Metrics;
 using Admin.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
@@ -69,6 +71,29 @@ public sealed class FullQueueTests : IAsyncLifetime
 
         await WaitForEmptyOutboxAsync();
         await _scenario.WaitForMessageCountAsync(Topology.MainQueue, 2000);
+    }
+
+    [Fact]
+    public async Task The_metrics_count_the_events_that_begin_to_wait_after_a_quiet_time()
+    {
+        await LimitMainQueueAsync(1);
+        var services = (await StartRelayAsync()).Services;
+        var monitor = services.GetServices<IHostedService>().OfType<OutboxMonitor<AdminDbContext>>().Single();
+        var meters = services.GetRequiredService<IMeterFactory>();
+        using var depth = new MetricCollector<long>(meters, "ProductPlatform.Messaging", "messaging.outbox.depth");
+        await Eventually.IsTrueAsync(() => Task.FromResult(services.GetRequiredService<IdleOutbox>().WasJustFound), "the relay is idle");
+        Assert.Equal(0, await ReadDepthAsync());
+
+        await AddEventsAsync(2000);
+
+        await Eventually.GetAsync(ReadDepthAsync, waiting => waiting > 1000);
+
+        async Task<long> ReadDepthAsync()
+        {
+            await monitor.RunOnceAsync(CancellationToken.None);
+            depth.RecordObservableInstruments();
+            return depth.LastMeasurement!.Value;
+        }
     }
 
     [Theory]
