@@ -160,6 +160,7 @@ async function insights(page, take) {
   await page.getByLabel('Name of the campaign').fill('spring market');
   await control(page, 'Make a link').click();
   await take('campaign', card('QR code'), control(page, 'Download as PNG'), 700);
+  await page.locator('#website:not([open]) summary').click();
   await take('website', '#website', page.locator('#snippet + button'), 800);
   await take('feed', card('Feed of new products'), page.locator('#feed + button'));
 }
