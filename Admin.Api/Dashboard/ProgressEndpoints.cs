@@ -1,6 +1,8 @@
+using Admin.Api.Dashboard.Repetitions;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Data.Actions;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc.ViewFeatures;
 using ProductPlatform.Messaging.Connection;
 
 namespace Admin.Api.Dashboard;
@@ -12,6 +14,7 @@ internal static class ProgressEndpoints
     {
         var progress = app.MapGroup(Addresses.Root + "/progress").ExcludeFromDescription();
         progress.MapGet("/form", ReadFormAsync);
+        progress.MapGet("/result", ShowResultAsync);
         progress.MapGet("/shop", ReadShopAsync);
         return progress;
     }
@@ -27,6 +30,25 @@ internal static class ProgressEndpoints
         await db.FindProgressAsync(ActionKey.IdentifyForm(user.Id(), id ?? ""), cancellationToken) is { } progress
             ? TypedResults.Ok(progress)
             : TypedResults.NoContent();
+
+    /// <summary>Leads to the page and the messages that the user has missed by leaving a form while it was saved.</summary>
+    private static async Task<RedirectHttpResult> ShowResultAsync(
+        [FromQuery] string? id,
+        HttpContext context,
+        AdminDbContext db,
+        ITempDataDictionaryFactory cookies,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await db.FindResultAsync<FormResult>(ActionKey.IdentifyForm(context.User.Id(), id ?? ""), cancellationToken);
+        if (result is not { Json: null, KeepsMethod: false })
+            return TypedResults.LocalRedirect(Addresses.Root);
+
+        var messages = cookies.GetTempData(context);
+        messages.Replace([.. messages.Peek().Union(result.Messages)]);
+        messages.Save();
+        return TypedResults.Redirect(result.Location);
+    }
 
     /// <summary>Has no content while the broker doesn't answer. The overview reports that.</summary>
     [BackgroundRequest]

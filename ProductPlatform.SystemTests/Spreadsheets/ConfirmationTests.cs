@@ -150,7 +150,7 @@ public sealed class ConfirmationTests(DashboardFixture dashboard) : IClassFixtur
             });
 
         Assert.Null(await first);
-        Assert.Null(await ReadProgressAsync(visitor, "first"));
+        Assert.True((await ReadProgressAsync(visitor, "first"))!.IsFinished);
         Assert.Contains("<del>7.00</del> <ins>8.00</ins>", await second, StringComparison.Ordinal);
     }
 

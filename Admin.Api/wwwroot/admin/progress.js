@@ -8,6 +8,9 @@ const interval = 1000;
 const maxStandstill = 30;
 const address = new URL('progress', import.meta.url).pathname;
 
+// The ID of the form that was sent last. It is saved even if the user leaves its page.
+const formKey = 'sent-form';
+
 // The number of products whose changes are on their way.
 const deliveryKey = 'delivering';
 
@@ -21,16 +24,24 @@ let subject = 0;
 /** @type {(count: number) => string} */
 const format = count => count.toLocaleString('en').replaceAll(',', document.documentElement.dataset.group ?? ',');
 
-/** @type {(text: string, share?: number) => void} */
-const show = (text, share) => {
+/** @type {(text: string, more?: { share?: number, link?: { text: string, href: string } }) => void} A link replaces the bar. */
+const show = (text, { share, link } = {}) => {
   const bar = panel?.querySelector('progress');
   const label = panel?.querySelector('span');
-  if (!panel || !bar || !label) return;
+  const anchor = panel?.querySelector('a');
+  if (!panel || !bar || !label || !anchor) return;
   label.textContent = text;
   if (share === undefined) bar.removeAttribute('value');
   else bar.value = share;
+  if (link) Object.assign(anchor, link);
+  bar.hidden = link !== undefined;
+  anchor.hidden = link === undefined;
   panel.hidden = false;
+  panel.classList.add('used');
 };
+
+/** @type {(text: string) => void} */
+const showProblem = text => show(text, { link: { text: T('Open the overview'), href: new URL('.', import.meta.url).pathname } });
 
 const stop = () => {
   clearTimeout(timer);
@@ -38,60 +49,78 @@ const stop = () => {
   if (panel) panel.hidden = true;
 };
 
-/** @type {(path: string) => Promise<any>} Resolves to null if the server has no answer. */
+/** @type {(path: string) => Promise<any>} Resolves to null if the answer has no content, and to undefined after a failure. */
 const ask = async path => {
   try {
     // While a form is being sent, WebKit starts only requests with keepalive.
     const answer = await fetch(`${address}/${path}`, { redirect: 'manual', keepalive: true });
-    return answer.status === 200 ? await answer.json() : null;
+    if (answer.status === 204) return null;
+    return answer.status === 200 ? await answer.json() : undefined;
   } catch {
-    return null;
+    return undefined;
   }
 };
 
-/** @type {(form: HTMLFormElement, own: number) => Promise<void>} */
-const followForm = async (form, own) => {
-  const id = form.querySelector('[name=action-id]')?.getAttribute('value') ?? '';
-  /** @type {{ done: number, total: number } | null} */
+/** @type {(id: string, own: number, hasBegun?: boolean) => Promise<void>} */
+const followForm = async (id, own, hasBegun = false) => {
+  /** @type {{ done: number, total: number, isFinished: boolean } | null | undefined} */
   const progress = await ask(`form?id=${id}`);
   if (own !== subject) return;
-  if (!progress && !form.classList.contains('sending')) return stop();
+  const total = progress?.total ?? 0;
+  if (total > 0) tabStorage.write(deliveryKey, total);
 
-  if (progress && progress.total > 0) {
-    show(T('Saving: {0} of {1} products', format(progress.done), format(progress.total)), progress.done / progress.total);
-    tabStorage.write(deliveryKey, progress.total);
-  } else if (panel?.hidden) {
+  if (progress && !progress.isFinished && total > 0) {
+    show(T('Saving: {0} of {1} products', format(progress.done), format(total)), { share: progress.done / total });
+  } else if (progress?.isFinished === false || document.querySelector('form.sending')) {
     show(T('Working…'));
+  } else {
+    tabStorage.remove(formKey);
+    if (total > 0)
+      return show(T('Your last change is finished.'), { link: { text: T('Show the result'), href: `${address}/result?id=${id}` } });
+    return hasBegun ? showProblem(T('The result of your last change isn’t known. Check before you try again.')) : resumeDelivery();
   }
-  timer = setTimeout(followForm, interval, form, own);
+  timer = setTimeout(followForm, interval, id, own, hasBegun || total > 0);
 };
 
 /** @type {(total: number, own: number, counts: number[]) => Promise<void>} */
 const followDelivery = async (total, own, counts) => {
-  /** @type {number | null} */
-  const waiting = await ask('shop');
+  /** @type {number} */
+  const waiting = (await ask('shop')) ?? counts.at(-1) ?? total;
   if (own !== subject) return;
-  // The overview explains a delivery that has stopped.
-  if (!waiting || waiting >= (counts.at(-maxStandstill) ?? Infinity)) {
+  if (waiting === 0 || waiting >= (counts.at(-maxStandstill) ?? Infinity)) {
     tabStorage.remove(deliveryKey);
-    return stop();
+    return waiting === 0 ? stop() : showProblem(T('Your changes are saved, but haven’t reached the shop yet.'));
   }
 
-  show(T('Changes on their way to the shop: {0}', format(waiting)), Math.max(0, 1 - waiting / total));
+  show(T('Changes on their way to the shop: {0}', format(waiting)), { share: Math.max(0, 1 - waiting / total) });
   timer = setTimeout(followDelivery, interval, total, own, [...counts, waiting]);
 };
+
+const resumeDelivery = () => {
+  stop();
+  const total = tabStorage.read(deliveryKey);
+  if (total) followDelivery(total, subject, []);
+};
+
+// A saved form is answered with a redirect. After any other way to this page, the user hasn't seen its result.
+const isRedirected = () =>
+  performance.getEntriesByType('navigation').some(entry => entry instanceof PerformanceNavigationTiming && entry.redirectCount > 0);
 
 if (panel) {
   addEventListener('submit', event => {
     const form = event.target;
     if (event.defaultPrevented || !(form instanceof HTMLFormElement) || form.getAttribute('method') !== 'post') return;
     stop();
-    timer = setTimeout(followForm, interval, form, subject);
+    const id = form.querySelector('[name=action-id]')?.getAttribute('value') ?? '';
+    tabStorage.write(formKey, id);
+    timer = setTimeout(followForm, interval, id, subject);
   });
   // The user can also return with Back.
-  addEventListener('pageshow', () => {
+  addEventListener('pageshow', event => {
+    if (!event.persisted && isRedirected()) tabStorage.remove(formKey);
+    const id = tabStorage.read(formKey);
+    if (!id) return resumeDelivery();
     stop();
-    const total = tabStorage.read(deliveryKey);
-    if (total) followDelivery(total, subject, []);
+    followForm(id, subject);
   });
 }

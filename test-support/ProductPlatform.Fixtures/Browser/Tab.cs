@@ -49,7 +49,7 @@ internal sealed class Tab : IAsyncDisposable
                 $"failed: {request.Url} ({request.Failure})"
             );
 
-        // On a slow machine, each form asks for its progress, also one that ends the session or finds no database.
+        // A form or the next page asks for its progress, also one that ends the session or finds no database.
         static bool IsProgress(string url) => url.Contains("/admin/progress/form", StringComparison.Ordinal);
     }
 

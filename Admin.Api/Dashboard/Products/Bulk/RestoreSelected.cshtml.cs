@@ -11,6 +11,9 @@ internal sealed class RestoreSelectedModel(AdminDbContext db, ProductBatches bat
 {
     internal const int MaxShown = 100;
 
+    /// <summary>The reduced prices are only examples, and must not push the button out of sight.</summary>
+    internal const int MaxReducedShown = 10;
+
     internal Selection Selection { get; private set; } = new();
     internal Restoration Preview { get; private set; } = null!;
     internal IReadOnlyList<Product> Reduced { get; private set; } = [];
