@@ -1,4 +1,3 @@
-using Admin.Api.Dashboard.Repetitions;
 using Admin.Api.Dashboard.SignIn;
 using Admin.Data.Actions;
 using Microsoft.AspNetCore.Http.HttpResults;
