@@ -107,6 +107,7 @@ const isRedirected = () =>
   performance.getEntriesByType('navigation').some(entry => entry instanceof PerformanceNavigationTiming && entry.redirectCount > 0);
 
 if (panel) {
+  if (isRedirected()) tabStorage.remove(formKey);
   addEventListener('submit', event => {
     const form = event.target;
     if (event.defaultPrevented || !(form instanceof HTMLFormElement) || form.getAttribute('method') !== 'post') return;
@@ -116,8 +117,7 @@ if (panel) {
     timer = setTimeout(followForm, interval, id, subject);
   });
   // The user can also return with Back.
-  addEventListener('pageshow', event => {
-    if (!event.persisted && isRedirected()) tabStorage.remove(formKey);
+  addEventListener('pageshow', () => {
     const id = tabStorage.read(formKey);
     if (!id) return resumeDelivery();
     stop();

@@ -23,8 +23,9 @@ public sealed class ProgressTests(BrowserFixture dashboard) : IClassFixture<Brow
         await ConfirmSlowlyAsync(tab, lockLast);
 
         await Expect(tab.Message).ToContainTextAsync("250 products were changed.");
-        await tab.GoAsync("/admin/products/add");
         var panel = tab.Page.Locator("[data-working]");
+        await Expect(panel).ToContainTextAsync("Changes on their way to the shop: ");
+        await tab.GoAsync("/admin/products/add");
         await Expect(panel).ToContainTextAsync("Changes on their way to the shop: ");
         await tab.AssertAccessibleAsync();
 
