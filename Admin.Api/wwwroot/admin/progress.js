@@ -74,7 +74,8 @@ const followForm = async (id, own, hasBegun = false) => {
   } else if (progress?.isFinished === false || document.querySelector('form.sending')) {
     show(T('Working…'));
   } else {
-    tabStorage.remove(formKey);
+    // After a failed request, the form can still be running, so the next page asks again.
+    if (progress !== undefined) tabStorage.remove(formKey);
     if (total > 0)
       return show(T('Your last change is finished.'), { link: { text: T('Show the result'), href: `${address}/result?id=${id}` } });
     return hasBegun ? showProblem(T('The result of your last change isn’t known. Check before you try again.')) : resumeDelivery();
