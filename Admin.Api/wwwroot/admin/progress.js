@@ -4,6 +4,9 @@ import { T } from './texts.js';
 
 const interval = 1000;
 
+// A proxy can hold a request while Admin.Api is down.
+const maxWait = 15_000;
+
 // In intervals.
 const maxStandstill = 30;
 const address = new URL('progress', import.meta.url).pathname;
@@ -53,7 +56,7 @@ const stop = () => {
 const ask = async path => {
   try {
     // While a form is being sent, WebKit starts only requests with keepalive.
-    const answer = await fetch(`${address}/${path}`, { redirect: 'manual', keepalive: true });
+    const answer = await fetch(`${address}/${path}`, { redirect: 'manual', keepalive: true, signal: AbortSignal.timeout(maxWait) });
     if (answer.status === 204) return null;
     return answer.status === 200 ? await answer.json() : undefined;
   } catch {
