@@ -22,6 +22,8 @@ internal sealed class ProductFinder(AdminDbContext db, IReadOnlyList<ArchivedPro
             await FindOriginalsAsync(chunk, cancellationToken);
         foreach (var chunk in SplitOpen())
             await FindCopiesAsync(chunk, cancellationToken);
+        foreach (var chunk in SplitOpen())
+            await FindDeletedOriginalsAsync(chunk, cancellationToken);
 
         return _ids;
     }
@@ -81,6 +83,22 @@ internal sealed class ProductFinder(AdminDbContext db, IReadOnlyList<ArchivedPro
         {
             foreach (var (product, stored) in alike.Zip(free[alike.Key]))
                 TryAdd(product, stored.Id);
+        }
+    }
+
+    /// <summary>These were deleted after the download. The history can have lost the time of their creation, so their content decides.</summary>
+    private async Task FindDeletedOriginalsAsync(ArchivedProduct[] chunk, CancellationToken cancellationToken)
+    {
+        var byId = chunk.ToDictionary(product => product.Id);
+        var ids = byId.Keys.Where(id => !_taken.Contains(id)).ToList();
+        var history = db
+            .ProductHistory.AsNoTracking()
+            .Where(entry => ids.Contains(entry.ProductId) && !db.Products.Any(product => product.Id == entry.ProductId));
+        await foreach (var entry in history.AsAsyncEnumerable().WithCancellation(cancellationToken))
+        {
+            var product = byId[entry.ProductId];
+            if (Describe(entry.Content) == Describe(product.Content) && _ids.TryAdd(product.Id, entry.ProductId))
+                Deleted++;
         }
     }
 

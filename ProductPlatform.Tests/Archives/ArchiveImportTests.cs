@@ -112,6 +112,29 @@ public sealed class ArchiveImportTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_shops_own_download_does_not_publish_a_product_again_that_was_deleted()
+    {
+        var mug = await _shop.AddAsync(new ProductContent("Mug", "/pictures/mug.svg"));
+        var zip = await _shop.DownloadAsync();
+        await _shop.WithAsync(
+            (ProductStore store) => store.UpdateAsync(mug.Id, new(content => content with { Title = "Cup" }, "owner"), null, default)
+        );
+        await _shop.WithAsync((ProductStore store) => store.DeleteAsync(mug.Id, condition: null, "owner", default));
+
+        AssertShows(await _shop.PreviewAsync(zip), "Products to add: 0", "stay deleted: 1");
+    }
+
+    [Fact]
+    public async Task A_product_is_added_although_another_one_with_its_ID_was_deleted()
+    {
+        var jug = await _shop.AddAsync(new ProductContent("Jug", "/pictures/mug.svg"));
+        await _shop.WithAsync((ProductStore store) => store.DeleteAsync(jug.Id, condition: null, "owner", default));
+        var files = Zips.CreateSmallShop().Replace("products.csv", "\n7,", $"\n{jug.Id},");
+
+        AssertShows(await _shop.PreviewAsync(Zips.Pack(files)), "Products to add: 1");
+    }
+
+    [Fact]
     public async Task Another_currency_must_be_confirmed()
     {
         await _shop.AddAsync(new ProductContent("Jug", ""));
