@@ -129,7 +129,7 @@ public sealed class LongLivedServerTests(ITestOutputHelper output)
     private static async Task GiveWrongNamesAsync(TestHost host, PublicShop shop)
     {
         const string state =
-            $"cat {Settings} /etc/caddy/Caddyfile /etc/productplatform/Caddyfile | sha256sum; grep -rho '[a-z.]*\\.test' /etc/productplatform | sort";
+            $"cat {Settings} /etc/caddy/Caddyfile /etc/productplatform/Caddyfile | sha256sum; grep -rho '[a-z.]*\\.test' /etc/productplatform | sort -u";
         var before = await host.RunAsync(state);
         TestNetwork.PointNamesTo(host.Address, TestNetwork.OwnAddress, NewHosts);
         Assert.Contains($"{NewHost} leads to {TestNetwork.OwnAddress}", await host.FailAsync(Rename), StringComparison.Ordinal);
