@@ -72,10 +72,12 @@ internal sealed class UpgradeRun : IAsyncDisposable
         await old.CreateSuperuserAsync(_scenario, StaffName, cancellationToken);
         var running = await StartAsync(old, cancellationToken);
         await _balancer.RouteAsync(running.AdminApi, running.MainApi);
-        _cookies = await Staff.SignInAsync(_balancer.AdminApi, StaffName);
+        using var owner = new Visitor(_balancer.AdminApi);
+        await owner.SignInAsync(StaffName, TestPassword.Text);
+        _cookies = owner.CookieHeader;
+        var token = await owner.AddApiTokenAsync();
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var token = await Staff.AddTokenAsync(_scenario);
         using var load = new RequestLoad([_balancer.AdminApi], [_balancer.MainApi], token, _options);
         var pages = new PageViews(_balancer.MainApi);
         var browsing = pages.RunAsync(stopping.Token);
