@@ -89,11 +89,7 @@ internal sealed class ProductJournal(AdminDbContext db, string actor, DateTime n
             await db.CopyToHistoryAsync(ids, ids.Key.Kind, ids.Key.Actor, now, cancellationToken);
         await db.InsertAsync(_events, cancellationToken);
         if (FindIds(RevisionKind.Deleted) is [_, ..] deleted)
-        {
-            // A scan of a small table would wait for the rows of other transactions.
-            var statement = $"DELETE product FROM product FORCE INDEX (PRIMARY) WHERE id IN ({string.Join(", ", deleted)})";
-            await db.Database.ExecuteSqlRawAsync(statement, cancellationToken);
-        }
+            await db.DeleteLockedProductsAsync(deleted, cancellationToken);
 
         _hasSaved |= _entries.Count > 0;
         _entries.Clear();

@@ -2,27 +2,31 @@ using System.Text.Json;
 
 namespace Admin.Data.Products;
 
+/// <summary>
+/// Locks products in the order of their IDs, as all code does, so that transactions can't deadlock. The list of IDs drives each statement.
+/// With <c>IN</c>, a server scans a small table, and waits for the rows of other transactions.
+/// </summary>
 internal static class ProductLock
 {
-    /// <summary>
-    /// Locks the products in the order of their IDs, as all code does, so that transactions can't deadlock. The context doesn't track them.
-    /// </summary>
-    internal static Task<List<Product>> LockProductsAsync(
+    private const string Listed = """
+        (SELECT id FROM JSON_TABLE({0}, '$[*]' COLUMNS (id INT PATH '$')) AS listed) AS wanted
+        STRAIGHT_JOIN product FORCE INDEX (PRIMARY) ON product.id = wanted.id
+        """;
+
+    /// <summary>Returns the products by ascending ID. The context doesn't track them.</summary>
+    internal static async Task<List<Product>> LockProductsAsync(
         this AdminDbContext db,
-        IReadOnlyCollection<int> ids,
+        IEnumerable<int> ids,
         CancellationToken cancellationToken
     )
     {
-        var wanted = JsonSerializer.Serialize(ids);
-        return db
-            .Products.FromSql(
-                $"""
-                SELECT product.* FROM product
-                WHERE product.id IN (SELECT id FROM JSON_TABLE({wanted}, '$[*]' COLUMNS (id INT PATH '$')) AS wanted)
-                ORDER BY product.id FOR UPDATE
-                """
-            )
-            .AsNoTracking()
-            .ToListAsync(cancellationToken);
+        // ORDER BY would copy all descriptions into a temporary table.
+        var locked = db.Products.FromSqlRaw($"SELECT product.* FROM {Listed} FOR UPDATE", Serialize(ids)).AsNoTracking();
+        return [.. (await locked.ToListAsync(cancellationToken)).OrderBy(product => product.Id)];
     }
+
+    internal static Task DeleteLockedProductsAsync(this AdminDbContext db, IEnumerable<int> ids, CancellationToken cancellationToken) =>
+        db.Database.ExecuteSqlRawAsync($"DELETE product FROM {Listed}", [Serialize(ids)], cancellationToken);
+
+    private static string Serialize(IEnumerable<int> ids) => JsonSerializer.Serialize(ids.Distinct().Order());
 }
