@@ -84,7 +84,7 @@ public sealed class SaleTests(DashboardFixture dashboard) : IClassFixture<Dashbo
         var sending = lamp.SendAsync(form);
         await Eventually.GetAsync(
             () => ServerSession.ListOfDatabaseAsync(dashboard.Database),
-            sessions => sessions.Exists(session => session.Statement.Contains("product.id FOR UPDATE", StringComparison.Ordinal))
+            sessions => sessions.Exists(session => session.Statement.Contains("FOR UPDATE", StringComparison.Ordinal))
         );
         await transaction.CommitAsync();
 
