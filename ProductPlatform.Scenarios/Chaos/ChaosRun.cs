@@ -1,4 +1,3 @@
-using Admin.Data.Users;
 using ProductPlatform.Scenarios.Checking;
 using ProductPlatform.Scenarios.Injection;
 using ProductPlatform.Scenarios.Processes;
@@ -97,12 +96,5 @@ internal static class ChaosRun
     }
 
     /// <summary>Adds so many users that a like by a random user is rarely a duplicate.</summary>
-    internal static async Task AddUsersAsync(Scenario scenario)
-    {
-        await using var db = scenario.OpenAdmin();
-        db.Users.AddRange(
-            Enumerable.Range(1, Users).Select(number => new User { Name = $"User {number}", Email = $"user{number}@example.com" })
-        );
-        await db.SaveChangesAsync();
-    }
+    internal static Task AddUsersAsync(Scenario scenario) => BulkRows.AddUsersAsync(scenario.AdminDatabase, Users);
 }
